@@ -26,6 +26,10 @@ STEPS ?= 40
 STEADY := chapter12,chapter13,chapter14,errors,logs,nodes,objects,progress,quorum,sdk,services,swarm
 # Minutes that they get; what has not been told by then is said aloud.
 CONTRACT_MINUTES ?= 15
+# Suites with sockets, terminals, processes and deadlines, a few tests at a time: beside the thousands that
+# only compute, or all at once, each of their steps would wait until a deadline has passed.
+TIMED := ^(ConsoleLoop|Curses|EndToEnd|EngineClient|EngineServer|Hosting|Journey|PortBalancing|ProcessReplicas|Program|Reach|TLS|Terminal|Upkeep)
+FEW := --experimental-maximum-parallelization-width 8
 # Suites that change a real swarm, one after the other: they wait for its containers.
 REAL_SWARM := ContractTests.(RealSwarm|RegistryTests)
 # Ends a suite that hangs, so that whoever waits learns of it.
@@ -67,7 +71,8 @@ demo: run ## the same
 
 test: deps lint ## everything that must be green
 	swift build --build-tests $(BUILD_FLAGS)
-	$(BOUNDED) swift test --skip-build --skip 'ContractTests|LabTests' $(BUILD_FLAGS)
+	$(BOUNDED) swift test --skip-build --skip 'ContractTests|LabTests' --skip '$(TIMED)' $(BUILD_FLAGS)
+	$(BOUNDED) swift test --skip-build --filter '$(TIMED)' $(FEW) $(BUILD_FLAGS)
 	SKEP_CONTRACT_SCRIPTS=$(STEADY) SKEP_CONTRACT_MINUTES=$(CONTRACT_MINUTES) \
 	    $(BOUNDED) swift test --skip-build --filter ContractTests --skip '$(REAL_SWARM)' $(BUILD_FLAGS)
 	$(BOUNDED) swift test --skip-build --no-parallel --filter '$(REAL_SWARM)' $(BUILD_FLAGS)

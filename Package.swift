@@ -76,17 +76,30 @@ let package = Package(
         part("SwarmModel", ["GoTemplate", "Basics"]),
         part("SwarmStore", ["SwarmModel", "Basics", hashTrees]),
         part("ClusterSession", core),
+        part("Replicas", ["SwarmModel", "Basics"]),
+        part(
+            "PortBalancing",
+            core + [
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+            ]
+        ),
         part("RaftCore", ["Basics"]),
+        part("ContainerShell", ["SwarmModel", "Basics"]),
+        part("Machines", ["ContainerShell", "ClusterSession", "SwarmModel", "Basics"]),
         part("Scheduling", core + [hashTrees]),
         part("Allocation", core + [hashTrees]),
         part("Orchestration", core + [hashTrees]),
         part("Overlay", core),
-        part("Agents", core + ["GoTemplate", "ClusterSession", hashTrees]),
+        part(
+            "Agents",
+            core + ["GoTemplate", "ClusterSession", "ContainerShell", "Replicas", hashTrees]
+        ),
         part(
             "SwarmWorld",
             core + [
                 "Scheduling", "Allocation", "Orchestration", "Overlay", "Agents", "ClusterSession",
-                "RaftCore",
+                "RaftCore", "ContainerShell",
             ]
         ),
         part("Forecasting", core + ["SwarmWorld", "Scheduling", "Agents", "ClusterSession"]),
@@ -96,6 +109,9 @@ let package = Package(
         // 2. The cluster's rim.
         part("StackDeployment", core + ["Compose", "ClusterSession"]),
         part("DockerCommands", core + ["ClusterSession", "GoTemplate"]),
+        part("Lessons", core + ["ClusterSession", "Overlay"]),
+        .target(name: "CReplicaShim"),
+        part("ProcessReplicas", ["Replicas", "SwarmModel", "Basics", "CReplicaShim"]),
         .systemLibrary(name: "COpenSSL"),
         part("Ciphers", ["COpenSSL"]),
         part("TLS", ["COpenSSL", "Ciphers", .product(name: "NIOCore", package: "swift-nio")]),
@@ -104,6 +120,7 @@ let package = Package(
             "Hosting",
             core + [
                 "CSQLite", "Ciphers", "SwarmWorld", "Forecasting", "Agents", "ClusterSession",
+                "Machines", "ContainerShell", "Replicas", "GoTemplate",
             ]
         ),
 
@@ -116,12 +133,11 @@ let package = Package(
                 .product(name: "NIOHTTP1", package: "swift-nio"),
             ]
         ),
-        part("ContainerShell", ["SwarmModel", "Basics"]),
-        part("EngineAPI", core + ["ContainerShell", "ClusterSession"]),
+        part("EngineAPI", core + ["Machines", "ContainerShell", "ClusterSession"]),
         part(
             "EngineServer",
             core + [
-                "EngineAPI", "ContainerShell", "Ciphers", "TLS", "ClusterSession",
+                "EngineAPI", "Machines", "ContainerShell", "Ciphers", "TLS", "ClusterSession",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -131,14 +147,23 @@ let package = Package(
         // 3. The console.
         part("Cells", ["Basics"]),
         part("Theming", ["Cells", "Basics", "TOMLKit"]),
+        part(
+            "LessonFile",
+            ["Lessons", "DockerCommands", "Cells", "SwarmModel", "Basics", "YAMLText"]
+        ),
         part("Localization"),
         part(
             "Console",
-            core + ["Localization", "Cells", "ClusterSession", "DockerCommands", hashTrees]
+            core + [
+                "Localization", "Cells", "ClusterSession", "DockerCommands", "Lessons", hashTrees,
+            ]
         ),
         part("Rollouts", core + ["Console", "ClusterSession"]),
         part("Upkeep", core + ["Console", "ClusterSession"]),
-        part("ConfigFile", ["Console", "Localization", "Theming", "Cells", "Basics", "YAMLText"]),
+        part(
+            "ConfigFile",
+            ["Console", "EngineClient", "Localization", "Theming", "Cells", "Basics", "YAMLText"]
+        ),
         .target(
             name: "CNcurses",
             linkerSettings: [
@@ -161,17 +186,40 @@ let package = Package(
             ]
         ),
 
+        part(
+            "Reach",
+            core + [
+                "Console", "ClusterSession", "EngineAPI", "EngineClient", "EngineServer",
+                "PortBalancing", "StackDeployment",
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+            ]
+        ),
+
+        part(
+            "Classroom",
+            [
+                "ConsoleLoop", "EngineServer", "SwarmModel", "Basics", "Ciphers", "TLS",
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+            ]
+        ),
+
         // 4. The program.
         .target(name: "CBuild", cSettings: origin),
+        .target(name: "CMemory"),
+        .target(name: "CStreams"),
         .executableTarget(
             name: "skep",
             dependencies: core + [
-                "CBuild", "Rollouts", "Upkeep",
+                "CBuild", "CMemory", "CStreams", "Rollouts", "Upkeep", "Reach", "Classroom",
                 "ConfigFile", "ConsoleLoop", "Console", "Localization", "Curses", "Theming",
                 "Cells",
                 "RecordingFiles", "Recording", "Asciicasts", "StackDeployment", "DockerCommands",
                 "GoTemplate", "Compose", "EngineClient", "EngineServer", "EngineAPI", "Hosting",
-                "ImageCatalogFile", "SwarmWorld", "Agents", "ClusterSession", argumentParser,
+                "ImageCatalogFile", "SwarmWorld", "Agents", "ClusterSession", "LessonFile",
+                "Lessons", "Replicas", "ProcessReplicas", "PortBalancing",
+                argumentParser,
             ],
             swiftSettings: house
         ),
@@ -193,6 +241,7 @@ let package = Package(
                 "TerminalKit", "CPseudoTerminal", "CMeasure", "SwarmWorld", "RaftCore",
                 "Scheduling", "Agents", "ImageCatalogFile", "ClusterSession", "Console", "Curses",
                 "Theming", "Cells", "EngineClient", "EngineServer", "EngineAPI", "Hosting",
+                "PortBalancing",
             ]
         ),
 
@@ -223,15 +272,29 @@ let package = Package(
         tests("YAMLText"),
         tests("SwarmModel", ["GoTemplate", "Basics"], exclude: ["Fixtures"]),
         tests("SwarmStore", ["SwarmModel", "Basics"]),
+        tests(
+            "PortBalancing",
+            core + [
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOEmbedded", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+            ]
+        ),
         tests("RaftCore", ["Basics"]),
         tests("ClusterSession", core),
+        tests("Machines", ["ContainerShell", "ClusterSession", "SwarmModel", "Basics"]),
         tests("Scheduling", core),
         tests("Allocation", core),
         tests("Orchestration", core),
         tests("Overlay", core),
         tests("Agents", core + ["ClusterSession", "ImageCatalogFile"]),
         tests("ImageCatalogFile", core + ["Agents"]),
-        tests("SwarmWorld", core + ["Agents", "ClusterSession", "ImageCatalogFile", "Scheduling"]),
+        tests(
+            "SwarmWorld",
+            core + [
+                "Agents", "ClusterSession", "ContainerShell", "ImageCatalogFile", "Scheduling",
+            ]
+        ),
         tests(
             "Forecasting",
             core + ["SwarmWorld", "Agents", "ClusterSession", "ImageCatalogFile"]
@@ -246,7 +309,25 @@ let package = Package(
             ]
         ),
         tests("DockerCommands", core + ["ClusterSession", "GoTemplate"]),
-        tests("Hosting", core + ["SwarmWorld", "Agents", "ClusterSession"], exclude: ["Fixtures"]),
+        tests(
+            "LessonFile",
+            core + ["Lessons", "ClusterSession", "SwarmWorld", "Agents", "ImageCatalogFile"]
+        ),
+        tests(
+            "Hosting",
+            core + ["SwarmWorld", "Agents", "ClusterSession", "Replicas"],
+            exclude: ["Fixtures"]
+        ),
+        .executableTarget(
+            name: "ReplicaRunner",
+            dependencies: ["ProcessReplicas", "Replicas", "SwarmModel", "Basics"],
+            path: "Tests/ReplicaRunner",
+            swiftSettings: house
+        ),
+        tests(
+            "ProcessReplicas",
+            ["Replicas", "SwarmModel", "Basics", "ProgramKit", "ReplicaRunner"]
+        ),
         tests(
             "EngineClient",
             core + [
@@ -257,11 +338,12 @@ let package = Package(
             ],
             exclude: ["Fixtures"]
         ),
-        tests("EngineAPI", core + ["ContainerShell", "ClusterSession"]),
+        tests("ContainerShell", core, exclude: ["Cases"]),
+        tests("EngineAPI", core + ["ClusterSession"]),
         tests(
             "EngineServer",
             core + [
-                "EngineAPI", "ClusterSession", "Hosting", "ImageCatalogFile", "Agents",
+                "EngineAPI", "Machines", "ClusterSession", "Hosting", "ImageCatalogFile", "Agents",
                 "ProgramKit",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOEmbedded", package: "swift-nio"),
@@ -273,7 +355,8 @@ let package = Package(
         tests(
             "Console",
             core + [
-                "DockerCommands", "Localization", "Cells", "ClusterSession", "SwarmWorld", "Agents",
+                "Lessons", "DockerCommands", "Localization", "Cells", "ClusterSession",
+                "SwarmWorld", "Agents",
                 "ImageCatalogFile",
                 "Forecasting",
             ],
@@ -308,6 +391,22 @@ let package = Package(
             "Rollouts",
             core + ["ClusterSession", "Hosting", "ImageCatalogFile", "Agents"]
         ),
+        tests(
+            "Reach",
+            core + [
+                "Console", "ClusterSession", "EngineClient", "Hosting", "ImageCatalogFile",
+                "Agents",
+                "ProgramKit",
+            ]
+        ),
+        tests(
+            "Classroom",
+            [
+                "ConsoleLoop", "EngineServer", "Basics", "Ciphers", "TLS", "ProgramKit",
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+            ]
+        ),
         tests("ConsoleLoop", core + ["Console", "Localization", "Cells", "ClusterSession"]),
         .testTarget(
             name: "EndToEndTests",
@@ -320,6 +419,7 @@ let package = Package(
             dependencies: core + [
                 "EngineServer", "EngineAPI", "Hosting", "ImageCatalogFile", "Agents",
                 "ClusterSession", "ProgramKit", "EngineClient", "StackDeployment", "Compose",
+                "skep",
             ],
             exclude: ["Scripts"],
             swiftSettings: house
@@ -328,7 +428,7 @@ let package = Package(
             name: "LabTests",
             dependencies: [
                 "skep", "JourneyKit", "ProgramKit", "TerminalKit", "EngineClient", "ClusterSession",
-                "SwarmStore",
+                "SwarmStore", "Console",
                 "SwarmModel", "Basics",
             ],
             swiftSettings: house

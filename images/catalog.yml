@@ -258,6 +258,19 @@ images:
     exits:
       - {after: 0.05s..0.1s, code: 0, without_command: true}
 
+  hello-world:
+    note: Greets and ends.
+    tags: [latest, linux]
+    size: 1MB
+    start: 0.05s..0.1s
+    exits:
+      - {after: 0.2s, code: 0}
+    logs:
+      - start: 0s
+        lines:
+          - "Hello from skep!"
+          - "This container is simulated, and so is the machine that it ran on."
+
   # ---------------------------------------------------------------- skep's own: no registry has them
   skep/logburst:
     note: Writes 100,000 lines within ten seconds of its start, and as many again every ten minutes.

@@ -1,23 +1,10 @@
 #!/bin/sh
-# Writes the demo's stack files into the program, so that it needs no files at run time.
+# Writes the stack files into the program, for the demo and the lessons: run it after a change.
 set -eu
 cd "$(dirname "$0")/.."
-target=Sources/skep/Demo/DemoFiles+Texts.swift
-{
-    echo '// Made from stacks/ by stacks/embed.sh; change the files there.'
-    echo
-    echo '// swift-format-ignore-file'
-    echo
-    echo 'extension DemoFiles {'
-    echo '    /// The files by their paths.'
-    echo '    static let texts: [String: String] = ['
-    for file in demo/todo.yml demo/numbers.yml demo/numbers-v4.yml demo/image-gallery.yml \
-        image-gallery/docker-compose.yml timecheck/timecheck.yml \
-        todo-list/configs/config.json todo-list/secrets/secrets.json; do
-        echo "        \"stacks/$file\": ###\"\"\""
-        cat "stacks/$file"
-        echo '"""###,'
-    done
-    echo '    ]'
-    echo '}'
-} >"$target"
+set --
+for stack in stacks/*/; do
+    files=$(find "$stack" -type f | LC_ALL=C sort | sed 's|//|/|' | paste -sd,)
+    set -- "$@" "$(basename "$stack" | tr -cd 'A-Za-z0-9'):$files"
+done
+Tools/embed-texts.sh StackTexts Sources/skep/Demo/Texts 'The files in stacks/.' stacks/embed.sh "$@"

@@ -12,6 +12,11 @@ extension Agents {
         return container.ending.map { $0.moment > now } ?? true
     }
 
+    /// Whether a task's container has a process, healthy or not, that nobody has told to stop.
+    package func hasProcess(_ task: TaskID) -> Bool {
+        containerSlot(of: task).flatMap { containers[$0] }?.phase == .started
+    }
+
     /// The path that people ask a task's application for, and the ports that its image exposes.
     ///
     /// - Returns: `nil` if there is no container; no ports when nobody knows them.

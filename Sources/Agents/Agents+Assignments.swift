@@ -12,6 +12,7 @@ extension Agents {
     /// Notes what a node has to be told; a change of the status alone is not sent (DIS-32).
     mutating func observeTask(before: SwarmTask?, after: SwarmTask?, now: Moment) {
         guard let after else {
+            if let before { forgetCommand(of: before.id) }
             guard let before, let node = before.nodeID, containerSlot(of: before.id) != nil else {
                 return
             }
@@ -87,7 +88,7 @@ extension Agents {
     private mutating func accept(_ task: SwarmTask, _ session: Int32, _ store: Store, now: Moment) {
         let (recipe, refusal) = recipe(for: task, store)
         var container = newContainer(task, recipe, session, now: now)
-        container.startFailure = recipe.startFailure
+        container.startFailure = container.replica == nil ? recipe.startFailure : ""
         if recipe.needsFiles, container.startFailure.isEmpty {
             container.startFailure = missingFile(task.spec.value.container, on: session, store)
             if container.startFailure.isEmpty {
@@ -95,6 +96,7 @@ extension Agents {
             }
         }
         let isLost = task.state >= .starting
+        if !isLost, refusal.isEmpty { prepareCommand(&container, task, recipe, store) }
         let slot = containers.insert(container)
         containerSlots.add(task.id.digits, at: Int(slot))
         sessions[session]?.containers.append(slot)
@@ -146,8 +148,11 @@ extension Agents {
         now: Moment
     ) -> Container {
         var chance = Chance.generator(seed, task.id.seed, .process)
-        let acceptedAt = now + .nanoseconds(DurationRange.answer.draw(using: &chance))
-        let preparingAt = acceptedAt + .nanoseconds(DurationRange.answer.draw(using: &chance))
+        var acceptedAt = now + .nanoseconds(DurationRange.answer.draw(using: &chance))
+        var preparingAt = acceptedAt + .nanoseconds(DurationRange.answer.draw(using: &chance))
+        let replica = replicaLife(of: task)
+        // A runtime may be faster than chance.
+        if replica != nil { (acceptedAt, preparingAt) = (now, now) }
         return Container(
             task: task.id,
             seed: task.id.seed,
@@ -159,8 +164,9 @@ extension Agents {
             preparingAt: preparingAt,
             stopGrace: recipe.stopGrace,
             stopSignal: recipe.stopSignal,
-            exit: plannedExit(recipe, task.id.seed),
-            health: healthWatch(recipe, task.id.seed)
+            exit: replica == nil ? plannedExit(recipe, task.id.seed) : nil,
+            health: replica == nil ? healthWatch(recipe, task.id.seed) : nil,
+            replica: replica
         )
     }
 
@@ -206,7 +212,8 @@ extension Agents {
     private mutating func recipe(for spec: Shared<TaskSpec>) -> ContainerTemplate {
         if let newestRecipe, newestRecipe.spec === spec { return newestRecipe }
         let image =
-            if case .attachment = spec.value.runtime {
+            if replicas != .simulation || spec.value.isAttachment {
+                // A runtime knows its images itself.
                 images.positionOfAttachment()
             } else {
                 images.position(of: spec.value.container.image, in: catalog)
@@ -220,6 +227,8 @@ extension Agents {
     /// Takes a container away, whatever it was doing (DIS-37, AGT-30).
     mutating func remove(_ slot: Int32) {
         guard let container = containers[slot] else { return }
+        endCommand(slot, at: .zero)
+        if container.replica != nil { noteOrders() }
         containers.remove(slot)
         containerSlots.remove(container.task.digits, at: Int(slot))
         guard var list = sessions[container.session]?.containers else { return }
@@ -232,6 +241,10 @@ extension Agents {
         }
         sessions[container.session]?.containers = list
     }
+}
+
+extension TaskSpec {
+    fileprivate var isAttachment: Bool { if case .attachment = runtime { true } else { false } }
 }
 
 extension DurationRange {

@@ -1,4 +1,5 @@
 package import Basics
+import ContainerShell
 import SwarmModel
 
 // What users do to a container at its node's engine. No store: the swarm learns of it by reports.
@@ -12,7 +13,9 @@ extension Agents {
         guard let slot = containerSlot(of: task), let container = containers[slot],
             container.phase != .ended, container.readyAt != nil
         else { return false }
-        end(slot, code: Self.killed, at: now)
+        if container.phase == .ready || !stopReplica(slot, by: StopSignal.kill, grace: 0, at: now) {
+            end(slot, code: Self.killed, at: now)
+        }
         return true
     }
 
@@ -32,7 +35,12 @@ extension Agents {
         timePassed(now: now)
         guard let slot = runningSlot(of: task) else { return false }
         if let grace { containers[slot]?.stopGrace = max(0, grace.nanoseconds) }
-        guard let stop = stopping(slot) else { return false }
+        if let container = containers[slot],
+            stopReplica(slot, by: container.stopSignal, grace: container.stopGrace, at: now)
+        {
+            return true
+        }
+        guard let stop = stop(slot, at: now) else { return false }
         end(slot, code: stop.code, at: now + stop.time)
         return true
     }
@@ -50,8 +58,16 @@ extension Agents {
         guard let slot = runningSlot(of: task), let container = containers[slot] else {
             return false
         }
+        if container.replica != nil {
+            return stopReplica(slot, by: signal, at: now)
+        }
         if signal == StopSignal.kill {
             end(slot, code: Self.killed, at: now)
+            return true
+        }
+        if container.phase == .started, container.run != nil {
+            stepCommand(slot, .signal(signal), at: now)
+            awaitNextChange(slot, at: now)
             return true
         }
         guard StopSignal.ends(signal) || signal == container.stopSignal,

@@ -14,6 +14,7 @@ extension Agents {
         case .ready: return
         case .starting: processStarts(slot, at: moment)
         case .started: lifeGoesOn(slot, at: moment)
+        case .stopping where container.ending == nil: sendStopSignal(slot)
         case .stopping:
             containers[slot]?.phase = .ended
             queueReport(slot, at: moment)
@@ -26,6 +27,7 @@ extension Agents {
     /// Pulls the image if it must, and creates the container (AGT-28).
     mutating func prepare(_ slot: Int32, at now: Moment) {
         guard let container = containers[slot] else { return }
+        if container.replica != nil { return noteOrders() }
         guard container.image >= 0 else { return reject(slot) }
         let profile = images.profiles[Int(container.image)]
         var begin = max(container.preparingAt, imageReadyAt(container, profile))
@@ -67,7 +69,8 @@ extension Agents {
         return from
     }
 
-    private mutating func becomeReady(_ slot: Int32, at moment: Moment) {
+    /// Its container is created; starts it if it is wanted already.
+    mutating func becomeReady(_ slot: Int32, at moment: Moment) {
         containers[slot]?.phase = .ready
         containers[slot]?.readyAt = moment
         queueReport(slot, at: moment)
@@ -79,12 +82,15 @@ extension Agents {
     /// Starts a container that is created; ends before the process runs if a file is missing.
     mutating func start(_ slot: Int32, at now: Moment) {
         guard let container = containers[slot], container.image >= 0 else { return }
-        let startingAt =
-            now + drawn(DurationRange(.milliseconds(3), .milliseconds(20)), container, .process)
+        let isReal = container.replica != nil
+        let time = DurationRange(.milliseconds(3), .milliseconds(20))
+        let startingAt = isReal ? now : now + drawn(time, container, .process)
         containers[slot]?.phase = .starting
         containers[slot]?.startingAt = startingAt
         queueReport(slot, at: now)
+        if isReal { noteOrders() }
         if container.startFailure.isEmpty {
+            if isReal { return }
             let profile = images.profiles[Int(container.image)]
             wake(slot, at: startingAt + drawn(profile.start, container, .start))
         } else {
@@ -100,10 +106,12 @@ extension Agents {
         }
     }
 
-    private mutating func processStarts(_ slot: Int32, at moment: Moment) {
+    mutating func processStarts(_ slot: Int32, at moment: Moment) {
         containers[slot]?.phase = .started
         containers[slot]?.startedAt = moment
-        if containers[slot]?.health == nil {
+        if containers[slot]?.run != nil {
+            beginCommand(slot, at: moment)
+        } else if containers[slot]?.health == nil, containers[slot]?.replica?.health != .starting {
             containers[slot]?.runningAt = moment
             queueReport(slot, at: moment)
         }
@@ -117,6 +125,7 @@ extension Agents {
         else { return }
         var next = HealthWatch.never
         if let exit = container.exit { next = min(next, exit.after) }
+        if let due = commandDue(container) { next = min(next, (due - startedAt).nanoseconds) }
         if let health = container.health {
             next = min(next, health.unhealthyAt)
             if container.runningAt == nil { next = min(next, health.healthyAt) }
@@ -130,6 +139,10 @@ extension Agents {
 
     private mutating func lifeGoesOn(_ slot: Int32, at moment: Moment) {
         guard let container = containers[slot], let age = container.age(at: moment) else { return }
+        if container.run != nil {
+            continueCommand(slot, at: moment)
+            return awaitNextChange(slot, at: moment)
+        }
         if let exit = container.exit, exit.after <= age {
             return end(slot, code: exit.code, at: moment)
         }
@@ -154,8 +167,8 @@ extension Agents {
     }
 
     /// The engine found it unhealthy and stops it; how the process takes it decides (AGT-26).
-    private mutating func stopUnhealthy(_ slot: Int32, at moment: Moment) {
-        guard let stop = stopping(slot) else { return }
+    mutating func stopUnhealthy(_ slot: Int32, at moment: Moment) {
+        guard let stop = stop(slot, at: moment) else { return }
         end(
             slot,
             code: stop.code,
@@ -166,7 +179,8 @@ extension Agents {
 
     /// The swarm wants it gone: out of the load balancer first, then the stop signal (AGT-29).
     mutating func shutDown(_ slot: Int32, at now: Moment) {
-        guard let container = containers[slot], !container.isOver else { return }
+        guard let container = containers[slot], !container.isOver || isStoppedByOthers(container)
+        else { return }
         var ending = Container.Ending(state: .shutdown, moment: now)
         switch container.phase {
         case .preparing:
@@ -175,13 +189,25 @@ extension Agents {
         case .ready:
             ending.moment = now + drawn(.briefly, container, .stop)
         case .starting, .started, .stopping, .ended:
-            guard let stop = stopping(slot) else { return }
-            let leaving = DurationRange(.milliseconds(950), .milliseconds(1_080))
-            ending.moment = now + drawn(leaving, container, .process) + stop.time
+            let range = DurationRange(.milliseconds(950), .milliseconds(1_080))
+            let leaving = drawn(range, container, .process)
+            if container.replica != nil {
+                let isLeaving = container.phase != .stopping
+                return shutDownReplica(slot, after: isLeaving ? leaving : .zero, at: now)
+            }
+            guard let stop = stop(slot, at: now + leaving) else { return }
+            ending.moment = max(now, now + leaving + stop.time)
             ending.exitCode = stop.code
         }
         finish(slot, ending)
         queueReport(slot, at: now)
+    }
+
+    /// Has the process stop: a command is carried out to its end, else the image knows how it ends.
+    mutating func stop(_ slot: Int32, at moment: Moment) -> (time: Duration, code: Int32)? {
+        let signal = containers[slot]?.stopSignal ?? StopSignal.terminate
+        if let stop = stopCommand(slot, by: signal, at: moment) { return stop }
+        return stopping(slot)
     }
 
     /// How long the process takes to end after the stop signal, or another one, and with what;
@@ -208,9 +234,11 @@ extension Agents {
 
     /// Sets the end of a container, now or some time ahead.
     mutating func finish(_ slot: Int32, _ ending: Container.Ending) {
+        endCommand(slot, at: ending.moment)
         containers[slot]?.ending = ending
         containers[slot]?.phase = .stopping
         wake(slot, at: ending.moment)
+        if containers[slot]?.replica != nil { noteOrders() }
     }
 
     private func drawn(

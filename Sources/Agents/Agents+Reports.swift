@@ -158,7 +158,8 @@ extension Agents {
         var chance = Chance.generator(seed, container.seed, .container)
         let id = known?.id ?? ContainerID(using: &chance)
         let hasProcess = report.state == .running || report.state == .starting
-        let pid = hasProcess ? Int32(1_000 + container.seed % 60_000) : 0
+        let number = container.replica?.pid ?? Int32(1_000 + container.seed % 60_000)
+        let pid = hasProcess ? number : 0
         return ContainerStatus(id: id, pid: pid, exitCode: report.exitCode)
     }
 

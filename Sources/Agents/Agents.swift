@@ -21,6 +21,8 @@ package struct Agents: Codable, Sendable {
     package var epoch = WallTime(nanoseconds: 0)
     /// Whether every known image is on every node already, so that nothing is pulled.
     package var preloadsImages = false
+    /// Who decides how containers fare.
+    package internal(set) var replicas = ReplicaSource.simulation
     let seed: UInt64
 
     var sessions = SlotTable<NodeSession>()
@@ -37,6 +39,8 @@ package struct Agents: Codable, Sendable {
     var epochCount: UInt32 = 0
     /// Whether a machine's clock was ever set wrong; not saved, but worked out.
     var hasSkewedClocks = false
+    /// Commands that containers carry out, and what they wrote.
+    var runs = SlotTable<CommandLife>()
     /// In nanoseconds, as the cluster's spec has it (DIS-1).
     var heartbeatPeriod: Int64 = 5_000_000_000
 
@@ -45,6 +49,13 @@ package struct Agents: Codable, Sendable {
     var containerSlots = ObjectIndex()
     var images = ImageTable()
     var newestRecipe: ContainerTemplate?
+    var runSlots = ObjectIndex()
+    /// Containers whose commands have asked something; answered before an input is over.
+    var asked: [Int32] = []
+    /// What is written now is written at this moment: steps between two beats are taken at the second.
+    var writingAt = Moment.zero
+    /// Grows whenever a runtime may have to be told something.
+    package internal(set) var orderEdition: UInt64 = 0
 
     package init(catalog: ImageCatalog, seed: UInt64) {
         self.catalog = catalog
@@ -66,6 +77,7 @@ package struct Agents: Codable, Sendable {
 
     /// Does what the agents do by themselves up to `now`.
     package mutating func timePassed(now: Moment) {
+        writingAt = now
         while let (moment, wake) = deadlines.popDue(at: now) {
             switch wake {
             case .container(let slot, let count):
@@ -164,6 +176,7 @@ extension Agents {
     private enum CodingKeys: String, CodingKey {
         case catalog, epoch, preloadsImages, seed, sessions, containers, sessionCount, deadlines
         case due, outbox, isFlushDue, isDispatching, wakeCount, epochCount, heartbeatPeriod, images
+        case runs, replicas
     }
 
     package init(from decoder: any Decoder) throws {
@@ -184,12 +197,19 @@ extension Agents {
         epochCount = try fields.decode(UInt32.self, forKey: .epochCount)
         heartbeatPeriod = try fields.decode(Int64.self, forKey: .heartbeatPeriod)
         images = try fields.decode(ImageTable.self, forKey: .images)
+        runs = try fields.decodeIfPresent(SlotTable<CommandLife>.self, forKey: .runs) ?? runs
+        replicas = try fields.decodeIfPresent(ReplicaSource.self, forKey: .replicas) ?? replicas
+        for slot in 0..<Int32(runs.slotEnd) {
+            if let task = runs[slot]?.task { runSlots.add(task.digits, at: Int(slot)) }
+        }
         for slot in 0..<Int32(sessions.slotEnd) {
             if let node = sessions[slot]?.node { sessionSlots.add(node.digits, at: Int(slot)) }
             if sessions[slot]?.clockOffset != nil { hasSkewedClocks = true }
         }
         for slot in 0..<Int32(containers.slotEnd) {
             if let task = containers[slot]?.task { containerSlots.add(task.digits, at: Int(slot)) }
+            guard let run = containers[slot]?.run.flatMap({ runs[$0] }) else { continue }
+            if run.question != nil || run.probe?.question != nil { asked.append(slot) }
         }
     }
 
@@ -211,5 +231,7 @@ extension Agents {
         try fields.encode(epochCount, forKey: .epochCount)
         try fields.encode(heartbeatPeriod, forKey: .heartbeatPeriod)
         try fields.encode(images, forKey: .images)
+        if runs.slotEnd > 0 { try fields.encode(runs, forKey: .runs) }
+        if replicas != .simulation { try fields.encode(replicas, forKey: .replicas) }
     }
 }

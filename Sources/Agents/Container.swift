@@ -57,9 +57,13 @@ struct Container: Codable, Sendable {
     @Boxed var health: HealthWatch?
     /// Requests that were sent to it on purpose.
     var extraRequests: Int64 = 0
+    /// Where the command is that it carries out; `nil` = its image decides what it does.
+    var run: Int32?
     var isReportQueued = false
     /// Whether its report waits for its node to be reached again.
     var isReportHeld = false
+    /// What a runtime says of it; `nil` = it is simulated.
+    @Boxed var replica: ReplicaLife?
 
     struct PlannedExit: Codable, Sendable {
         /// Nanoseconds after the process started.

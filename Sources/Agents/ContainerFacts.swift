@@ -14,6 +14,8 @@ package struct ContainerFacts: Hashable, Sendable {
     package var failingStreak: Int
     /// Requests it has served, health probes included.
     package var requestsServed: Int
+    /// How large its image is; 0 where nobody knows it.
+    package var imageBytes: Int64
     package var isStopping: Bool
 }
 
@@ -35,14 +37,18 @@ extension Agents {
     private func facts(inSlot slot: Int32, now: Moment) -> ContainerFacts? {
         guard let container = containers[slot], container.phase != .ended else { return nil }
         let age = container.age(at: now)
+        let probe = container.run.flatMap { runs[$0]?.probe }
         return ContainerFacts(
             task: container.task,
             id: containerID(ofTaskSeed: container.seed),
             createdAt: container.readyAt,
             startedAt: container.startedAt,
-            health: container.health.map { $0.health(at: age ?? 0) } ?? .none,
-            failingStreak: Int(container.health?.failingStreak(at: age ?? 0) ?? 0),
+            health: container.replica?.health ?? probe?.health
+                ?? container.health.map { $0.health(at: age ?? 0) } ?? .none,
+            failingStreak: probe?.streak
+                ?? Int(container.health?.failingStreak(at: age ?? 0) ?? 0),
             requestsServed: age.map { Int(requests(container, age: $0)) } ?? 0,
+            imageBytes: container.image < 0 ? 0 : images.profiles[Int(container.image)].sizeBytes,
             isStopping: container.phase == .stopping
         )
     }

@@ -49,6 +49,8 @@ struct ContainerTemplate: Sendable {
     let startFailure: String
     /// Whether each task's container differs by its templates (LIF-52).
     let hasTemplates: Bool
+    /// Whether the shell knows the command, so that it is carried out.
+    let runsCommand: Bool
 
     init(_ spec: Shared<TaskSpec>, image: Int32, profile: ImageProfile) {
         let container = spec.value.container
@@ -60,6 +62,7 @@ struct ContainerTemplate: Sendable {
         stopSignal = StopSignal.number(container.stopSignal)
         startFailure = MissingCommand.failure(of: container)
         hasTemplates = container.hasTemplates
+        runsCommand = spec.value.runtime == .container && Agents.isCommandKnown(container)
         needsFiles = !container.secrets.isEmpty || !container.configs.isEmpty
     }
 }

@@ -20,6 +20,7 @@ char *terminfo_replace(const char *terminfo);
 void terminfo_put_back(char *before);
 /* Whether the terminal's entry has this text capability. */
 bool terminfo_has(const char *name);
+bool terminfo_has_flag(const char *name);
 /* Whether what the shell showed comes back by itself. */
 bool terminfo_has_second_screen(void);
 /* Puts together what gives the terminal back, and arms the guard with it. */

@@ -14,7 +14,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
-#include <sys/mman.h>
 #include <unistd.h>
 #include <wchar.h>
 
@@ -24,10 +23,8 @@ static bool knows_paste;
 static bool wants_mouse;
 /* What the window is called; empty while it has the name that it had before. */
 static char title[256];
-/* What ncurses writes to: the terminal, but while a frame is captured. */
+/* What ncurses writes to. */
 static FILE *stream;
-/* A file that holds a captured frame. */
-static int held_frame = -1;
 
 /* ---- What the terminal is ---- */
 
@@ -201,7 +198,8 @@ void cn_leave(void)
     if (knows_paste) transmit("\033[?2004l");
     if (!terminfo_has_second_screen()) {
         bkgdset(' ');
-        erase();
+        /* Frames may have been written past ncurses, which then believes that nothing is there. */
+        cn_forget();
         cn_flush();
     }
     endwin();
@@ -229,8 +227,6 @@ void cn_close(void)
     screen = NULL;
     if (stream != NULL) fclose(stream);
     stream = NULL;
-    if (held_frame >= 0) close(held_frame);
-    held_frame = -1;
     wants_mouse = false;
     title[0] = '\0';
 }
@@ -240,6 +236,10 @@ void cn_resize(int columns, int rows)
     resizeterm(rows, columns);
     restore_arm(knows_paste, wants_mouse, title[0] != '\0');
 }
+
+/* Those families that surely know bracketed paste also read pens and moves as xterm does. */
+bool cn_reads_as_xterm(void) { return knows_paste; }
+bool cn_erases_in_color(void) { return terminfo_has_flag("bce"); }
 
 int cn_columns(void) { return COLS; }
 int cn_rows(void) { return LINES; }
@@ -323,6 +323,8 @@ void cn_hide_cursor(void)
 
 void cn_forget(void)
 {
+    /* What ncurses has of older frames would be drawn again; blanks are in the background's color. */
+    erase();
     clearok(curscr, TRUE);
 }
 
@@ -331,53 +333,4 @@ void cn_flush(void)
     if (guard_is_gone()) return;
     wnoutrefresh(stdscr);
     doupdate();
-}
-
-/* ---- Frames that are looked at before they go out ---- */
-
-static int open_held_frame(void)
-{
-#ifdef MFD_CLOEXEC
-    return memfd_create("skep-frame", MFD_CLOEXEC);
-#else
-    char name[] = "/tmp/skep-XXXXXX";
-    int file = mkstemp(name);
-    if (file < 0) return -1;
-    unlink(name);
-    fcntl(file, F_SETFD, FD_CLOEXEC);
-    return file;
-#endif
-}
-
-/* Lets ncurses write somewhere else; the descriptor that it knows stays the same. */
-static bool redirect(int target)
-{
-    int output = fileno(stream);
-    if (dup2(target, output) < 0) return false;
-    fcntl(output, F_SETFD, FD_CLOEXEC);
-    return true;
-}
-
-bool cn_flush_captured(uint8_t **bytes, size_t *count)
-{
-    *bytes = NULL;
-    *count = 0;
-    if (guard_is_gone()) return true;
-    /* Only terminals of these families surely read a pen as xterm does. */
-    if (stream == NULL || !knows_paste) return false;
-    if (held_frame < 0) held_frame = open_held_frame();
-    if (held_frame < 0 || lseek(held_frame, 0, SEEK_SET) < 0 || !redirect(held_frame)) return false;
-    wnoutrefresh(stdscr);
-    doupdate();
-    off_t length = lseek(held_frame, 0, SEEK_CUR);
-    if (!redirect(STDOUT_FILENO)) return true;
-    uint8_t *held = length > 0 ? malloc((size_t)length) : NULL;
-    ssize_t got = held == NULL ? 0 : pread(held_frame, held, (size_t)length, 0);
-    if (got <= 0) {
-        free(held);
-        return true;
-    }
-    *bytes = held;
-    *count = (size_t)got;
-    return true;
 }

@@ -16,3 +16,7 @@ static inline void SSL_CTX_forbid_renegotiation(SSL_CTX *context) {
 static inline int SSL_send_server_name(SSL *connection, const char *name) {
     return (int)SSL_set_tlsext_host_name(connection, name);
 }
+
+static inline X509 *SSL_take_peer_certificate(const SSL *connection) {
+    return SSL_get_peer_certificate(connection);
+}

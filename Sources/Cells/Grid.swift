@@ -78,6 +78,20 @@ extension Grid {
         }
     }
 
+    /// The cells of a part, as far as it lies inside.
+    package func part(_ rect: Rect) -> Grid {
+        let part = rect.intersection(bounds)
+        var copy = Grid(size: part.size)
+        for row in 0..<part.rows {
+            let start = (part.row + row) * columns + part.column
+            copy.cells.replaceSubrange(
+                row * part.columns..<(row + 1) * part.columns,
+                with: cells[start..<start + part.columns]
+            )
+        }
+        return copy
+    }
+
     /// Copies another grid into this one, its top left corner at `row`, `column`.
     package mutating func draw(_ other: Grid, row: Int, column: Int) {
         let place = Rect(row: row, column: column, rows: other.rows, columns: other.columns)
@@ -85,10 +99,11 @@ extension Grid {
         for target in part.rowRange {
             splitGlyph(row: target, column: part.column)
             splitGlyph(row: target, column: part.endColumn)
-            for targetColumn in part.columnRange {
-                cells[target * columns + targetColumn] =
-                    other[target - row, targetColumn - column]
-            }
+            let start = (target - row) * other.columns + part.column - column
+            cells.replaceSubrange(
+                target * columns + part.column..<target * columns + part.endColumn,
+                with: other.cells[start..<start + part.columns]
+            )
             blankHalves(row: target, columns: part.columnRange)
         }
     }

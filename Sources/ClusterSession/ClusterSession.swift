@@ -114,15 +114,6 @@ package protocol ClusterSession: Sendable {
         by edit: SpecEdit
     ) async throws(EngineError) -> CommandOutcome
 
-    /// Starts a command in the container of a task, with a terminal of its own.
-    ///
-    /// - Throws: why there is no container to be had here.
-    func openTerminal(
-        in task: TaskID,
-        command: [String],
-        size: TerminalExtent
-    ) async throws(EngineError) -> any ContainerTerminal
-
     /// Unlocks the engine that the session is attached to (LCK-3).
     ///
     /// - Throws: that the key is wrong, or nothing is locked.
@@ -180,14 +171,6 @@ extension ClusterSession {
         by edit: SpecEdit
     ) async throws(EngineError) -> CommandOutcome {
         throw EngineError(status: 501, message: "specs cannot be edited here")
-    }
-
-    package func openTerminal(
-        in task: TaskID,
-        command: [String],
-        size: TerminalExtent
-    ) async throws(EngineError) -> any ContainerTerminal {
-        throw EngineError(status: 501, message: "no command can be started in containers here")
     }
 
     /// A simulated machine is unlocked by name.

@@ -32,6 +32,8 @@ package struct ClusterSnapshot: Sendable {
     package var replay: ReplayStatus?
     /// What the cluster has beside ``store``, which holds only what could be read.
     package var unreadable: [UnreadableObject] = []
+    /// Containers of its nodes that no swarm started, as far as the nodes' engines can be asked.
+    package var singleContainers: [SingleContainerInfo] = []
     /// What to be wary of with the engine attached to, in words for the user.
     package var caution: String?
 

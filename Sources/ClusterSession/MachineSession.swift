@@ -66,17 +66,25 @@ package struct ContainerInfo: Hashable, Sendable {
     /// `starting`, `healthy` or `unhealthy`; `nil` where nobody asks.
     package var health: String?
     package var failingStreak: Int
+    /// Requests it has answered, health probes included.
+    package var requestsServed: Int
+    /// How large its image is.
+    package var imageBytes: Int64
 
     package init(
         createdAt: Moment?,
         startedAt: Moment?,
         health: String?,
-        failingStreak: Int = 0
+        failingStreak: Int = 0,
+        requestsServed: Int = 0,
+        imageBytes: Int64 = 0
     ) {
         self.createdAt = createdAt
         self.startedAt = startedAt
         self.health = health
         self.failingStreak = failingStreak
+        self.requestsServed = requestsServed
+        self.imageBytes = imageBytes
     }
 }
 

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Console
+import EngineClient
 import Localization
 import Theming
 import YAMLText
@@ -21,7 +22,8 @@ package struct ConfigReader {
         "version", "theme", "read-only", "start", "mouse", "hints", "language", "title", "bell",
         "notify", "clipboard", "keys", "aliases", "columns", "plugins", "contexts",
     ]
-    private static let contextKeys = ["theme", "read-only"]
+    private static let contextKeys = ["theme", "read-only", "nodes"]
+    private static let nodeKeys = ["address", "user", "jump", "context"]
     private static let pluginKeys = ["title", "key", "in", "command", "terminal", "changes"]
     /// Words that leave the console, whatever else is configured.
     private static let exits = ["q", "quit", "exit"]
@@ -184,11 +186,70 @@ package struct ConfigReader {
                 switch field.name {
                 case "theme": settings.theme = theme(value)
                 case "read-only": settings.isReadOnly = flag(value, field.name)
+                case "nodes":
+                    for (node, value) in members(of: value, "nodes", among: nil) {
+                        settings.nodes[node.name] = self.node(value, node.name)
+                    }
                 default: break
                 }
             }
             configuration.contexts[key.name] = settings
         }
+    }
+
+    /// The way to a node: its address alone, or what is known of it.
+    private mutating func node(_ value: YAMLElement, _ name: String) -> NodeSettings {
+        var settings = NodeSettings()
+        guard value.members != nil || value.isNull else {
+            settings.address = address(value, name)
+            return settings
+        }
+        for (field, value) in members(of: value, "a node", among: Self.nodeKeys) {
+            switch field.name {
+            case "address": settings.address = address(value, field.name)
+            case "user": settings.user = word(value, field.name)
+            case "jump": settings.jump = word(value, field.name)
+            case "context": settings.context = text(value, field.name)
+            default: break
+            }
+        }
+        let others = [settings.address, settings.user, settings.jump].contains { $0 != nil }
+        if settings.context != nil, others {
+            report(
+                "node \"\(name)\" has a docker context, which brings its own address and user",
+                at: value.place.line
+            )
+        }
+        if name == NodeSettings.everyNode, settings.address != nil || settings.context != nil {
+            report("all nodes cannot have one address: name each", at: value.place.line)
+            (settings.address, settings.context) = (nil, nil)
+        }
+        return settings
+    }
+
+    private mutating func address(_ node: YAMLElement, _ name: String) -> String? {
+        guard let text = text(node, name) else { return nil }
+        do throws(AttachFailure) {
+            if let host = EngineAddress.bareHost(text) {
+                _ = try SSHDestination(host: host)
+            } else {
+                _ = try EngineAddress(text)
+            }
+            return text
+        } catch {
+            report("\(error)", at: node.place.line)
+            return nil
+        }
+    }
+
+    /// One word, which `ssh` must not take for an option.
+    private mutating func word(_ node: YAMLElement, _ name: String) -> String? {
+        guard let text = text(node, name) else { return nil }
+        guard !text.isEmpty, !text.hasPrefix("-"), !text.contains(where: \.isWhitespace) else {
+            report("\"\(text)\" is no \(name)", at: node.place.line)
+            return nil
+        }
+        return text
     }
 
     private mutating func findConflicts() {

@@ -51,6 +51,11 @@ package enum ConfigTemplate {
         #   production:
         #     theme: production
         #     read-only: true
+        #     nodes:                  # where a node is not found by itself; skep reach tests the ways
+        #       worker1: 10.0.0.4     # a host, or a whole address: ssh://ann@worker1, tcp://worker1:2376
+        #       worker2: { user: ann, jump: bastion }
+        #       worker3: { context: worker3 }
+        #       "*": { user: ann }    # all others
 
         """
 }

@@ -10,6 +10,8 @@ package struct UserConfiguration: Hashable, Sendable {
     package struct ContextSettings: Hashable, Sendable {
         package var theme: String?
         package var isReadOnly: Bool?
+        /// The ways to nodes, by their names.
+        package var nodes: [String: NodeSettings] = [:]
 
         package init(theme: String? = nil, isReadOnly: Bool? = nil) {
             self.theme = theme
@@ -41,10 +43,12 @@ package struct UserConfiguration: Hashable, Sendable {
     /// What holds for a context: its own settings first, then those of all.
     package func settings(for context: String) -> ContextSettings {
         let own = contexts[context]
-        return ContextSettings(
+        var settings = ContextSettings(
             theme: own?.theme ?? defaults.theme,
             isReadOnly: own?.isReadOnly ?? defaults.isReadOnly
         )
+        settings.nodes = own?.nodes ?? [:]
+        return settings
     }
 
     package var keymap: Keymap { Keymap(overrides: keys, plugins: plugins) }

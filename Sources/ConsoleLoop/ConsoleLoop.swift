@@ -64,7 +64,8 @@ package struct ConsoleLoop: Sendable {
         var bell = sessions.inbox.makeIterator()
         for start in starts { await sessions.open(start, in: &group) }
         guard sessions.showFirst(in: &group) else { return }
-        show(sessions.tabs, starts.first?.watcher)
+        var drawn = DrawingMemory()
+        show(sessions.tabs, starts.first?.watcher, &drawn)
         while let items = await sessions.inbox.take(&bell) {
             guard sessions.handle(.time(.current), of: nil, in: &group) else { return }
             let bar = sessions.tabs.barStamp
@@ -74,8 +75,8 @@ package struct ConsoleLoop: Sendable {
                     if case .input(let event) = message { sessions.watcher?.typed(event) }
                     if sessions.tabs.isSeen(tab) { pace.record(message) }
                     guard sessions.handle(message, of: tab, in: &group) else { return }
-                case .found(.success(let start), _):
-                    await sessions.open(start, in: &group)
+                case .found(.success(let start), let asker):
+                    await sessions.open(start, for: asker, in: &group)
                     pace.record(.input(.resumed))
                 case .found(.failure(let error), let asker):
                     let words = SafeText(sanitizing: error.message)
@@ -86,15 +87,19 @@ package struct ConsoleLoop: Sendable {
                 }
             }
             if bar != sessions.tabs.barStamp { pace.record(.time(.current)) }
-            if pace.mayDraw(at: .current) { show(sessions.tabs, starts.first?.watcher) }
+            if pace.mayDraw(at: .current) { show(sessions.tabs, starts.first?.watcher, &drawn) }
             alarm.set(pace.earliest(sessions.tabs.nextWake), in: &group)
         }
     }
 }
 
 extension ConsoleLoop {
-    private func show(_ tabs: ConsoleTabs, _ watcher: (any ConsoleWatcher)?) {
-        let grid = view(tabs, size: screen.size)
+    private func show(
+        _ tabs: ConsoleTabs,
+        _ watcher: (any ConsoleWatcher)?,
+        _ drawn: inout DrawingMemory
+    ) {
+        let grid = view(tabs, size: screen.size, keeping: &drawn)
         screen.show(grid)
         screen.show(title: tabs.focused?.model.windowTitle ?? "skep")
         watcher?.showed(grid, theme: tabs.focused?.model.settings.themeName ?? "")

@@ -1,5 +1,5 @@
 import Basics
-import ClusterSession
+package import ClusterSession
 import Console
 import DockerCommands
 import SwarmModel
@@ -36,13 +36,42 @@ struct DockerLineTask {
     }
 }
 
+/// Carries docker lines out that nobody is asked about.
+package struct UnattendedDocker: Sendable {
+    private let runner: DockerLineRunner
+
+    package init(session: any ClusterSession, environment: any ConsoleEnvironment) {
+        let caller = ConsoleCaller(
+            id: OperationID(number: 0),
+            width: 80,
+            environment: environment,
+            inbox: TabInbox(inbox: Inbox(), tab: TabID(number: 0)),
+            answers: nil
+        )
+        runner = DockerLineRunner(session: session, caller: caller, version: "")
+    }
+
+    /// Runs a line to its end.
+    ///
+    /// - Returns: what it has complained of, if it has failed.
+    package func run(_ line: String) async -> String? {
+        let (pieces, status) = await runner.run(line)
+        if status == 0 { return nil }
+        let errors = pieces.filter(\.isError).map(\.text).joined()
+        return errors.isEmpty ? "it ended with \(status)" : errors
+    }
+}
+
 /// The console as the place where docker lines are typed.
 private struct ConsoleCaller: DockerCaller {
     let id: OperationID
     let width: Int
     let environment: any ConsoleEnvironment
     let inbox: TabInbox
-    let answers: AsyncStream<[Int]>
+    /// Where the user's answers come from; `nil` = everything is agreed to.
+    let answers: AsyncStream<[Int]>?
+
+    var machines: [String] { environment.machines }
 
     var folder: String { environment.folder }
 
@@ -76,6 +105,10 @@ private struct ConsoleCaller: DockerCaller {
     func agreed(of plan: CommandPlan) async -> [Int] { await answer(to: .changes(plan)) }
 
     private func answer(to question: DockerQuestion) async -> [Int] {
+        guard let answers else {
+            if case .changes(let plan) = question { return Array(plan.commands.indices) }
+            return [0]
+        }
         inbox.post(.dockerAsks(id, question))
         for await answer in answers { return answer }
         return []

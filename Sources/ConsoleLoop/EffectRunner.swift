@@ -99,8 +99,39 @@ package protocol ConsoleEnvironment: Sendable {
     /// The one file that several Compose files come to.
     func composeConfig(of files: [String]) -> Result<String, EngineError>
 
+    /// Does something for a lesson.
+    ///
+    /// - Returns: why it could not be; `nil` when it was.
+    func carryOut(_ wish: LessonWish) async -> EngineError?
+
+    /// Asks nodes' own engines; `report` gets what they reply until it has ended or is cancelled.
+    func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async
+
+    /// Shows an address in the user's browser, if there is one.
+    func browse(_ address: String)
+
+    /// The lessons that there are, and what was reached of them.
+    func lessons() async -> [LessonEntry]
+
+    /// The machines that are in no swarm until somebody lets them join, by name.
+    var machines: [String] { get }
+
     /// Writes a text where the user finds it.
     func save(_ text: String, to place: SaveDestination) -> SaveOutcome
+}
+
+extension ConsoleEnvironment {
+    package func carryOut(_ wish: LessonWish) async -> EngineError? {
+        EngineError(status: 501, message: "lessons are learned with skep learn")
+    }
+
+    package func lessons() async -> [LessonEntry] { [] }
+
+    package func browse(_ address: String) {}
+
+    package func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async {}
+
+    package var machines: [String] { [] }
 }
 
 /// Carries out what the console wants done; what takes time runs beside the loop.
@@ -113,6 +144,7 @@ struct EffectRunner {
     private var streams: [LogStreamID: Task<Void, Never>] = [:]
     private var forecasts: [ForecastID: Task<Void, Never>] = [:]
     private var plugins: [OperationID: Task<Void, Never>] = [:]
+    private var nodeCalls: [NodeCallID: Task<Void, Never>] = [:]
     private var dockerLines: [OperationID: DockerLineTask] = [:]
     var works: [OperationID: RunningOperation] = [:]
 
@@ -137,6 +169,7 @@ struct EffectRunner {
         for stream in streams.values { stream.cancel() }
         for forecast in forecasts.values { forecast.cancel() }
         for plugin in plugins.values { plugin.cancel() }
+        for call in nodeCalls.values { call.cancel() }
         for work in works.values { work.stop(awaitsStep: false) }
         for line in dockerLines.values { line.task.cancel() }
         defer {
@@ -154,6 +187,7 @@ struct EffectRunner {
         case .suspend: screen.suspend()
         case .redraw: environment.repaint()
         case .copy(let text): screen.copy(text)
+        case .browse(let address): environment.browse(address)
         case .notify(let words): screen.notify(words)
         case .hintsFollowed: environment.endHints()
         case .remember(let memory): warn(of: environment.remember(memory))
@@ -161,6 +195,25 @@ struct EffectRunner {
             inbox.post(.themeChanged(name: name, error: environment.useTheme(name)))
         // Tabs take these themselves.
         case .tab, .quit: break
+
+        case .lesson(let wish):
+            beside(&group) { runner in
+                let refusal = await runner.environment.carryOut(wish)
+                runner.inbox.post(.snapshot(await runner.session.snapshot()))
+                let words = refusal.map { SafeText(sanitizing: $0.message) }
+                runner.inbox.post(.lesson(.carriedOut(wish, refusal: words)))
+            }
+
+        case .listLessons:
+            beside(&group) { runner in
+                runner.inbox.post(.lesson(.listed(await runner.environment.lessons())))
+            }
+
+        case .askNodes(let call, let id):
+            nodeCalls[id] = Task { [environment, inbox] in
+                await environment.ask(call) { inbox.post(.nodes(id, $0)) }
+            }
+        case .stopAsking(let id): nodeCalls.removeValue(forKey: id)?.cancel()
 
         case .openLogs(let request, let id): open(request, as: id)
         case .closeLogs(let id): streams.removeValue(forKey: id)?.cancel()

@@ -16,7 +16,9 @@ struct FramePace {
     /// Whether to draw now; if so, counts the frame as drawn.
     mutating func mayDraw(at now: WallTime) -> Bool {
         // A wake without a message means that ages or fading marks moved on.
-        guard isUrgent || now - lastFrame >= ConsoleLoop.frameInterval else {
+        let passed = now - lastFrame
+        // A clock that was set back must not hold the picture until it is as late again.
+        guard isUrgent || passed >= ConsoleLoop.frameInterval || passed < .zero else {
             isDue = true
             return false
         }

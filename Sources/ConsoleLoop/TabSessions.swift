@@ -31,9 +31,18 @@ struct TabSessions {
     }
 
     /// Opens a tab and shows it, with what its cluster is like now.
-    mutating func open(_ start: ConsoleStart, in group: inout DiscardingTaskGroup) async {
+    ///
+    /// - Parameters:
+    ///   - start: what it begins with.
+    ///   - asker: the tab that has asked for it.
+    ///   - group: what runs beside the loop.
+    mutating func open(
+        _ start: ConsoleStart,
+        for asker: TabID? = nil,
+        in group: inout DiscardingTaskGroup
+    ) async {
         let snapshot = await start.session.snapshot()
-        let (id, effects) = tabs.open(start.settings)
+        let (id, effects) = tabs.open(start.settings, for: asker)
         let own = TabInbox(inbox: inbox, tab: id)
         places[id] = Place(
             start: start,

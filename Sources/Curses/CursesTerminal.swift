@@ -19,8 +19,8 @@ struct CursesTerminal {
     private var decoder = KeyDecoder()
     /// What the terminal shows now; `nil` when everything must be drawn.
     private var shown: Grid?
-    /// What it draws with, as far as frames are sent by us.
-    private var drawingPen = TerminalPen()
+    /// Writes frames where the terminal reads control sequences as xterm does; else ncurses does.
+    private var writer: FrameWriter?
     /// The last frame as it came.
     private var latest: Grid?
 
@@ -40,7 +40,15 @@ struct CursesTerminal {
             hasDefaults: cn_has_default_colors(),
             define: { cn_define_pair($0, $1, $2) }
         )
-        pens = Pens(theme: theme, depth: setup.depth, numbering: setup.numbering)
+        let styles = CellStyles(theme: theme, depth: setup.depth)
+        pens = Pens(styles, numbering: setup.numbering)
+        if cn_reads_as_xterm() {
+            writer = FrameWriter(
+                styles: styles,
+                glyphs: glyphs,
+                erasesInColor: cn_erases_in_color()
+            )
+        }
         adoptBackground()
     }
 
@@ -61,7 +69,9 @@ struct CursesTerminal {
     }
 
     mutating func use(_ theme: Theme) {
-        pens = Pens(theme: theme, depth: depth, numbering: numbering)
+        let styles = CellStyles(theme: theme, depth: depth)
+        pens = Pens(styles, numbering: numbering)
+        writer?.use(styles)
         adoptBackground()
         shown = nil
     }
@@ -108,12 +118,12 @@ struct CursesTerminal {
     }
 
     private mutating func putPenAway() {
-        let words = drawingPen.putAway()
-        if !words.isEmpty { cn_transmit(words) }
+        if let bytes = writer?.putPenAway() { cn_transmit_bytes(bytes, bytes.count) }
     }
 
     mutating func enter() {
         cn_enter()
+        adoptBackground()
         adopt(size)
     }
 
@@ -147,6 +157,24 @@ extension CursesTerminal {
     mutating func draw(_ frame: Grid) {
         latest = frame
         let grid = fitted(frame)
+        if writer == nil { drawByCurses(grid) } else { write(grid) }
+        shown = grid
+    }
+
+    private mutating func write(_ grid: Grid) {
+        if shown == nil {
+            // ncurses knows how to clear this terminal, and has nothing else to show on it. It
+            // believes that no pen is on, whose background the terminal would clear with.
+            cn_transmit("\u{1B}[m")
+            cn_forget()
+            cn_flush()
+            writer?.forget()
+        }
+        let bytes = writer?.bytes(from: shown ?? Grid(size: grid.size), to: grid) ?? []
+        cn_transmit_bytes(bytes, bytes.count)
+    }
+
+    private mutating func drawByCurses(_ grid: Grid) {
         let diff = GridDiff(from: shown, to: grid)
         guard !diff.isEmpty else { return }
         for run in diff.runs { draw(run, of: grid) }
@@ -155,22 +183,7 @@ extension CursesTerminal {
         } else if diff.cursorMoved || shown == nil {
             cn_hide_cursor()
         }
-        shown = grid
-        flush()
-    }
-
-    /// Sends what has changed, with as little for pens as can be.
-    private mutating func flush() {
-        var held: UnsafeMutablePointer<UInt8>?
-        var count = 0
-        guard cn_flush_captured(&held, &count) else { return cn_flush() }
-        guard let held else { return }
-        defer { free(held) }
-        let bytes = SGROptimizer.thrifty(
-            Array(UnsafeBufferPointer(start: held, count: count)),
-            pen: &drawingPen
-        )
-        cn_transmit_bytes(bytes, bytes.count)
+        cn_flush()
     }
 
     /// A frame made for another size, cut or filled to the size there is now.

@@ -1,9 +1,9 @@
 import Cells
 
 /// Splits a glyph into what ncurses can put: a character with its marks, one or two columns wide.
-struct GlyphPieces {
+struct GlyphPieces: Sendable {
     /// Columns of a scalar as the C library counts them; -1 when it does not know it.
-    let width: (UInt32) -> Int
+    let width: @Sendable (UInt32) -> Int
     /// Whether only ASCII can be shown.
     let isASCIIOnly: Bool
 

@@ -46,15 +46,13 @@ enum ColorNumbering {
 
 /// The pens of a theme on this terminal; colour pairs are made when first needed.
 struct Pens {
-    private let depth: ColorDepth
+    private let styles: CellStyles
     private let numbering: ColorNumbering
-    private let styles: [ResolvedStyle]
     private var pens: [UInt64: Pen] = [:]
 
-    init(theme: Theme, depth: ColorDepth, numbering: ColorNumbering) {
-        self.depth = depth
+    init(_ styles: CellStyles, numbering: ColorNumbering) {
+        self.styles = styles
         self.numbering = numbering
-        styles = StyleRole.allCases.map { theme.style(for: $0, depth: depth) }
     }
 
     /// The pen for a cell's look.
@@ -66,10 +64,7 @@ struct Pens {
     }
 
     private func make(for cell: Cell, pairs: inout ColorPairs) -> Pen {
-        var style = styles[Int(cell.slot.rawValue)]
-        style.attributes.formUnion(cell.attributes)
-        if let index = cell.foreground { style.foreground = depth.nearest(to: .palette(index)) }
-        if let index = cell.background { style.background = depth.nearest(to: .palette(index)) }
+        let style = styles.style(of: cell)
         let background = numbering.number(of: style.background)
         let pair = pairs.pair(
             foreground: numbering.number(of: style.foreground),

@@ -65,6 +65,8 @@ struct TerminalThread {
             terminal.leave()
             resume()
         } else if received.contains(UInt8(ascii: "W")) {
+            // It may have been smaller for a moment only, and the terminal have cut what it showed.
+            terminal.forget()
             adoptSize()
         }
     }

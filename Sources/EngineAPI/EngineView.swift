@@ -1,5 +1,6 @@
 package import Basics
 package import ClusterSession
+package import Machines
 package import SwarmModel
 package import SwarmStore
 
@@ -17,6 +18,8 @@ package struct EngineView: Sendable {
     package let isLocked: Bool
     /// Why its engine cannot read the swarm's state now; `nil` = it can.
     package let readingRefusal: EngineError?
+    /// What the machine has by itself; `nil` where nobody runs it.
+    package var engine: MachineEngine?
     /// How the answers are to look.
     package var form = APIForm.newest
     /// The JSON of what has not changed since it was listed.
@@ -44,6 +47,10 @@ package struct EngineView: Sendable {
     }
 
     package var store: Store { snapshot.store }
+    /// What the machine has by itself: what every engine has, at least.
+    package var own: MachineEngine {
+        engine ?? MachineEngine(machine: machine, seed: 0, now: epoch)
+    }
     package var epoch: WallTime { snapshot.epoch }
     /// Where the versions of its objects are from.
     var timeLine: TimeLine { TimeLine(era: snapshot.era, epoch: epoch) }

@@ -154,7 +154,15 @@ extension Route {
             ServedCall("POST /containers/{name}/attach") { .stream(.attach($0)) },
             ServedCall("POST /containers/{name}/resize") { .container(.resize($0)) },
             ServedCall("POST /containers/{name}/exec") { .exec(.create(container: $0)) },
-            ServedCall("DELETE /containers/{name}") { .container(.remove($0)) },
+            ServedCall("GET /containers/{name}/changes") { .container(.changes($0)) },
+            ServedCall("GET /containers/{name}/export") { .container(.export($0)) },
+            ServedCall("GET /containers/{name}/archive") { .container(.files($0)) },
+            ServedCall("HEAD /containers/{name}/archive") { .container(.fileStatus($0)) },
+            ServedCall("PUT /containers/{name}/archive") { .container(.putFiles($0)) },
+            // A link has a slash in its name.
+            ServedCall("DELETE /containers/{name}", slashes: true) { .container(.remove($0)) },
+            ServedCall("POST /commit", .container(.commit)),
+            ServedCall("POST /build", .stream(.build)),
 
             ServedCall("POST /exec/{name}/start") { .exec(.start($0)) },
             ServedCall("POST /exec/{name}/resize") { .exec(.resize($0)) },
@@ -163,6 +171,9 @@ extension Route {
             ServedCall("GET /images/json", .image(.list)),
             ServedCall("POST /images/create", .stream(.pull)),
             ServedCall("POST /images/prune", .image(.prune)),
+            ServedCall("POST /images/load", .image(.load)),
+            ServedCall("GET /images/get", .image(.save)),
+            ServedCall("GET /images/{name}/get", slashes: true) { .image(.saveOne($0)) },
             ServedCall("GET /images/{name}/json", slashes: true) { .image(.inspect($0)) },
             ServedCall("GET /images/{name}/history", slashes: true) { .image(.history($0)) },
             ServedCall("POST /images/{name}/tag", slashes: true) { .image(.tag($0)) },
@@ -172,7 +183,14 @@ extension Route {
             },
 
             ServedCall("GET /plugins", .reading(.plugins)),
+            ServedCall("POST /plugins/create", .change(.createPlugin)),
             ServedCall("GET /plugins/{name}/json", slashes: true) { .reading(.plugin($0)) },
+            ServedCall("POST /plugins/{name}/enable", slashes: true) { .change(.enablePlugin($0)) },
+            ServedCall("POST /plugins/{name}/disable", slashes: true) {
+                .change(.disablePlugin($0))
+            },
+            ServedCall("POST /plugins/{name}/set", slashes: true) { .change(.setPlugin($0)) },
+            ServedCall("DELETE /plugins/{name}", slashes: true) { .change(.removePlugin($0)) },
         ]
         + ContainerAct.allCases.map { act in
             ServedCall("POST /containers/{name}/\(act.rawValue)") { .container(.act(act, $0)) }

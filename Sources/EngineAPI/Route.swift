@@ -8,6 +8,32 @@ package enum Route: Hashable, Sendable {
     case image(Image)
     case stream(Stream)
 
+    /// Whether it is about what one machine has by itself.
+    package var concernsMachine: Bool {
+        switch self {
+        case .container, .exec, .image, .swarm(.info): true
+        case .stream(let call):
+            switch call {
+            case .events, .serviceLogs, .taskLogs: false
+            default: true
+            }
+        case .reading(let call):
+            switch call {
+            case .networks, .network, .volumes, .volume, .plugins, .plugin: true
+            default: false
+            }
+        case .change(let call):
+            switch call {
+            case .createNetwork, .removeNetwork, .pruneNetworks, .createVolume, .removeVolume,
+                .pruneVolumes, .createPlugin, .enablePlugin, .disablePlugin, .setPlugin,
+                .removePlugin:
+                true
+            default: false
+            }
+        case .swarm: false
+        }
+    }
+
     /// What is answered from the cluster as it is.
     package enum Reading: Hashable, Sendable {
         case ping, version, authenticate
@@ -31,6 +57,8 @@ package enum Route: Hashable, Sendable {
         case createConfig, updateConfig(String), removeConfig(String)
         case createNetwork, removeNetwork(String), pruneNetworks
         case createVolume, removeVolume(String), pruneVolumes
+        case createPlugin, enablePlugin(String), disablePlugin(String), setPlugin(String)
+        case removePlugin(String)
     }
 
     /// What a machine does with the swarm as a whole.
@@ -43,6 +71,8 @@ package enum Route: Hashable, Sendable {
         case create, remove(String), prune, resize(String)
         case act(ContainerAct, String)
         case connect(network: String), disconnect(network: String)
+        case changes(String), export(String), commit
+        case files(String), fileStatus(String), putFiles(String)
     }
 
     /// What is done to a container that exists.
@@ -58,6 +88,7 @@ package enum Route: Hashable, Sendable {
     package enum Image: Hashable, Sendable {
         case list, inspect(String), history(String), remove(String), tag(String), prune
         case usage
+        case save, saveOne(String), load
     }
 
     /// What is answered bit by bit.
@@ -65,6 +96,16 @@ package enum Route: Hashable, Sendable {
         case events
         case serviceLogs(String), taskLogs(String), containerLogs(String)
         case statistics(String), wait(String), attach(String)
-        case pull
+        case pull, build
+    }
+
+    /// Whether whole files are sent along, so that there may be much of it.
+    package var takesFiles: Bool {
+        switch self {
+        case .stream(.pull), .stream(.build), .image(.load), .container(.putFiles),
+            .change(.createPlugin):
+            true
+        default: false
+        }
     }
 }

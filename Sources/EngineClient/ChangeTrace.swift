@@ -112,8 +112,14 @@ private struct SpecChange {
     func isIn(_ spec: JSONValue) -> Bool {
         if spec.applying(changeFrom: before, to: after).saysTheSame(as: spec) { return true }
         guard let wanted = try? after.decoded(ServiceSpec.self),
-            let old = try? before.decoded(ServiceSpec.self), wanted != old
+            let old = try? before.decoded(ServiceSpec.self), !Self.areSame(old, wanted),
+            let found = try? spec.decoded(ServiceSpec.self)
         else { return false }
-        return (try? spec.decoded(ServiceSpec.self)) == wanted
+        return Self.areSame(found, wanted)
+    }
+
+    /// Whether managers take both for the same: they write out what a client leaves to them.
+    private static func areSame(_ one: ServiceSpec, _ other: ServiceSpec) -> Bool {
+        one == other || SpecDifference.between(one, other).isEmpty
     }
 }

@@ -14,6 +14,8 @@ package struct EngineTarget: Hashable, Sendable {
     package var tls: TLSMaterial?
     /// What `ssh` is started with, and where it is found.
     package var environment: [String: String]
+    /// Which machine's engine is to answer, where one skep serves those of all its machines.
+    package var machine: String?
 
     package init(
         address: EngineAddress,
@@ -28,7 +30,7 @@ package struct EngineTarget: Hashable, Sendable {
     }
 
     /// The engine of another manager, reached the same way; `nil` where there is no such way.
-    func on(host: String) -> EngineTarget? {
+    package func on(host: String) -> EngineTarget? {
         guard let other = address.on(host: host) else { return nil }
         var target = self
         target.address = other

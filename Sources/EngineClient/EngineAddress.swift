@@ -9,7 +9,17 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
     /// By way of the `ssh` program and `docker system dial-stdio` on the other side.
     case ssh(SSHDestination)
 
-    static let standard = EngineAddress.socket(path: "/var/run/docker.sock")
+    package enum Kind: Hashable, Sendable { case socket, tcp, ssh }
+
+    package var kind: Kind {
+        switch self {
+        case .socket: .socket
+        case .tcp: .tcp
+        case .ssh: .ssh
+        }
+    }
+
+    package static let standard = EngineAddress.socket(path: "/var/run/docker.sock")
     static let usualPort = 2_375
 
     /// Reads an address as the docker command does: `unix://PATH`, `tcp://HOST:PORT`, `HOST:PORT` or
@@ -85,6 +95,14 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
         guard !port.isEmpty else { return (String(host), nil) }
         guard let number = Int(port), (1...65_535).contains(number) else { return nil }
         return (String(host), number)
+    }
+
+    /// The host of a text that names no more than that; `nil` for an engine's address.
+    package static func bareHost(_ text: String) -> String? {
+        guard !text.contains("/"), let place = hostAndPort(text), place.port == nil else {
+            return nil
+        }
+        return place.host
     }
 
     /// The same way to another manager of the swarm; `nil` where there is none, as for a socket.

@@ -72,8 +72,9 @@ enum EngineCommand: Sendable {
             self = Self.labeling("/configs/\(id)", version, labels)
         case .removeConfig(let id): self = .request(EngineRequest(.delete, "/configs/\(id)"))
         case .attachNetwork, .detachNetwork, .removeTask, .removeVolume, .removeContainer,
-            .stopContainer, .signalContainer, .createVolume, .addNode, .joinSwarm, .leaveSwarm,
-            .unlockSwarm, .forceNewCluster, .fault, .sendRequests, .request:
+            .stopContainer, .signalContainer, .changeFiles, .createVolume, .addNode, .joinSwarm,
+            .leaveSwarm, .unlockSwarm, .forceNewCluster, .fault, .sendRequests, .request,
+            .reportReplica:
             self = .impossible(Self.simulationOnly)
         }
     }

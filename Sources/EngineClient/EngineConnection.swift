@@ -17,6 +17,8 @@ package struct EngineConnection: Sendable {
     let relay: SSHRelay?
     /// How connections that are not for calls are made, too.
     let way: EngineWay
+    /// What it is in use for; all copies share it.
+    let use = ConnectionUse()
     private(set) var version = EngineVersion.oldest
     /// How long an ordinary call may take; a manager without a leader answers after 20 s.
     var limit = Self.patience
@@ -131,8 +133,26 @@ package struct EngineConnection: Sendable {
             + " at most: use a newer skep before you change anything"
     }
 
+    /// The same way for calls that are given up after a few seconds.
+    package var quick: EngineConnection {
+        var other = self
+        other.limit = min(limit, Self.quickPatience)
+        return other
+    }
+
+    /// Since when nobody has used it; `nil` while somebody does.
+    package var idleSince: ContinuousClock.Instant? { calls.isBusy ? nil : use.idleSince }
+
+    /// Somebody is about to use it.
+    package func keepOpen() { use.note(hasFailed: false) }
+
+    /// Whether the last call never came to an answer.
+    package var hasFailed: Bool { use.hasFailed }
+
     /// How long calls may take from now on.
-    mutating func give(_ time: Duration) { limit = .nanoseconds(Int64(time / .nanoseconds(1))) }
+    package mutating func give(_ time: Duration) {
+        limit = .nanoseconds(Int64(time / .nanoseconds(1)))
+    }
 
     package func close() async {
         await calls.close()
@@ -151,12 +171,14 @@ extension EngineConnection {
     /// The head and body of a request that takes HTTP off its connection.
     func upgradeHead(_ request: EngineRequest) throws -> [UInt8] {
         let body = try request.body.map { Array(try OrderedJSON.compact($0).utf8) } ?? []
-        let lines = [
-            "\(request.method.rawValue) \(pathPrefix)/v\(version)\(request.target) HTTP/1.1",
-            "Host: docker",
-            "User-Agent: skep", "Connection: Upgrade", "Upgrade: tcp",
-            "Content-Type: application/json", "Content-Length: \(body.count)", "", "",
-        ]
+        let machine = target.machine.map { ["\(Self.machineHeader): \($0)"] } ?? []
+        let lines =
+            [
+                "\(request.method.rawValue) \(pathPrefix)/v\(version)\(request.target) HTTP/1.1",
+                "Host: docker",
+                "User-Agent: skep", "Connection: Upgrade", "Upgrade: tcp",
+                "Content-Type: application/json", "Content-Length: \(body.count)",
+            ] + machine + ["", ""]
         return Array(lines.joined(separator: "\r\n").utf8) + body
     }
 }
@@ -176,6 +198,7 @@ extension EngineConnection {
         do {
             let answer = try await send(request, patience: limit)
             let bytes = try await answer.bytes(atMost: Self.largestAnswer)
+            use.note(hasFailed: false)
             guard (200..<400).contains(answer.status) else {
                 throw Self.refusal(answer.status, bytes)
             }
@@ -183,6 +206,7 @@ extension EngineConnection {
         } catch let refusal as EngineError {
             throw DeliveryFailure(error: refusal, leavesDoubt: refusal.isLossOfLeader)
         } catch {
+            use.note(hasFailed: !(error is CancellationError))
             let words = "the engine at \(target.address) cannot be reached: \(words(for: error))"
             throw DeliveryFailure(
                 error: EngineError(status: 0, message: words),
@@ -205,6 +229,7 @@ extension EngineConnection {
         } catch let refusal as EngineError {
             throw refusal
         } catch {
+            use.note(hasFailed: !(error is CancellationError))
             throw EngineError(status: 0, message: words(for: error))
         }
     }
@@ -233,16 +258,21 @@ extension EngineConnection {
         return "docker"
     }
 
+    /// By which a skep that serves all of its machines is told whose engine is meant.
+    private static let machineHeader = "Skep-Node"
+
     private func head(_ method: HTTPMethod, _ path: String) -> HTTPRequestHead {
-        HTTPRequestHead(
+        var headers: HTTPHeaders = ["Host": hostHeader, "User-Agent": "skep"]
+        if let machine = target.machine { headers.add(name: Self.machineHeader, value: machine) }
+        return HTTPRequestHead(
             version: .http1_1,
             method: method,
             uri: pathPrefix + path,
-            headers: ["Host": hostHeader, "User-Agent": "skep"]
+            headers: headers
         )
     }
 
-    private static func refusal(_ status: Int, _ body: [UInt8]) -> EngineError {
+    static func refusal(_ status: Int, _ body: [UInt8]) -> EngineError {
         let words =
             (try? JSONValue(bytes: body))?["message"]?.text
             ?? String(decoding: body.prefix(2_000), as: UTF8.self)

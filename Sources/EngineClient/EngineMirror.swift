@@ -13,8 +13,14 @@ struct EngineMirror: Sendable {
     private(set) var store: Store
     /// The node of the engine that is asked: volumes are that node's.
     var ownNode: NodeID? {
-        didSet { if ownNode != oldValue { bytes[.list(.volumes)] = nil } }
+        didSet {
+            if ownNode == oldValue { return }
+            bytes[.list(.volumes)] = nil
+            bytes[.list(.containers)] = nil
+        }
     }
+    /// Containers of that node that no swarm started.
+    private(set) var singleContainers: [SingleContainerInfo] = []
     /// What the last lists were, byte for byte: equal bytes need no reading.
     private var bytes: [EngineRead: [UInt8]] = [:]
     private var counts: [ServiceID: EngineServiceCounts] = [:]
@@ -51,6 +57,7 @@ struct EngineMirror: Sendable {
         case .list(.secrets): try merge(secrets: answer)
         case .list(.configs): try merge(configs: answer)
         case .list(.volumes): try merge(volumes: answer)
+        case .list(.containers): try merge(containers: answer)
         case .list(.tasks): difference.isThere = try merge(tasks: answer)
         case .tasksOf(let ids):
             let known = ids.flatMap { store.tasks(of: $0) }.map(\.id)
@@ -160,6 +167,14 @@ struct EngineMirror: Sendable {
         for volume in volumes { store.create(volume) }
         // Nobody follows a mirror's changes.
         _ = store.takeChanges()
+    }
+
+    mutating func merge(containers bytes: [UInt8]) throws {
+        let listed = try JSONValue(bytes: bytes).elements
+        singleContainers =
+            ownNode.map { node in
+                listed.compactMap { SingleContainerInfo($0, on: node) }
+            } ?? []
     }
 
     private static func volume(_ value: JSONValue, on node: NodeID) -> Volume? {

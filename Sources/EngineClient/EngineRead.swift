@@ -3,7 +3,7 @@ import SwarmModel
 
 /// The lists that a session keeps up to date.
 enum EngineList: CaseIterable, Hashable, Sendable {
-    case cluster, nodes, services, networks, secrets, configs, volumes, tasks
+    case cluster, nodes, services, networks, secrets, configs, volumes, containers, tasks
 
     /// Docker's word for one object of it.
     var word: String {
@@ -15,6 +15,7 @@ enum EngineList: CaseIterable, Hashable, Sendable {
         case .secrets: "secret"
         case .configs: "config"
         case .volumes: "volume"
+        case .containers: "container"
         case .tasks: "task"
         }
     }
@@ -40,6 +41,13 @@ enum EngineRead: Hashable, Sendable {
         case .list(.configs): EngineRequest(.get, "/configs")
         // Those of the engine's own node: no engine knows of the others'.
         case .list(.volumes): EngineRequest(.get, "/volumes")
+        // Those that no swarm started, again of that node alone.
+        case .list(.containers):
+            EngineRequest(
+                .get,
+                "/containers/json",
+                query: [(name: "all", value: "1"), EngineRequest.filters(["is-task": ["false"]])]
+            )
         case .list(.tasks): EngineRequest(.get, "/tasks")
         case .tasksOf(let ids): Self.filtered("/tasks", "service", ids.map(\.description))
         case .tasksOn(let ids): Self.filtered("/tasks", "node", ids.map(\.description))

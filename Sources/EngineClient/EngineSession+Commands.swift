@@ -102,7 +102,7 @@ extension EngineSession {
         }
         let object: JSONValue
         do { object = try JSONValue(bytes: bytes) } catch { throw .unreadable(error) }
-        let found = UInt64(object["Version"]?["Index"]?.integer ?? 0)
+        let found = UInt64(clamping: object["Version"]?["Index"]?.integer ?? 0)
         if let version, version != found { throw .outOfSequence }
         return (found, object)
     }

@@ -35,7 +35,7 @@ extension EngineSession {
                 differs = differs || difference.isThere
             } catch {
                 guard generation == self.generation, !isClosed else { return }
-                if error.status != 0, read == .list(.volumes) {
+                if error.status != 0, read == .list(.volumes) || read == .list(.containers) {
                     // Whoever guards the engine may keep them to itself: the swarm is seen without.
                     schedule.wasRead(read, at: start, took: .zero, differs: false)
                     continue

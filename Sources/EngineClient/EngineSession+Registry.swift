@@ -23,7 +23,7 @@ extension EngineSession {
         return try await resolve(reference, as: credentials)
     }
 
-    private var logins: RegistryLogins { RegistryLogins(environment: attached.environment) }
+    var logins: RegistryLogins { RegistryLogins(environment: attached.environment) }
 
     /// Asks the image's registry by way of the engine, which may reach others than this machine.
     ///

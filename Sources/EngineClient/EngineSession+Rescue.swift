@@ -4,6 +4,10 @@ import SwarmStore
 
 // What happens while the engine does not answer.
 extension EngineSession {
+    /// How the reason begins for which a manager does not answer that was made a worker.
+    package static let demotedWords =
+        "the engine is no manager any more: attach to one that is"
+
     /// Reading failed: it is tried again, ever more seldom, and elsewhere.
     func fail(_ error: EngineError) {
         schedule.failed(at: .now)
@@ -27,7 +31,7 @@ extension EngineSession {
     private static func words(for error: EngineError) -> String {
         if error.message.contains("needs to be unlocked") { return EngineStanding.lockedWords }
         if error.message.contains("not a swarm manager") {
-            return "the engine is no manager any more: attach to one that is"
+            return demotedWords
         }
         if error.message.contains("not part of a swarm") { return "the engine has left its swarm" }
         return error.message

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 package import ClusterSession
 import Forecasting
 import FoundationEssentials
@@ -90,6 +90,11 @@ package actor EngineSession: ClusterSession {
         events = Task { await followEvents() }
     }
 
+    /// The way to the engine in use, and the node that it is; `nil` as long as nobody has told.
+    package var engine: (connection: EngineConnection, node: NodeID?) {
+        (connection, mirror.ownNode)
+    }
+
     // MARK: - The session's face
 
     package func snapshot() async -> ClusterSnapshot { current }
@@ -123,6 +128,7 @@ package actor EngineSession: ClusterSession {
         )
         snapshot.forecasts = .estimate
         snapshot.unreadable = mirror.unreadable
+        snapshot.singleContainers = mirror.singleContainers
         snapshot.caution = connection.caution
         snapshot.lostContact = trouble.map {
             LostContact(since: lastContact, reason: $0 + searchWords)

@@ -1,40 +1,138 @@
-package import Basics
+import Basics
 package import ClusterSession
 import NIOCore
+import NIOPosix
 package import SwarmModel
 import SwarmStore
+
+/// A command to be started in a container, with what `docker exec` says of it.
+package struct ExecWish: Hashable, Sendable {
+    package var command: [String]
+    /// `NAME=VALUE`.
+    package var environment: [String] = []
+    /// Empty = as the container has it.
+    package var user = ""
+    package var folder = ""
+    package var isPrivileged = false
+    package var hasTerminal = false
+    package var takesInput = false
+    /// Whether nobody waits for what it writes.
+    package var isDetached = false
+
+    package init(_ command: [String]) { self.command = command }
+
+    /// - Source: API-9.
+    fileprivate var json: JSONValue {
+        [
+            "AttachStdin": .bool(takesInput && !isDetached), "AttachStdout": .bool(!isDetached),
+            "AttachStderr": .bool(!isDetached), "Tty": .bool(hasTerminal),
+            "Cmd": JSONValue(command), "Env": JSONValue(environment), "User": .string(user),
+            "WorkingDir": .string(folder), "Privileged": .bool(isPrivileged),
+        ]
+    }
+}
+
+extension EngineRequest {
+    /// Starts a command that the engine has made ready.
+    static func start(
+        _ exec: String,
+        isDetached: Bool = false,
+        hasTerminal: Bool = false
+    ) -> EngineRequest {
+        EngineRequest(
+            .post,
+            "/exec/\(exec)/start",
+            body: ["Detach": .bool(isDetached), "Tty": .bool(hasTerminal)]
+        )
+    }
+}
 
 /// A command in a container of the engine, over a connection that HTTP was taken off.
 ///
 /// - Source: API-9.
-final class EngineTerminal: ContainerTerminal {
-    let output: AsyncStream<[UInt8]>
+package final class EngineTerminal: Sendable {
+    typealias Pieces = NIOAsyncSequenceProducer<
+        [UInt8], NIOAsyncSequenceProducerBackPressureStrategies.HighLowWatermark, TerminalReader
+    >
+
+    private let pieces: Pieces
     private let channel: any Channel
     private let connection: EngineConnection
     private let exec: String
 
     fileprivate init(
-        _ output: AsyncStream<[UInt8]>,
+        _ pieces: Pieces,
         _ channel: any Channel,
         _ connection: EngineConnection,
         _ exec: String
     ) {
-        self.output = output
+        self.pieces = pieces
         self.channel = channel
         self.connection = connection
         self.exec = exec
     }
 
-    func type(_ bytes: [UInt8]) async {
+    /// Hands on what it writes, no faster than that is taken; without a terminal in ``LogFrames``.
+    ///
+    /// - Parameter take: whether it wants more.
+    package func read(_ take: @Sendable ([UInt8]) async -> Bool) async {
+        for await piece in pieces { guard await take(piece) else { return } }
+    }
+
+    /// The same, kept until it is taken: for brief answers; to be asked for once.
+    package var output: AsyncStream<[UInt8]> {
+        let (stream, feed) = AsyncStream.makeStream(of: [UInt8].self)
+        Task { [pieces] in
+            for await piece in pieces { feed.yield(piece) }
+            feed.finish()
+        }
+        return stream
+    }
+
+    /// What was typed.
+    package func type(_ bytes: [UInt8]) async {
         try? await channel.writeAndFlush(ByteBuffer(bytes: bytes))
     }
 
-    func resize(to size: TerminalExtent) async {
+    /// Tells the command that there is nothing more to read; what it writes still comes.
+    package func endInput() async { try? await channel.close(mode: .output) }
+
+    package func resize(to size: TerminalExtent) async {
         let query = [(name: "h", value: "\(size.rows)"), (name: "w", value: "\(size.columns)")]
         _ = try? await connection.send(EngineRequest(.post, "/exec/\(exec)/resize", query: query))
     }
 
-    func close() async { try? await channel.close() }
+    /// Hangs up.
+    package func close() async { try? await channel.close() }
+
+    /// How the command ended, once its output has.
+    ///
+    /// - Throws: ``EngineError``: nobody tells, or it still runs.
+    package func exitCode() async throws(EngineError) -> Int32 {
+        // The output may end a moment before the command does.
+        for _ in 0..<20 {
+            let answer = try await connection.send(EngineRequest(.get, "/exec/\(exec)/json"))
+            let state = try? JSONValue(bytes: answer)
+            if state?["Running"]?.flag != true, let code = state?["ExitCode"]?.integer {
+                return Int32(truncatingIfNeeded: code)
+            }
+            do { try await Task.sleep(for: .milliseconds(50)) } catch { break }
+        }
+        throw EngineError(status: 0, message: "the connection ended before the command did")
+    }
+}
+
+/// What the reader of a terminal tells the connection that it comes from.
+struct TerminalReader: NIOAsyncSequenceProducerDelegate {
+    fileprivate enum Sign: Sendable { case wantsMore }
+
+    fileprivate let channel: any Channel
+
+    func produceMore() {
+        channel.triggerUserOutboundEvent(Sign.wantsMore, promise: nil)
+    }
+
+    func didTerminate() { channel.close(promise: nil) }
 }
 
 extension EngineConnection {
@@ -43,102 +141,196 @@ extension EngineConnection {
         in container: String,
         command: [String],
         size: TerminalExtent
-    ) async throws(EngineError) -> any ContainerTerminal {
-        let wish: JSONValue = [
-            "AttachStdin": true, "AttachStdout": true, "AttachStderr": true, "Tty": true,
-            "Cmd": JSONValue(command), "Env": ["TERM=xterm-256color"],
-        ]
+    ) async throws(EngineError) -> EngineTerminal {
+        var wish = ExecWish(command)
+        wish.environment = ["TERM=xterm-256color"]
+        (wish.hasTerminal, wish.takesInput) = (true, true)
+        let terminal = try await start(wish, in: container)
+        await terminal.resize(to: size)
+        return terminal
+    }
+
+    /// Starts a command in a container.
+    ///
+    /// - Throws: ``EngineError``: why it was not; one that the container lacks ends with 127 instead.
+    package func start(
+        _ wish: ExecWish,
+        in container: String
+    ) async throws(EngineError) -> EngineTerminal {
+        let exec = try await prepare(wish, in: container)
+        let (pieces, channel) = try await hijack(.start(exec, hasTerminal: wish.hasTerminal))
+        return EngineTerminal(pieces, channel, self, exec)
+    }
+
+    /// Starts a command that nobody listens to.
+    package func startDetached(
+        _ wish: ExecWish,
+        in container: String
+    ) async throws(EngineError) {
+        let exec = try await prepare(wish, in: container)
+        _ = try await send(.start(exec, isDetached: true, hasTerminal: wish.hasTerminal))
+    }
+
+    /// Has the engine make a command ready; returns the id by which it is started.
+    func prepare(
+        _ wish: ExecWish,
+        in container: String
+    ) async throws(EngineError) -> String {
         let path = "/containers/\(container)/exec"
-        let answer = try await send(EngineRequest(.post, path, body: wish))
+        let answer = try await send(EngineRequest(.post, path, body: wish.json))
         guard let exec = (try? JSONValue(bytes: answer))?["Id"]?.text else {
             throw EngineError(status: 0, message: "the engine did not say which command it started")
         }
-        let start = EngineRequest(
-            .post,
-            "/exec/\(exec)/start",
-            body: ["Detach": false, "Tty": true]
-        )
-        let (stream, channel) = try await hijack(start)
-        let terminal = EngineTerminal(stream, channel, self, exec)
-        await terminal.resize(to: size)
-        return terminal
+        return exec
     }
 
     /// Sends a request and takes HTTP off the connection: what comes back are bytes.
     private func hijack(
         _ request: EngineRequest
-    ) async throws(EngineError) -> (AsyncStream<[UInt8]>, any Channel) {
-        let (stream, pieces) = AsyncStream.makeStream(of: [UInt8].self)
+    ) async throws(EngineError) -> (EngineTerminal.Pieces, any Channel) {
+        let loop = MultiThreadedEventLoopGroup.singleton.any()
+        let begun = loop.makePromise(of: EngineTerminal.Pieces.self)
         do {
-            let head = try upgradeHead(request)
+            let (head, patience) = (try upgradeHead(request), limit)
             let channel = try await way.connect { channel in
                 try channel.pipeline.syncOperations.addHandler(
-                    HijackHandler(head: head, pieces: pieces)
+                    HijackHandler(head: head, patience: patience, begun: begun)
                 )
             }
-            return (stream, channel)
+            let pieces = try await begun.futureResult.get()
+            use.openTerminal()
+            channel.closeFuture.whenComplete { [use] _ in use.closeTerminal() }
+            return (pieces, channel)
+        } catch let refusal as EngineError {
+            throw refusal
         } catch {
-            pieces.finish()
+            begun.fail(error)
+            use.note(hasFailed: true)
             throw EngineError(status: 0, message: words(for: error))
         }
     }
 }
 
-/// Sends the head, passes over the answer's head, and hands on what follows.
-private final class HijackHandler: ChannelInboundHandler {
+/// Sends the head, reads the answer's head, and hands on what follows.
+private final class HijackHandler: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
+    typealias OutboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
     private static let longestHead = 64 << 10
-    private let head: [UInt8]
-    private let pieces: AsyncStream<[UInt8]>.Continuation
-    private var waiting: [UInt8]? = []
+    /// Pieces that wait for their reader, before the other side has to wait.
+    private static let waitingPieces = 8...64
 
-    init(head: [UInt8], pieces: AsyncStream<[UInt8]>.Continuation) {
+    private let head: [UInt8]
+    private let patience: TimeAmount
+    private let begun: EventLoopPromise<EngineTerminal.Pieces>
+    private var pieces: EngineTerminal.Pieces.Source?
+    private var waiting: [UInt8] = []
+    private var isReaderBusy = false
+    private var isReadWaiting = false
+
+    init(
+        head: [UInt8],
+        patience: TimeAmount,
+        begun: EventLoopPromise<EngineTerminal.Pieces>
+    ) {
         self.head = head
-        self.pieces = pieces
+        self.patience = patience
+        self.begun = begun
     }
 
     func channelActive(context: ChannelHandlerContext) {
         context.writeAndFlush(wrapOutboundOut(ByteBuffer(bytes: head)), promise: nil)
+        context.eventLoop.assumeIsolated().scheduleTask(in: patience) {
+            if self.pieces == nil { self.fail(HTTPFailure.silent, context) }
+        }
         context.fireChannelActive()
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let bytes = Array(unwrapInboundIn(data).readableBytesView)
-        guard var head = waiting else {
-            pieces.yield(bytes)
+        guard pieces == nil else { return yield(bytes, context) }
+        waiting += bytes
+        guard let end = waiting.firstRange(of: Array("\r\n\r\n".utf8)) else {
+            if waiting.count > Self.longestHead { fail(HTTPFailure.tooLong, context) }
             return
         }
-        head += bytes
-        waiting = head
-        guard let end = head.firstRange(of: Array("\r\n\r\n".utf8)) else {
-            if head.count > Self.longestHead { context.close(promise: nil) }
+        let status = String(decoding: waiting.prefix { $0 != 13 }, as: UTF8.self)
+            .split(separator: " ").dropFirst().first.flatMap { Int($0) }
+        guard let status, status == 101 || status == 200 else {
+            // A refusal is a short text, which comes with the head or right after it.
+            let body = Array(waiting[end.upperBound...])
+            if (try? JSONValue(bytes: body)) != nil {
+                fail(EngineConnection.refusal(status ?? 0, body), context)
+            }
             return
         }
-        waiting = nil
-        let rest = Array(head[end.upperBound...])
-        if !rest.isEmpty { pieces.yield(rest) }
+        begin(context)
+        let rest = Array(waiting[end.upperBound...])
+        waiting = []
+        if !rest.isEmpty { yield(rest, context) }
     }
 
-    func channelInactive(context: ChannelHandlerContext) { pieces.finish() }
+    private func begin(_ context: ChannelHandlerContext) {
+        let made = EngineTerminal.Pieces.makeSequence(
+            elementType: [UInt8].self,
+            backPressureStrategy: .init(
+                lowWatermark: Self.waitingPieces.lowerBound,
+                highWatermark: Self.waitingPieces.upperBound
+            ),
+            finishOnDeinit: true,
+            delegate: TerminalReader(channel: context.channel)
+        )
+        pieces = made.source
+        begun.succeed(made.sequence)
+    }
 
-    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+    private func yield(_ bytes: [UInt8], _ context: ChannelHandlerContext) {
+        switch pieces?.yield(bytes) {
+        case .stopProducing: isReaderBusy = true
+        case .dropped: context.close(promise: nil)
+        case .produceMore, nil: break
+        }
+    }
+
+    private func fail(_ error: any Error, _ context: ChannelHandlerContext) {
+        begun.fail(error)
         context.close(promise: nil)
+    }
+
+    func channelInactive(context: ChannelHandlerContext) {
+        if pieces == nil {
+            let end = waiting.firstRange(of: Array("\r\n\r\n".utf8))
+            let error = end.map { EngineConnection.refusal(0, Array(waiting[$0.upperBound...])) }
+            begun.fail(error ?? HTTPFailure.closed)
+        }
+        pieces?.finish()
+        context.fireChannelInactive()
+    }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) { fail(error, context) }
+
+    // MARK: - The reader's pace
+
+    func read(context: ChannelHandlerContext) {
+        if isReaderBusy { isReadWaiting = true } else { context.read() }
+    }
+
+    func triggerUserOutboundEvent(
+        context: ChannelHandlerContext,
+        event: Any,
+        promise: EventLoopPromise<Void>?
+    ) {
+        if event is TerminalReader.Sign {
+            isReaderBusy = false
+            if isReadWaiting { context.read() }
+            isReadWaiting = false
+        }
+        promise?.succeed()
     }
 }
 
 extension EngineSession {
-    package func openTerminal(
-        in task: TaskID,
-        command: [String],
-        size: TerminalExtent
-    ) async throws(EngineError) -> any ContainerTerminal {
-        try checkContact()
-        let container = try ownContainer(of: task, "the task")
-        return try await connection.openTerminal(in: container, command: command, size: size)
-    }
-
     package func changeSpec(
         of reference: ObjectReference,
         version: UInt64,

@@ -80,6 +80,14 @@ final class HTTPConnections: Sendable {
         }
     }
 
+    /// Whether an answer is still under way.
+    var isBusy: Bool {
+        state.withLock { state in
+            let idle = Set(state.idle.map { ObjectIdentifier($0) })
+            return state.open.contains { !idle.contains($0.key) && $0.value.isActive }
+        }
+    }
+
     /// Ends all calls, and refuses others.
     func close() async {
         let channels = state.withLock { state in

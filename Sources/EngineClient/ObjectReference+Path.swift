@@ -11,6 +11,7 @@ extension ObjectReference {
         case .secret(let id): "/secrets/\(id)"
         case .config(let id): "/configs/\(id)"
         case .volume(let name, _): "/volumes/\(EngineRequest.escaped(name))"
+        case .container(let id, _): "/containers/\(id)/json"
         case .stack, .image: nil
         }
     }

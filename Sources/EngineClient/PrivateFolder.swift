@@ -9,6 +9,8 @@ package enum PrivateFolder {
     package static func make(for use: String) -> String? {
         var template = Array("/tmp/skep-\(use)-XXXXXX".utf8CString)
         guard mkdtemp(&template) != nil else { return nil }
+        // Somebody may be making a socket just now, and have changed the program's mask for it.
+        chmod(template, 0o700)
         return String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }
 }

@@ -7,7 +7,8 @@ import SwarmModel
 /// moved in the list of services, makes the tasks of that service due; those of services on their
 /// way are read every 150 ms, ever more seldom while nothing moves. The list of services, which is
 /// small, is read every 400 ms, the nodes and the swarm itself every 5 s, and everything once a
-/// minute. Volumes are read when an event tells of one, once a second at most. Services whose tasks
+/// minute. Volumes, and containers that no swarm started, are read when an event tells of one, once a
+/// second at most. Services whose tasks
 /// are replaced so quickly that their number need not be seen to move are looked at in turn
 /// (``FastRestartingServices``). A slow engine is asked less often: each kind of
 /// question takes up a fraction of its time at most.
@@ -40,6 +41,9 @@ struct ReadSchedule: Sendable {
     /// When volumes that an event told of are read; `nil` = none was told of.
     private var volumesDue: Instant?
     private var volumesFrom: Instant
+    /// The same for containers that no swarm started.
+    private var containersDue: Instant?
+    private var containersFrom: Instant
     /// Before this, not all tasks are asked for again.
     private var allTasksFrom: Instant
     private var pauseUntil: Instant?
@@ -54,6 +58,7 @@ struct ReadSchedule: Sendable {
         quick = FastRestartingServices(now: now)
         allTasksFrom = now
         volumesFrom = now
+        containersFrom = now
         fullDue = now + Self.fullPace
     }
 
@@ -65,7 +70,7 @@ struct ReadSchedule: Sendable {
         if !marked.isEmpty { return .now }
         if hasTooMany { return max(tasksDue, allTasksFrom) }
         if !touched.isEmpty || !shaken.isEmpty { return .now }
-        let seldom = min(fullDue, volumesDue ?? fullDue)
+        let seldom = min(fullDue, volumesDue ?? fullDue, containersDue ?? fullDue)
         let lists = min(servicesDue, nodesDue, seldom, quick.next ?? fullDue)
         return isOnItsWay ? min(lists, tasksDue) : lists
     }
@@ -85,6 +90,7 @@ struct ReadSchedule: Sendable {
         if fullDue <= now { readEverything() }
         if servicesDue <= now { marked.insert(.services) }
         if let volumesDue, volumesDue <= now { marked.insert(.volumes) }
+        if let containersDue, containersDue <= now { marked.insert(.containers) }
         if nodesDue <= now { marked.formUnion([.nodes, .cluster]) }
         if hasTooMany, allTasksFrom <= now, tasksDue <= now { marked.insert(.tasks) }
         if marked.contains(.tasks) { fullDue = max(fullDue, now + Self.fullPace) }
@@ -123,6 +129,9 @@ struct ReadSchedule: Sendable {
             case .volumes:
                 volumesFrom = start + max(Self.volumesPace, took * 20)
                 volumesDue = nil
+            case .containers:
+                containersFrom = start + max(Self.volumesPace, took * 20)
+                containersDue = nil
             case .tasks:
                 allTasksFrom = start + took * 10
                 touched = []
@@ -198,7 +207,10 @@ struct ReadSchedule: Sendable {
             volumesDue = max(now, volumesFrom)
         // Health checks run commands all the time.
         case "container" where !news.action.hasPrefix("exec_"):
-            guard let id = ServiceID(news.service) else { return false }
+            guard let id = ServiceID(news.service) else {
+                containersDue = max(now, containersFrom)
+                return true
+            }
             touch(id, at: now)
         default: return false
         }

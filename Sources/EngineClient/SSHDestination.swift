@@ -10,6 +10,24 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
     package var port: Int?
     /// A socket on the other side, instead of the one that its `docker` takes.
     package var socket: String?
+    /// Hosts on the way there, as `ssh -J` takes them.
+    package var jump: String?
+
+    /// Somebody on a host, by whatever name `ssh` knows it.
+    ///
+    /// - Throws: ``AttachFailure`` for what `ssh` would take for an option, or a shell for
+    ///   more than a word: nodes name themselves, and a `ProxyCommand` may be told the name.
+    package init(host: String, user: String? = nil) throws(AttachFailure) {
+        let isWord = host.utf8.allSatisfy { $0 > 0x20 && !Self.shellSigns.contains($0) }
+        guard !host.isEmpty, isWord, !host.hasPrefix("-"), user?.hasPrefix("-") != true else {
+            throw Self.refusal("\"\(host)\" is no host")
+        }
+        self.host = host
+        self.user = user
+    }
+
+    /// What shells give a meaning; only newer versions of `ssh` refuse such names themselves.
+    private static let shellSigns = Set("'`\"$\\;&<>|(){}".utf8)
 
     /// Reads what follows `ssh://`.
     init(_ rest: String) throws(AttachFailure) {
@@ -70,14 +88,49 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
     }
 
     /// What `ssh` is started with: never a question, host keys as the user's settings have them.
-    var arguments: [String] {
-        var words = ["-o", "BatchMode=yes", "-o", "ConnectTimeout=10", "-T"]
+    ///
+    /// - Parameters:
+    ///   - master: the socket of the connection that all share; `nil` as the user's settings say.
+    ///   - address: what the other side carries the bytes on to; `nil` = to its engine.
+    /// - Returns: the words after the program's name.
+    func arguments(sharedBy master: String? = nil, toward address: String? = nil) -> [String] {
+        var words = ["-o", "BatchMode=yes", "-o", "ConnectTimeout=10"]
+        if let master {
+            // Whoever is cut off is noticed, and nothing outlives a program that was killed for long.
+            words += [
+                "-o", "ControlMaster=auto", "-o", "ControlPath=\(master)", "-o",
+                "ControlPersist=60",
+                "-o", "ServerAliveInterval=5", "-o", "ServerAliveCountMax=2",
+            ]
+        }
+        if let address { return words + ["-T", "-W", address] + place }
+        words += ["-T"] + place + ["docker"]
+        if let socket { words += ["--host", Self.quoted("unix://" + socket)] }
+        return words + ["system", "dial-stdio"]
+    }
+
+    /// What asks `ssh` for the settings that hold for this host.
+    var settingsArguments: [String] { ["-G"] + place }
+
+    /// What ends the connection that all share.
+    func endArguments(of master: String) -> [String] {
+        ["-o", "ControlPath=\(master)", "-O", "exit"] + place
+    }
+
+    private var place: [String] {
+        var words: [String] = []
+        if let jump { words += ["-J", jump] }
         if let user { words += ["-l", user] }
         if let port { words += ["-p", "\(port)"] }
         // An address in brackets is bare to ssh.
-        words += ["--", host.filter { $0 != "[" && $0 != "]" }, "docker"]
-        if let socket { words += ["--host", Self.quoted("unix://" + socket)] }
-        return words + ["system", "dial-stdio"]
+        return words + ["--", host.filter { $0 != "[" && $0 != "]" }]
+    }
+
+    /// What a user types to see for themselves what `ssh` says: `ssh -p 2222 ann@node4`.
+    package var typed: String {
+        let options = (jump.map { "-J \($0) " } ?? "") + (port.map { "-p \($0) " } ?? "")
+        let name = (user.map { $0 + "@" } ?? "") + host.filter { $0 != "[" && $0 != "]" }
+        return "ssh \(options)\(name)"
     }
 
     /// One word to the shell on the other side, which gets all of them in one line.

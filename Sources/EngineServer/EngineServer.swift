@@ -1,17 +1,10 @@
 package import ClusterSession
 package import EngineAPI
+import Machines
 import NIOCore
 import NIOPosix
 import SwarmModel
 import TLS
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 /// Serves the Engine API over a cluster session, on as many sockets as are asked for.
 package actor EngineServer {
@@ -20,10 +13,13 @@ package actor EngineServer {
         package var address: ListenAddress
         /// A host name; `nil` = a manager's engine that can help.
         package var machine: String?
+        /// Whether clients there may only look: nothing is changed, and no command run.
+        package var isReadOnly: Bool
 
-        package init(_ address: ListenAddress, machine: String? = nil) {
+        package init(_ address: ListenAddress, machine: String? = nil, isReadOnly: Bool = false) {
             self.address = address
             self.machine = machine
+            self.isReadOnly = isReadOnly
         }
     }
 
@@ -81,8 +77,16 @@ package actor EngineServer {
             await stop()
             throw error
         }
-        following = Task { [feed, session] in await feed.follow(session) }
+        following = Task { [feed, session] in
+            async let machines: Void = Self.follow(session as? any EngineSource, feed)
+            await feed.follow(session)
+            await machines
+        }
         return addresses
+    }
+
+    private static func follow(_ source: (any EngineSource)?, _ feed: EngineEventFeed) async {
+        if let source { await feed.follow(source) }
     }
 
     /// Stops listening, closes all connections and takes the sockets away.
@@ -123,8 +127,11 @@ package actor EngineServer {
                         let handler = try TLSHandler(secured)
                         try channel.pipeline.syncOperations.addHandler(handler)
                     }
-                    try Connection.equip(channel, count, limits, brief: brief) {
-                        await endpoint.answer($0)
+                    try Connection.equip(channel, count, limits, brief: brief) { request in
+                        if listener.isReadOnly, !request.isLook {
+                            return .reply(.failure(.readOnly))
+                        }
+                        return await endpoint.answer(request)
                     }
                 }
             }
@@ -132,15 +139,9 @@ package actor EngineServer {
         case .unix(let path):
             let file = try SocketFile(path)
             files.append(file)
-            // The socket must not be open to others even for a moment.
-            let mask = umask(0o177)
-            defer { umask(mask) }
             channels.append(
-                try await bound(listener.address) {
-                    try await bootstrap.bind(unixDomainSocketPath: path).get()
-                }
+                try await bound(listener.address) { try await file.bind(bootstrap) }
             )
-            chmod(path, 0o600)
             return listener.address
         case .tcp(let host, let port):
             let reusing = bootstrap.serverChannelOption(
@@ -165,4 +166,16 @@ package actor EngineServer {
             throw .refused(address: address.description, reason: "\(error)")
         }
     }
+}
+
+extension APIRequest {
+    /// Whether it asks for nothing but an answer.
+    fileprivate var isLook: Bool { ["GET", "HEAD"].contains(method) && !wantsUpgrade }
+}
+
+extension EngineError {
+    fileprivate static let readOnly = EngineError(
+        status: 403,
+        message: "this cluster is only looked at here: nothing can be changed or run"
+    )
 }

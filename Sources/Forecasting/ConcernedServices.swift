@@ -20,8 +20,10 @@ struct ConcernedServices {
         case .updateNode(let id, _, let spec): add(id, becoming: spec)
         case .removeNode(let id, _), .leaveSwarm(let id, _), .forceNewCluster(let id): addTasks(id)
         case .removeContainer(let id), .removeTask(let id), .stopContainer(let id, _),
-            .signalContainer(let id, _):
+            .signalContainer(let id, _), .changeFiles(let id, _):
             if let task = store.task(id) { ids.insert(task.serviceID) }
+        case .reportReplica(let report):
+            if let task = store.task(report.task) { ids.insert(task.serviceID) }
         case .addNode, .joinSwarm, .unlockSwarm: addThoseThatMayGain()
         case .fault(let fault): add(fault)
         case .createService, .createNetwork, .removeNetwork, .attachNetwork, .detachNetwork,

@@ -157,7 +157,7 @@ struct ForecastRecord {
         }
         if Self.isRefused(after) { waiting.insert(after.id) } else { waiting.remove(after.id) }
         if after.state == .failed || after.state == .rejected, change.before?.state != after.state {
-            let place = Place(service: after.serviceID, place: after.place)
+            let place = place(of: after)
             failures[place, default: 0] += 1
             let began = after.milestones.running ?? after.status.timestamp
             let run = max(.zero, after.status.timestamp - began)
@@ -176,8 +176,7 @@ struct ForecastRecord {
         if world.store.nodes.contains(where: { $0.role != $0.spec.role }) { return true }
         return travelling.contains { id in
             guard let task = last.task(id) else { return false }
-            return failures[Place(service: task.serviceID, place: task.place), default: 0]
-                < Self.failuresMaximum
+            return failures[place(of: task), default: 0] < Self.failuresMaximum
         }
     }
 
@@ -257,21 +256,17 @@ struct ForecastRecord {
         at end: Moment,
         goesOn: Bool
     ) -> [Forecast.Replica] {
-        let places = Set(first.places(of: service)).union(last.places(of: service))
+        let places = places(of: service, in: first).union(places(of: service, in: last))
         return places.sorted().compactMap { place in
-            let old = Self.wanted(first.tasks(of: service, in: place))
-            let tasks = last.tasks(of: service, in: place)
-            let new = Self.wanted(tasks)
+            let before = tasks(of: service, in: place, first)
+            let tasks = tasks(of: service, in: place, last)
+            let (old, new) = (Self.wanted(before), Self.wanted(tasks))
             if let old, let new, old.id == new.id, old.state == new.state, old.nodeID == new.nodeID
             {
-                return nil
+                return failure(beside: new, tasks, in: Place(service: service, place: place))
             }
             guard let shown = new ?? old ?? tasks.last else { return nil }
-            if old == nil, new == nil,
-                tasks.last?.id == first.tasks(of: service, in: place).last?.id
-            {
-                return nil
-            }
+            if old == nil, new == nil, tasks.last?.id == before.last?.id { return nil }
             return Forecast.Replica(
                 service: service,
                 place: place,
@@ -290,13 +285,58 @@ struct ForecastRecord {
         }
     }
 
+    /// Where the old task stays, since none that was to take over from it came up.
+    private func failure(
+        beside task: SwarmTask,
+        _ all: [SwarmTask],
+        in place: Place
+    ) -> Forecast.Replica? {
+        guard failures[place] != nil, let failed = all.last(where: \.hasEndedBadly) else {
+            return nil
+        }
+        return Forecast.Replica(
+            service: place.service,
+            place: place.place,
+            name: name(of: task),
+            from: nil,
+            to: nil,
+            outcome: .failing(failed.status.error),
+            after: nil
+        )
+    }
+
+    private func place(of task: SwarmTask) -> Place {
+        guard task.jobIteration != nil, task.slot == 0, let node = task.nodeID,
+            last.service(task.serviceID)?.spec.mode == .globalJob
+        else { return Place(service: task.serviceID, place: task.place) }
+        return Place(service: task.serviceID, place: .node(node))
+    }
+
+    /// The places of a service; of a global job, whose tasks all have slot 0, its nodes.
+    private func places(of service: ServiceID, in store: Store) -> Set<TaskSlot> {
+        guard store.service(service)?.spec.mode == .globalJob else {
+            return Set(store.places(of: service))
+        }
+        return Set(store.tasks(of: service).compactMap { $0.nodeID.map(TaskSlot.node) })
+    }
+
+    private func tasks(of service: ServiceID, in place: TaskSlot, _ store: Store) -> [SwarmTask] {
+        guard case .node(let node) = place, store.service(service)?.spec.mode == .globalJob else {
+            return store.tasks(of: service, in: place)
+        }
+        return store.tasks(of: service).filter { $0.nodeID == node }
+    }
+
     /// The newest task of a place that is wanted.
     private static func wanted(_ tasks: [SwarmTask]) -> SwarmTask? {
         tasks.last { $0.desiredState <= .complete && !$0.isDead } ?? nil
     }
 
     private func name(of task: SwarmTask) -> String {
-        guard case .node(let node) = task.place else { return task.rowName }
+        let isGlobalJob = last.service(task.serviceID)?.spec.mode == .globalJob
+        guard let node = task.nodeID, isGlobalJob || task.place == .node(node) else {
+            return "\(task.serviceName).\(task.slot)"
+        }
         let host = (last.node(node) ?? first.node(node))?.displayName ?? node.description
         return "\(task.serviceName) on \(host)"
     }
@@ -309,7 +349,7 @@ struct ForecastRecord {
         goesOn: Bool
     ) -> Forecast.Replica.Outcome {
         if let failed = failures[place], failed >= Self.failuresMaximum || task == nil {
-            let errors = all.filter { $0.state == .failed || $0.state == .rejected }
+            let errors = all.filter(\.hasEndedBadly)
             // One that runs no longer than those before it did will end as they have.
             let ran = task.map { end - $0.status.timestamp } ?? .zero
             let isAlive = task?.state == .running && ran > (longestRuns[place] ?? .zero) * 2
@@ -324,6 +364,10 @@ struct ForecastRecord {
         let words = task.status.error.isEmpty ? task.status.message : task.status.error
         return .waiting(words)
     }
+}
+
+extension SwarmTask {
+    fileprivate var hasEndedBadly: Bool { state == .failed || state == .rejected }
 }
 
 /// How many replicas of a service run, over time.

@@ -14,6 +14,9 @@ struct ObservedStarts {
     private static let unseenRun = Duration.milliseconds(500)
     /// What managers and agents need to pass a task on, which a World does of its own.
     private static let passing = Duration.milliseconds(200)
+    /// What containers end with that were told to (SIGTERM), or whose machine stopped under them:
+    /// that says nothing of their image.
+    private static let endsFromOutside: Set<Int32> = [143, 255]
 
     private struct Start {
         let created: Moment
@@ -108,7 +111,9 @@ struct ObservedStarts {
             let running = task.milestones.running ?? task.status.timestamp
             fate.longestRun = max(fate.longestRun, now - running)
         case .failed, .complete:
-            guard let container = task.status.container else { return }
+            guard let container = task.status.container,
+                !Self.endsFromOutside.contains(container.exitCode)
+            else { return }
             // When it began to run was perhaps not seen: it was soon after the start, then.
             let began = task.milestones.running ?? task.milestones.starting
             let time = began.map { ended - $0 } ?? Self.unseenRun

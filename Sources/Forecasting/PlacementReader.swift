@@ -114,7 +114,7 @@ package struct PlacementReader {
         on node: Node,
         _ task: SwarmTask
     ) -> Duration? {
-        let holders = store.tasks(on: node.id).filter { $0.id != task.id && $0.isLive }
+        let holders = holders(on: node, beside: task)
         let stopping = holders.filter { $0.desiredState > .complete }
         let staying = holders.filter { $0.desiredState <= .complete }
         guard !stopping.isEmpty, node.status.state == .ready else { return nil }
@@ -138,6 +138,13 @@ package struct PlacementReader {
             let grace = stopping.spec.value.container.stopGracePeriod ?? Self.standardGrace
             return max(.zero, grace - (store.now - stopping.meta.updatedAt))
         }.max()
+    }
+
+    /// Tasks that take room on a node; a global one that waits for it is bound to it, but has none.
+    private func holders(on node: Node, beside task: SwarmTask) -> [SwarmTask] {
+        store.tasks(on: node.id).filter { other in
+            other.id != task.id && other.isLive && other.state >= .assigned
+        }
     }
 
     /// moby: `defaultStopTimeout` in daemon/container, for specs that name none.
@@ -193,7 +200,7 @@ package struct PlacementReader {
 
     private func port(on node: Node, _ task: SwarmTask) -> String {
         let wanted = Self.hostPorts(of: task)
-        for other in store.tasks(on: node.id) where other.id != task.id && other.isLive {
+        for other in holders(on: node, beside: task) {
             if let shared = Self.hostPorts(of: other).first(where: { wanted.contains($0) }) {
                 let isStopping = other.desiredState > .complete
                 return "\(shared) is \(other.rowName)'s" + (isStopping ? ", which is stopping" : "")
@@ -210,8 +217,7 @@ package struct PlacementReader {
     /// What is short: what is asked for, and what is left on the node.
     private func shortage(on node: Node, _ task: SwarmTask) -> String {
         let wanted = task.spec.value.resources.reservations
-        let others = store.tasks(on: node.id).filter { $0.id != task.id && $0.isLive }
-        let left = Self.left(on: node, beside: others)
+        let left = Self.left(on: node, beside: holders(on: node, beside: task))
         if wanted.nanoCPUs > left.nanoCPUs {
             return "asks \(Self.cores(wanted.nanoCPUs)) CPU, \(Self.cores(left.nanoCPUs)) left"
         }

@@ -23,9 +23,10 @@ extension ClusterHost {
             topology: topology
         )
         snapshot.loadBalancers = world.loadBalancers
-        snapshot.forecasts = .exact
+        snapshot.forecasts = hasRealReplicas ? .estimate : .exact
         snapshot.era = era
-        snapshot.earliest = earliestMoment
+        snapshot.earliest = hasRealReplicas ? nil : earliestMoment
+        snapshot.singleContainers = singleContainers
         return snapshot
     }
 

@@ -11,6 +11,7 @@ extension ClusterHost {
 
     /// Goes on by one step, and stands still again.
     package func step(_ step: ClockStep) throws(EngineError) {
+        try requireOwnTime()
         var clock = snapshot().clock
         if !clock.isPaused {
             clock.isPaused = true

@@ -1,3 +1,4 @@
+import Agents
 package import Basics
 package import ClusterSession
 package import SwarmModel
@@ -22,6 +23,8 @@ package actor ClusterHost {
     package nonisolated let isNew: Bool
     /// What was found wrong when the cluster was opened; words for the user.
     package nonisolated let notes: [String]
+    /// Whether a runtime runs the replicas, instead of chance.
+    package nonisolated let hasRealReplicas: Bool
 
     let clock: any HostClock
     var keeper: JournalKeeper
@@ -32,7 +35,16 @@ package actor ClusterHost {
     private var pending: [RequestID: CheckedContinuation<Answer, Never>] = [:]
     var publisher = Publisher()
     var readers = LogReaders()
+    /// Who waits for the clock to be set otherwise.
+    var sleepers = LogReaders()
+    /// What the machines' engines have beside the swarm.
+    nonisolated let board = EngineBoard()
+    nonisolated let engines: EngineHosts
     var topologyReading = TopologyCache()
+    /// Who runs the replicas, where that is for real.
+    private(set) var replicas: ReplicaHost?
+    /// Up to where a runtime may have been told what is wanted.
+    private var markedOrders: UInt64 = 0
     private var history: WorldHistory
     /// Grows whenever an earlier moment becomes the present.
     private(set) var era: UInt64 = 0
@@ -59,6 +71,7 @@ package actor ClusterHost {
         let opened = try Opened(configuration, epoch: clock.wallTime)
         let host = ClusterHost(opened, configuration, clock)
         await host.rearm()
+        await host.engines.comeUp(EngineGround(host))
         return host
     }
 
@@ -67,6 +80,7 @@ package actor ClusterHost {
         identity = recovery.identity
         isNew = recovery.isNew
         notes = recovery.notes
+        hasRealReplicas = recovery.world.agents.replicas == .runtime
         self.clock = clock
         world = recovery.world
         sequence = recovery.sequence
@@ -79,6 +93,7 @@ package actor ClusterHost {
         )
         secrets = SecretSealing(place: opened.keyPlace)
         keeper = JournalKeeper(opened, at: clock.now)
+        engines = EngineHosts(configuration.engineFiles, board)
     }
 
     deinit { alarm?.task.cancel() }
@@ -173,6 +188,7 @@ package actor ClusterHost {
 
     /// Pauses, resumes or changes the pace of the cluster's clock.
     package func setClock(_ state: ClockState) throws(EngineError) {
+        try requireOwnTime()
         guard VirtualClock.speeds.contains(state.speed) else {
             throw EngineError(
                 status: 400,
@@ -183,6 +199,7 @@ package actor ClusterHost {
         catchUp()
         virtualClock.change(to: state, at: clock.now)
         changed()
+        sleepers.wakeAll()
     }
 
     /// Lets the cluster's time leap ahead; everything that is due meanwhile is done now.
@@ -193,6 +210,7 @@ package actor ClusterHost {
         virtualClock.fallBack(to: target, at: clock.now)
         keeper.timePassed(to: world.now, at: clock.now, mustMark: true)
         changed()
+        sleepers.wakeAll()
     }
 
     /// Does what is due.
@@ -204,7 +222,7 @@ package actor ClusterHost {
         let present = virtualClock.moment(at: start)
         var effects: [Effect] = []
         var isBusy = false
-        let edition = world.edition
+        let edition = newsEdition
         while let due = world.nextDeadline, due <= present {
             isBusy = true
             effects += world.apply(.timePassed, at: due)
@@ -215,12 +233,25 @@ package actor ClusterHost {
         }
         lastLook = start
         // Managers that only talk among themselves are no news.
-        guard isBusy, edition != world.edition || !effects.isEmpty else { return }
+        guard isBusy, edition != newsEdition || !effects.isEmpty else { return }
         publisher.record()
         noteHistory(at: start)
         keeper.timePassed(to: world.now, at: start, mustMark: !effects.isEmpty)
         deliver(effects)
     }
+
+    /// Grows with whatever somebody has to be told of: readers, or the runtime.
+    private var newsEdition: UInt64 { world.edition &+ world.agents.orderEdition }
+
+    /// Has what a runtime is told now happen again after a crash.
+    func markOrders() {
+        guard markedOrders != world.agents.orderEdition else { return }
+        markedOrders = world.agents.orderEdition
+        keeper.timePassed(to: world.now, at: clock.now, mustMark: true)
+    }
+
+    /// Lets a runtime run the replicas from now on.
+    func use(_ replicas: ReplicaHost?) { self.replicas = replicas }
 
     /// Notes that the cluster is not what it was, and sees to it that others learn of it.
     private func changed() {
@@ -272,6 +303,11 @@ package actor ClusterHost {
 
     // MARK: - Other time lines
 
+    /// The moment before the last thing that was done since a moment; `nil` if nothing was.
+    package func beforeLastDeed(since start: Moment) -> Moment? {
+        history.beforeLastDeed(since: start)
+    }
+
     /// The earliest moment that the cluster can go back to.
     package var earliestMoment: Moment { history.earliest }
 
@@ -283,6 +319,7 @@ package actor ClusterHost {
     /// - Returns: where the other time line is kept; `nil` for a cluster in memory.
     /// - Throws: that the moment is too long ago, or cannot be written.
     package func branch(at moment: Moment) async throws(EngineError) -> String? {
+        try requireOwnTime()
         while keeper.isSaving {
             await keeper.settle()
         }
@@ -341,6 +378,7 @@ package actor ClusterHost {
         for id in pending.keys.sorted() where id > number {
             pending.removeValue(forKey: id)?.resume(returning: .failure(.undone))
         }
+        sleepers.wakeAll()
         history.cut(at: other, sequence: number, time: clock.now)
         world = other
         sequence = number
@@ -399,6 +437,10 @@ package actor ClusterHost {
     /// Saves the cluster and lets go of its folder; whoever waits for an answer is refused.
     package func close() async {
         guard !isClosed else { return }
+        await replicas?.leave()
+        replicas = nil
+        await engines.close()
+        guard !isClosed else { return }
         catchUp()
         isClosed = true
         rearm()
@@ -407,6 +449,7 @@ package actor ClusterHost {
         for (_, continuation) in waiting { continuation.resume(returning: .failure(.closed)) }
         publisher.finish()
         readers.wakeAll()
+        sleepers.wakeAll()
         _ = world.apply(.timePassed, at: now)
         await keeper.close(world, sequence: sequence)
     }

@@ -20,11 +20,19 @@ package struct HostConfiguration: Sendable {
     package var catalog: ImageCatalog
     package var preloadsImages = false
     package var links = LinkDefaults()
+    /// Who runs the replicas; a folder that keeps a cluster of the other kind is refused.
+    package var replicas = ReplicaSource.simulation
 
     package init(storage: Storage, name: String, seed: UInt64, catalog: ImageCatalog) {
         self.storage = storage
         self.name = name
         self.seed = seed
         self.catalog = catalog
+    }
+
+    /// Where the machines' engines are kept; `nil` = nowhere.
+    var engineFiles: EngineFiles? {
+        guard case .folder(let folder) = storage else { return nil }
+        return EngineFiles(folder: folder.path + "/engines")
     }
 }

@@ -9,15 +9,32 @@ extension HostSession {
     package func forecast(_ request: ForecastRequest) async throws(EngineError) -> Forecast {
         let (world, moment) = await host.worldAndMoment()
         return await Self.lookAhead { mustStop in
-            Forecaster.forecast(request, in: world, at: moment, basis: .exact, mustStop: mustStop)
+            Forecaster.forecast(
+                request,
+                in: world.withoutRuntime,
+                at: moment,
+                basis: basis(.exact),
+                mustStop: mustStop
+            )
         }
     }
 
     package func rehearse(_ script: any ForecastScript) async throws(EngineError) -> Forecast {
         let (world, moment) = await host.worldAndMoment()
         return await Self.lookAhead { mustStop in
-            Forecaster.play(script, in: world, at: moment, basis: .rehearsal, mustStop: mustStop)
+            Forecaster.play(
+                script,
+                in: world.withoutRuntime,
+                at: moment,
+                basis: basis(.rehearsal),
+                mustStop: mustStop
+            )
         }
+    }
+
+    /// How long real replicas need for their steps is not known.
+    private func basis(_ usual: Forecast.Basis) -> Forecast.Basis {
+        host.hasRealReplicas ? .estimate : usual
     }
 
     package func placement(

@@ -15,7 +15,9 @@ extension HostSession: MachineSession {
                 createdAt: facts.createdAt,
                 startedAt: facts.startedAt,
                 health: facts.health == .none ? nil : facts.health.rawValue,
-                failingStreak: facts.failingStreak
+                failingStreak: facts.failingStreak,
+                requestsServed: facts.requestsServed,
+                imageBytes: facts.imageBytes
             )
         }
         return MachineInfo(

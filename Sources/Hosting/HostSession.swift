@@ -26,6 +26,7 @@ package struct HostSession: ClusterSession {
 
     /// Nothing is kept for the reader: lines are worked out when it asks for the next ones.
     package func logs(_ request: LogRequest) async -> AsyncStream<[LogLine]> {
+        if let replicas = await host.replicas { return replicas.logs(request) }
         let reader = LogReader(request, host: host)
         return AsyncStream { await reader.next() }
     }
@@ -47,7 +48,12 @@ package struct HostSession: ClusterSession {
     }
 
     package func resolve(_ query: NameQuery) async throws(EngineError) -> NameAnswer {
-        try await host.worldNow().answer(to: query)
+        let answer = try await host.worldNow().answer(to: query)
+        guard answer.records.isEmpty else { return answer }
+        // The swarm knows the places of containers that it did not start, but not their names.
+        let others = await host.singleContainers(called: query.name, on: answer.searched)
+        if others.isEmpty { return answer }
+        return NameAnswer(.container, others, searched: answer.searched)
     }
 
     package func setClock(_ clock: ClockState) async throws(EngineError) {

@@ -15,6 +15,8 @@ package enum HostingError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The database cannot be read as a whole; nothing was changed.
     case damaged(path: String, detail: String)
     case diskFull(path: String)
+    /// The cluster's replicas are simulated where real ones are asked for, or the other way round.
+    case otherReplicas(path: String, isReal: Bool)
     /// The database refuses for another reason.
     case storage(path: String, reason: String)
     /// The key file of the secrets can be read by others.
@@ -49,6 +51,11 @@ package enum HostingError: Error, Hashable, Sendable, CustomStringConvertible {
                 + "use another folder with --state"
         case .diskFull(let path):
             "there is no space left on the disk of \(path); nothing was changed"
+        case .otherReplicas(let path, true):
+            "\(path) is a cluster whose replicas run for real: open it with skep local, or use "
+                + "another folder with --state"
+        case .otherReplicas(let path, false):
+            "\(path) is a cluster whose replicas are simulated: use another folder with --state"
         case .storage(let path, let reason):
             "\(path) cannot be written or read: \(reason)"
         case .keyExposed(let path, let mode):

@@ -1,3 +1,4 @@
+import Agents
 import Basics
 import SwarmModel
 import SwarmWorld
@@ -151,6 +152,11 @@ struct Opened {
         }
         if let identity = try journal.identity() {
             recovery = try Recovery(from: journal, identity)
+            let isReal = recovery.world.agents.replicas == .runtime
+            if isReal != (configuration.replicas == .runtime) {
+                journal.close()
+                throw HostingError.otherReplicas(path: journal.path, isReal: isReal)
+            }
         } else {
             recovery = try Recovery(beginning: journal, configuration, epoch: epoch)
         }

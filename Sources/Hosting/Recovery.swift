@@ -29,7 +29,8 @@ struct Recovery: Sendable {
             name: identity.name,
             epoch: epoch,
             preloadsImages: configuration.preloadsImages,
-            links: configuration.links
+            links: configuration.links,
+            replicas: configuration.replicas
         )
         (sequence, snapshotSequence, notes, isNew) = (0, 0, [], true)
         try journal.begin(identity, first: try world.packed(after: 0, path: journal.path))

@@ -53,6 +53,31 @@ package struct StateFolder: Hashable, Sendable {
         lock.release()
     }
 
+    /// Removes the cluster that is kept here, and the folder, too, if nothing else is in it.
+    ///
+    /// - Parameter work: what has to be done before, while nobody can open the cluster.
+    /// - Throws: that somebody has it open, or what `work` does; then the cluster stays.
+    package func remove(after work: () async throws -> Void) async throws {
+        let lock = try occupy()
+        do {
+            try await work()
+        } catch {
+            lock.release()
+            throw error
+        }
+        let files = FileManager.default
+        let own = ["secrets.key", "engines", "deeds.json", Self.lockName]
+        for name in (try? files.contentsOfDirectory(atPath: path)) ?? []
+        where own.contains(name) || name.hasPrefix("cluster.sqlite") {
+            try? files.removeItem(atPath: path + "/" + name)
+        }
+        // A folder that somebody named may hold more than that.
+        if (try? files.contentsOfDirectory(atPath: path))?.isEmpty == true {
+            try? files.removeItem(atPath: path)
+        }
+        lock.release()
+    }
+
     private var processInUse: Int? {
         let text = try? SystemFiles.read(path + "/" + Self.lockName, atMost: 32)
         return text.flatMap { Int(String(decoding: $0.prefix { $0 != 0x0A }, as: UTF8.self)) }

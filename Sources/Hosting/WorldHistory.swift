@@ -99,6 +99,16 @@ struct WorldHistory: Sendable {
         return (world, sequence)
     }
 
+    /// The moment before the last thing that was done since a moment; `nil` if nothing was.
+    ///
+    /// Commands that follow each other at once are one deed.
+    func beforeLastDeed(since start: Moment) -> Moment? {
+        let moments = inputs.map(\.moment).filter { $0 > start }
+        guard var first = moments.last else { return nil }
+        for moment in moments.reversed() where first - moment <= .seconds(1) { first = moment }
+        return max(start, first + (.zero - .microseconds(1)))
+    }
+
     /// Forgets what came after a moment, at which another time line begins.
     mutating func cut(at world: World, sequence: UInt64, time: Duration) {
         entries.removeAll { $0.world.now >= world.now || $0.sequence > sequence }

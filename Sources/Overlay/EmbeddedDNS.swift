@@ -47,7 +47,7 @@ package struct EmbeddedDNS<Ground: OverlayState> {
 
     func asker(_ id: TaskID) throws(EngineError) -> Asker {
         guard let task = store.task(id) else { throw .notFound("task", "\(id)") }
-        guard let node = task.nodeID, ground.serves(id) else {
+        guard let node = task.nodeID, ground.hasProcess(id) else {
             throw EngineError(
                 status: 409,
                 message: "task \(task.rowName) has no running container to ask from"

@@ -19,6 +19,9 @@ package protocol OverlayState {
     /// anybody asks, and nobody has told it to stop (AGT-26, AGT-29).
     func serves(_ task: TaskID) -> Bool
 
+    /// Whether a task's container has a process, healthy or not: it can ask for names.
+    func hasProcess(_ task: TaskID) -> Bool
+
     /// The address of a node's load balancer on a network, in CIDR form (ALC-24).
     func loadBalancer(of node: NodeID, on network: NetworkID) -> String?
 }
@@ -32,6 +35,8 @@ struct Backend {
 }
 
 extension OverlayState {
+    package func hasProcess(_ task: TaskID) -> Bool { serves(task) }
+
     /// The tasks of a service that answer on a network, as one node sees them.
     ///
     /// In the order of their places; that of an update's start-first pair comes twice.

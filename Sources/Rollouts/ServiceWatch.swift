@@ -98,10 +98,11 @@ package struct ServiceWatch: Sendable {
         endpoint = service.spec.endpoint
         self.replicas = replicas
         self.occasion = occasion
+        let change = service.meta.updatedAt + (.zero - Self.lateness)
         beganAt =
             switch occasion {
-            case .change: service.meta.updatedAt + (.zero - Self.lateness)
-            case .lastUpdate: service.updateStatus?.startedAt ?? now
+            case .change: change
+            case .lastUpdate: service.updateStatus?.startedAt ?? change
             case .presence: now
             }
         state = .turning(up: 0, wanted: 0, obstacle: nil)

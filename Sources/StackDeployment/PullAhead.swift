@@ -35,18 +35,30 @@ package struct PullAhead: Sendable {
                 $0.task.container.image == image && $0.task.placement == placement
             }
             if isKnown { continue }
-            var spec = ServiceSpec(
-                name: request.name.scoped("pull-\(found.count + 1)"),
-                labels: [StackLabel.namespace: request.name.text],
-                mode: .global
+            let spec = Self.service(
+                named: request.name.scoped("pull-\(found.count + 1)"),
+                image: image,
+                placement: placement,
+                labels: [StackLabel.namespace: request.name.text]
             )
-            spec.task.container.image = image
-            spec.task.container.command = [Self.command]
-            spec.task.placement = placement
-            spec.task.restart = RestartPolicy(condition: .none)
             found.append(spec)
         }
         services = found
+    }
+
+    /// A service whose tasks pull an image, and end before anything of it runs.
+    package static func service(
+        named name: String,
+        image: String,
+        placement: Placement,
+        labels: [String: String] = [:]
+    ) -> ServiceSpec {
+        var spec = ServiceSpec(name: name, labels: labels, mode: .global)
+        spec.task.container.image = image
+        spec.task.container.command = [command]
+        spec.task.placement = placement
+        spec.task.restart = RestartPolicy(condition: .none)
+        return spec
     }
 }
 

@@ -120,10 +120,7 @@ private struct StackRun {
         if let event = event(for: step) { report(event) }
         guard let command = step.command else { return }
         do {
-            let outcome = try await session.performUnlessCalledOff(
-                await renewed(command),
-                options: options
-            )
+            let outcome = try await perform(command)
             for warning in outcome.warnings { report(.warning(warning)) }
             record(step, outcome)
         } catch {
@@ -133,6 +130,20 @@ private struct StackRun {
             let refusal = StackError.refused(action(of: step), error)
             let isService = step.item.kind == .service
             throw afterwards(isService ? request.located(refusal, of: step.item.name) : refusal)
+        }
+    }
+
+    /// Sends a command; once more where the swarm has written something at this very moment.
+    private func perform(_ command: ClusterCommand) async throws(EngineError) -> CommandOutcome {
+        var command = await renewed(command)
+        while true {
+            do throws(EngineError) {
+                return try await session.performUnlessCalledOff(command, options: options)
+            } catch {
+                let next = await renewed(command)
+                guard error == .outOfSequence, next != command else { throw error }
+                command = next
+            }
         }
     }
 

@@ -29,9 +29,7 @@ package struct StackRequest: Hashable, Sendable {
     /// The same with what no snapshot tells: networks of the engine, contents of secrets, images.
     package func lookedUp(in session: any ClusterSession) async throws(StackError) -> StackRequest {
         var request = self
-        let snapshot = await session.snapshot()
-        let store = snapshot.store
-        request.facts.hasEngines = !snapshot.source.isSimulated
+        let store = await session.snapshot().store
         let objects = stack.objects(of: name)
         for network in objects.externalNetworks {
             request.facts.networks[network] = try await Self.network(network, in: session)
@@ -101,8 +99,6 @@ package struct StackRequest: Hashable, Sendable {
 struct StackFacts: Hashable, Sendable {
     /// External networks that were found.
     var networks: [String: FoundNetwork] = [:]
-    /// Whether networks of a node-local driver are each engine's own, which no service can use.
-    var hasEngines = false
     /// Whether secrets hold what their file does.
     var contents: [SecretID: Bool] = [:]
     /// What registries said, by image and tag.

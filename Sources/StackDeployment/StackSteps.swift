@@ -81,7 +81,7 @@ struct StackSteps {
             {
                 return step(refused("create network \(spec.name)", refusal))
             }
-            if request.facts.hasEngines, spec.isNodeLocal {
+            if spec.isNodeLocal {
                 return step(refused("use network \(spec.name)", Self.localNetwork(spec.name)))
             }
             return step(.add, .createNetwork(spec))

@@ -137,8 +137,9 @@ extension World {
     /// Whether the command acts on one node alone, or on the machines themselves.
     static func needsNoLeader(_ command: ClusterCommand) -> Bool {
         switch command {
-        case .fault, .removeContainer, .stopContainer, .signalContainer, .sendRequests, .request,
-            .leaveSwarm, .unlockSwarm, .forceNewCluster:
+        case .fault, .removeContainer, .stopContainer, .signalContainer, .changeFiles,
+            .sendRequests, .request, .leaveSwarm, .unlockSwarm, .forceNewCluster,
+            .reportReplica:
             true
         case .createService, .updateService, .rollbackService, .removeService, .updateNode,
             .removeNode, .createNetwork, .removeNetwork, .attachNetwork, .detachNetwork,

@@ -12,7 +12,8 @@ extension World {
             name: name,
             epoch: agents.epoch,
             preloadsImages: agents.preloadsImages,
-            links: topology.defaults
+            links: topology.defaults,
+            replicas: agents.replicas
         )
         _ = world.apply(.timePassed, at: now)
         return world

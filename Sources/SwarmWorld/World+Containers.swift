@@ -1,6 +1,6 @@
-import Agents
+package import Agents
 import Basics
-import SwarmModel
+package import SwarmModel
 import SwarmStore
 
 // What users do to containers at their node's engine, behind the swarm's back.
@@ -32,9 +32,54 @@ extension World {
         guard let signal = StopSignal.number(name) else {
             throw EngineError(status: 400, message: "Invalid signal: \(name)")
         }
+        guard agents.replicas == .simulation || StopSignal.ends(signal) else {
+            throw EngineError(
+                status: 501,
+                message: "replicas that run for real take TERM, INT, QUIT and KILL, not \(name)"
+            )
+        }
         guard agents.sendSignal(signal, toContainerOf: id, now: now) else {
             throw EngineError(status: 404, message: "No such container: \(id)")
         }
         return CommandOutcome()
     }
+
+    /// Takes in what a runtime says of a replica.
+    ///
+    /// What is no news is refused, so that it is not kept.
+    mutating func take(_ report: ReplicaReport) throws(EngineError) -> CommandOutcome {
+        guard agents.replicas != .simulation else { throw .simulatedReplicas }
+        guard agents.take(report, now: now) else { throw .knownReport }
+        return CommandOutcome()
+    }
+}
+
+extension World {
+    /// What is wanted of the runtime that runs the replicas; nothing where they are simulated.
+    package var replicaOrders: [ReplicaOrder] { agents.replicaOrders(store) }
+
+    /// This World without its runtime, to look ahead of it: chance decides how long things take.
+    package var withoutRuntime: World {
+        var copy = self
+        copy.agents.beginForecast(now: now)
+        return copy
+    }
+}
+
+extension EngineError {
+    /// It changes nothing, or comes too late.
+    package static let knownReport = EngineError(
+        status: 304,
+        message: "nothing new is reported of this replica"
+    )
+    /// Requests are made by whoever wants an answer.
+    static let realReplicas = EngineError(
+        status: 501,
+        message: "replicas run for real here: ask them at their published ports"
+    )
+    /// Nobody runs the replicas of a simulated cluster.
+    static let simulatedReplicas = EngineError(
+        status: 400,
+        message: "this cluster's replicas are simulated: nothing can be reported of them"
+    )
 }

@@ -18,6 +18,11 @@ private struct Ground: OverlayState {
 
     func serves(_ task: TaskID) -> Bool { world.agents.serves(task, now: world.now) }
 
+    /// Under older rules only a container that answers may ask.
+    func hasProcess(_ task: TaskID) -> Bool {
+        world.rules >= .third ? world.agents.hasProcess(task) : serves(task)
+    }
+
     func loadBalancer(of node: NodeID, on network: NetworkID) -> String? {
         world.loadBalancers[node, network]
     }
@@ -42,6 +47,7 @@ extension World {
         _ target: RequestTarget,
         count: Int
     ) throws(EngineError) -> CommandOutcome {
+        if agents.replicas == .runtime { throw .realReplicas }
         guard (1...Self.requestsMaximum).contains(count) else {
             throw EngineError(
                 status: 400,
@@ -65,6 +71,9 @@ extension World {
         port: UInt32?,
         _ report: inout RequestReport
     ) -> RequestFailure? {
+        if agents.listens(task.id) == false {
+            return .refused("the command of \(task.rowName) takes no connections")
+        }
         let front = agents.front(of: task.id) ?? ("/", [])
         report.path = front.path
         report.port = port ?? front.ports.first ?? 80

@@ -71,6 +71,8 @@ extension World {
         case .removeContainer(let task): try removeContainer(of: task)
         case .stopContainer(let task, let grace): try stopContainer(of: task, grace: grace)
         case .signalContainer(let task, let signal): try sendSignal(signal, toContainerOf: task)
+        case .changeFiles(let task, let changes): try changeFiles(of: task, changes)
+        case .reportReplica(let report): try take(report)
         case .request(let target, let count): try request(target, count: count)
         case .sendRequests(let service, let count): try sendRequests(count, to: service)
         }

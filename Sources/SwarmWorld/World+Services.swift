@@ -172,6 +172,7 @@ extension World {
         _ count: Int,
         to id: ServiceID
     ) throws(EngineError) -> CommandOutcome {
+        if agents.replicas == .runtime { throw .realReplicas }
         let service = try existing(id)
         guard count > 0 else {
             throw EngineError(status: 400, message: "the number of requests must be positive")

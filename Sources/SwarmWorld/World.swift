@@ -69,13 +69,15 @@ package struct World: Codable, Sendable {
     ///   - epoch: the wall time of ``Moment/zero``; containers write it into their logs.
     ///   - preloadsImages: whether every image is on every node already, so that none is pulled.
     ///   - links: how healthy links are.
+    ///   - replicas: who decides how containers fare.
     package init(
         seed: UInt64,
         catalog: ImageCatalog,
         name: String,
         epoch: WallTime = WallTime(nanoseconds: 0),
         preloadsImages: Bool = false,
-        links: LinkDefaults = LinkDefaults()
+        links: LinkDefaults = LinkDefaults(),
+        replicas: ReplicaSource = .simulation
     ) {
         self.name = name
         managers = ManagerGroup(seed: seed)
@@ -87,6 +89,7 @@ package struct World: Codable, Sendable {
         agents = Agents(catalog: catalog, seed: random.next())
         agents.epoch = epoch
         agents.preloadsImages = preloadsImages
+        if replicas == .runtime { agents.useRuntime() }
     }
 
     /// Takes one input at a moment; deadlines before it are carried out first.
@@ -107,6 +110,7 @@ package struct World: Codable, Sendable {
             let isSmall = TransactionLimit.isSmall(command, encodedLength: length)
             receive(command, as: id, via: node, isSmall: isSmall)
             settle()
+            answerCommands()
         }
         defer { effects.removeAll() }
         return effects
@@ -137,6 +141,7 @@ package struct World: Codable, Sendable {
             now = max(now, due)
             wakeMachines()
             settle()
+            answerCommands()
         }
         now = moment
         store.now = moment

@@ -9,6 +9,8 @@ package final class TLSContext: Sendable {
         case client(verifies: Bool)
         /// Lets in whoever has a certificate of the authority.
         case server
+        /// Lets in whoever speaks TLS: who that is comes to light in what is said.
+        case openServer
     }
 
     /// Where the certificates of the public authorities are, by distribution; the same as Go looks for
@@ -58,6 +60,7 @@ package final class TLSContext: Sendable {
     deinit { SSL_CTX_free(pointer) }
 
     private func trust(_ authority: String?) throws(TLSFailure) {
+        if case .openServer = side { return }
         if let authority {
             try Self.use(authority) { SSL_CTX_load_verify_locations(pointer, $0, nil) }
         } else {
@@ -75,6 +78,7 @@ package final class TLSContext: Sendable {
             SSL_CTX_set_client_CA_list(pointer, authority.flatMap { SSL_load_client_CA_file($0) })
             // Without a name of their own, sessions of clients with certificates cannot be resumed.
             SSL_CTX_set_session_id_context(pointer, "skep", 4)
+        case .openServer: break
         }
         ERR_clear_error()
     }

@@ -1,4 +1,5 @@
 import COpenSSL
+import Ciphers
 package import NIOCore
 
 /// Speaks TLS on a connection: plain bytes on the program's side, sealed ones on the network's.
@@ -20,6 +21,7 @@ package final class TLSHandler: ChannelDuplexHandler {
     private static let recordLength = 16_384
 
     private let context: TLSContext
+    private let isKnown: (@Sendable (_ digest: [UInt8]) -> Bool)?
     private let connection: OpaquePointer
     private let received: OpaquePointer
     private let sealed: OpaquePointer
@@ -35,19 +37,26 @@ package final class TLSHandler: ChannelDuplexHandler {
     /// - Parameters:
     ///   - context: what it has in common with others.
     ///   - host: the name or address that the other side must prove to have; `nil` for any.
+    ///   - isKnown: tells by its SHA-256 digest whether the other side's certificate is the right one, where no
+    ///     authority vouches for it; `nil` for any.
     /// - Throws: ``TLSFailure``.
-    package init(_ context: TLSContext, host: String? = nil) throws(TLSFailure) {
+    package init(
+        _ context: TLSContext,
+        host: String? = nil,
+        isKnown: (@Sendable (_ digest: [UInt8]) -> Bool)? = nil
+    ) throws(TLSFailure) {
         guard let connection = SSL_new(context.pointer), let received = BIO_new(BIO_s_mem()),
             let sealed = BIO_new(BIO_s_mem())
         else { throw .latest() }
         self.context = context
+        self.isKnown = isKnown
         self.connection = connection
         self.received = received
         self.sealed = sealed
         SSL_set_bio(connection, received, sealed)
         switch context.side {
         case .client: SSL_set_connect_state(connection)
-        case .server: SSL_set_accept_state(connection)
+        case .server, .openServer: SSL_set_accept_state(connection)
         }
         // An address is no name, and is not sent as one (RFC 6066, 3).
         if let host, X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(connection), host) != 1 {
@@ -75,10 +84,18 @@ package final class TLSHandler: ChannelDuplexHandler {
         send(context)
         if let failure { return fail(failure, context) }
         guard result == 1 else { return }
+        guard isRightCertificate else { return fail(.distrusted("another certificate"), context) }
         phase = .open
         sendWritten(context)
         closesOutput?(nil)
         closesOutput = nil
+    }
+
+    private var isRightCertificate: Bool {
+        guard let isKnown else { return true }
+        guard let certificate = SSL_take_peer_certificate(connection) else { return false }
+        defer { X509_free(certificate) }
+        return isKnown(OwnCertificate.digest(of: certificate))
     }
 
     /// `nil` if it only waits for more.

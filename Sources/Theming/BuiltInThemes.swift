@@ -41,7 +41,7 @@ package enum BuiltInThemes {
                 accent              = { fg = "teal", fg16 = "bright-cyan", mono = ["bold"] }
 
                 # What the user does.
-                cursor              = { fg = "snow", bg = "#264f78", fg16 = "bright-white", bg16 = "blue", mono = ["reverse"] }
+                cursor              = { fg = "ink", bg = "#264f78", fg16 = "bright-white", bg16 = "blue", mono = ["reverse"] }
                 mark                = { fg = "amber", attrs = ["bold"], fg16 = "bright-yellow", mono = ["bold", "underline"] }
                 match               = { fg = "night", bg = "amber", fg16 = "black", bg16 = "yellow", mono = ["reverse", "bold"] }
                 input               = { fg = "snow", bg = "panel", fg16 = "bright-white", mono = ["underline"] }

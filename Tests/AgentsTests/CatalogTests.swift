@@ -84,7 +84,7 @@ import Testing
 
     @Test(arguments: [
         (["sleep", "3"], 3.0, 0), (["sh", "-c", "sleep 1; exit 7"], 1, 7), (["false"], 0, 1),
-        (["/bin/sh", "-c", "'sleep 2 && sleep 1 && true'"], 3, 0),
+        (["/bin/sh", "-c", "sleep 2 && sleep 1 && true"], 3, 0),
     ])
     func `a command that waits and exits does so`(words: [String], seconds: Double, code: Int) {
         var driver = AgentsDriver()

@@ -84,6 +84,40 @@ struct ConfigReaderTests {
         #expect(problems.first == "config.yml:2: \"services\" must be a word or a list of words")
     }
 
+    @Test func `the ways to nodes are read, each as far as it is said`() {
+        let (configuration, problems) = read(
+            """
+            contexts:
+              production:
+                nodes:
+                  worker1: 10.0.0.4
+                  worker2: {user: ann, jump: bastion}
+                  worker3: {context: far}
+                  "*": {user: bob}
+            """
+        )
+        #expect(problems == [])
+        #expect(
+            configuration.settings(for: "production").nodes == [
+                "worker1": NodeSettings(address: "10.0.0.4"),
+                "worker2": NodeSettings(user: "ann", jump: "bastion"),
+                "worker3": NodeSettings(context: "far"), "*": NodeSettings(user: "bob"),
+            ]
+        )
+        #expect(configuration.settings(for: "elsewhere").nodes.isEmpty)
+    }
+
+    @Test(arguments: [
+        ("ftp://far", "config.yml:4: invalid bind address format"),
+        ("-oProxyCommand=x", "config.yml:4: "), ("{usr: ann}", "config.yml:4: unknown key \"usr\""),
+        ("{user: -l}", "config.yml:4: \"-l\" is no user"),
+        ("{context: far, user: ann}", "config.yml:4: node \"w\" has a docker context"),
+    ])
+    func `a way that is none is told with its line`(way: String, problem: String) {
+        let (_, problems) = read("contexts:\n  p:\n    nodes:\n      w: \(way)\n")
+        #expect(problems.first?.hasPrefix(problem) == true, "\(problems)")
+    }
+
     @Test func `an empty file says nothing and is right`() {
         for text in ["", "# only words\n", "~\n", "keys:\naliases:\n"] {
             #expect(read(text).1 == [])

@@ -11,7 +11,7 @@ extension EndToEndTests {
 
         @Test(.enabled(if: isBuilt, "SKIPPED: skep-bench is not built where SKEP_TESTS is set"))
         func `each figure of the manual can be taken`() async throws {
-            let bench = [Skep.built("skep-bench"), "--quick", Skep.binary]
+            let bench = [Installed.built("skep-bench"), "--quick", Skep.binary]
             let answer = try await Command(bench, patience: 600).run()
             #expect(answer.code == 0, "\(answer.errors)")
             for line in answer.errors.split(separator: "\n") where line.contains("SKIPPED") {

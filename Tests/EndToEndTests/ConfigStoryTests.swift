@@ -20,7 +20,7 @@ extension EndToEndTests {
             try skep.see("config.yml:2", "teme")
             // The one before holds.
             try skep.type(":second<enter>")
-            try skep.see("덱 › 서비스")
+            try skep.see("대시보드 › 서비스")
             try home.write("language: en\n", to: "config/skep/config.yml")
             try skep.see("┌─ services")
             try skep.leave()

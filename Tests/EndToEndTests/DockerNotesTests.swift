@@ -239,6 +239,8 @@ extension EndToEndTests {
                     skep.send(Array("exit\r".utf8))
                     try see([], under: "docker container exec", in: skep)
                 }
+                // Without a leader, the next lines would wait for one, and give up.
+                if line.contains("swarm leave") { try skep.see("2 reachable", "leader") }
             }
             try skep.leave()
         }

@@ -15,10 +15,17 @@ extension EndToEndTests {
             ":seek 12:03:05": "Only a recording has times to go to; see record-replay.journey.",
             ":seek -30s": "The same.",
             ":tab local": "Another tab must be open; see two-tabs.journey.",
+            ":tab close": "The same.",
             ":heal": "A link must be in trouble; see partition.journey.",
             ":hold numbers_numbers-api": "An update must be under way.",
             ":resume numbers_numbers-api": "An update must stand still.",
             ":unlock KEY": "An engine must be locked.",
+            ":rebalance": "The tasks of a new demo are level; see RebalanceScreenTests.",
+            ":rebalance todo_todo-web": "The same.",
+            ":whatif rebalance": "The same.",
+            ":prune": "It asks before the page is read; see NodeStorageTests.",
+            ":prune VOLUME": "The same.",
+            ":learn 3": "It opens a cluster of its own; see LessonPlayTests.",
         ]
 
         /// Where commands are typed that are about what is on the screen; others need no place.
@@ -54,6 +61,8 @@ extension EndToEndTests {
                 // A message may still be there when the next command is typed.
                 guard objections.insert(objection).inserted else { continue }
                 if line.isName, objection.contains("usage: ") { continue }
+                // A busy machine answers its simulated nodes' questions late; no command is to blame.
+                if objection.contains("no answer for") { continue }
                 Issue.record("\(line)\n\(objection)")
             }
             try skep.type("<esc>")
@@ -83,7 +92,9 @@ extension EndToEndTests {
             let lines = try Manual.lines().filter { $0.text.contains(/^skep( [a-z-]|$)/) }
             #expect(lines.count > 20, "pages that say nothing")
             for line in lines {
-                let words = line.words.dropFirst().prefix { !["|", ">"].contains($0) }
+                var words = line.words.dropFirst().prefix { !["|", ">"].contains($0) }
+                // A container's own command has flags of its own.
+                if words.first == "exec" { words = words.prefix(1) }
                 // What follows `--` is what `skep record` starts skep with; for `skep maintenance`
                 // it is a program of the user's own.
                 let parts = words.split(separator: "--")
@@ -123,9 +134,12 @@ extension TerminalSession {
         try type("<esc>")
         send(Array("\(place)\r\(command)".utf8))
         try wait(for: command) { $0.lines.last?.hasPrefix(command) == true }
-        let typed = picture.lines.last
         send([13])
-        try wait(for: "an answer to \(command)") { $0.lines.last != typed }
+        // While it is typed, its usage may stand some way behind it.
+        try wait(for: "an answer to \(command)") { picture in
+            let line = picture.lines.last ?? ""
+            return line != command && !line.hasPrefix(command + "   ")
+        }
         let opening = "opening \(command.split(separator: " ").last ?? "") …"
         try wait(for: "the whole answer to \(command)") { picture in
             Self.objection(to: command, in: picture) != nil

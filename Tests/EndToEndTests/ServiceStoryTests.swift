@@ -69,7 +69,7 @@ extension EndToEndTests {
             try skep.type("^d")
             try skep.see("Remove service todo_todo-web")
             try skep.agree(to: "Remove")
-            try skep.seeNo("│todo_todo-web")
+            try skep.seeNo("todo_todo-web", "● running")
             try skep.see("services 7")
             try skep.leave()
         }
@@ -86,7 +86,8 @@ extension EndToEndTests {
             try skep.see("\\_ timecheck_timecheck.1", "failed")
             try skep.wait(for: "a new task that runs") { screen in
                 screen.lines.contains {
-                    $0.contains("│timecheck_timecheck.1") && $0.contains("running")
+                    $0.contains("timecheck_timecheck.1") && !$0.contains("\\_")
+                        && $0.contains("running")
                 }
             }
             try skep.leave()

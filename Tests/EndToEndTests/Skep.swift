@@ -1,24 +1,12 @@
 import Foundation
 import JourneyKit
+import ProgramKit
 import TerminalKit
 import Testing
 
 /// The program, as users get it.
 enum Skep {
-    /// `SKEP_BINARY`, else the one that was built together with these tests.
-    static let binary: String = {
-        ProcessInfo.processInfo.environment["SKEP_BINARY"] ?? built("skep")
-    }()
-
-    /// Where a program is that was built together with these tests.
-    static func built(_ name: String) -> String {
-        let products = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
-            .deletingLastPathComponent()
-        let beside = products.appending(path: name).path
-        if FileManager.default.isExecutableFile(atPath: beside) { return beside }
-        return URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../../.build/debug/\(name)").standardized.path
-    }
+    static let binary = Installed.skep
 
     /// Starts the program in a terminal.
     ///

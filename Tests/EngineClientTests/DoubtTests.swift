@@ -165,6 +165,31 @@ import Testing
         #expect(trace.finding(in: nil) == .overtaken)
     }
 
+    @Test func `what the engine adds to a whole spec is nobody's change`() throws {
+        var object = try #require(try JSONValue(bytes: Fixture.bytes("services")).elements.first)
+        let before = try #require(object["Spec"])
+        var wanted = try before.decoded(ServiceSpec.self)
+        wanted.task.container.image = "web:3.0"
+        // Docker's client leaves it out, and engines show it.
+        wanted.task.container.isolation = ""
+        let request = EngineRequest(
+            .post,
+            "/services/x/update",
+            query: [(name: "version", value: "1175")],
+            body: try JSONValue(encoding: wanted)
+        )
+        let trace = try #require(ChangeTrace(request, before: before) { _, _ in nil })
+        object["Version"] = ["Index": .number("1200")]
+        #expect(trace.finding(in: object) == .untouched)
+        wanted.task.container.isolation = "default"
+        object["Spec"] = try JSONValue(encoding: wanted)
+        #expect(trace.finding(in: object) == .done(id: nil))
+        wanted.task.container.image = "web:4.0"
+        object["Spec"] = try JSONValue(encoding: wanted)
+        object["PreviousSpec"] = before
+        #expect(trace.finding(in: object) == .overtaken)
+    }
+
     @Test func `what never left is known not to have been carried out, at once`() async throws {
         let engine = try await FakeEngine.start()
         let connection = try await EngineConnection.open(engine.target)

@@ -63,7 +63,7 @@ import Testing
         }
         let dial = ["docker", "--host", "unix:///run/docker.sock", "system", "dial-stdio"]
         let options = ["-o", "BatchMode=yes", "-o", "ConnectTimeout=10", "-T", "-l", "ann"]
-        #expect(destination.arguments == options + ["-p", "2222", "--", "manager"] + dial)
+        #expect(destination.arguments() == options + ["-p", "2222", "--", "manager"] + dial)
         let other = whole.on(host: "10.0.0.2")
         #expect(other.map { "\($0)" } == "ssh://ann@10.0.0.2:2222/run/docker.sock")
         #expect(EngineAddress.socket(path: "/a").on(host: "10.0.0.2") == nil)
@@ -75,9 +75,9 @@ import Testing
     }
 
     @Test func `the shell on the other side gets the socket as one word`() throws {
-        let socket = try SSHDestination("h/run/a%20b;reboot'.sock").arguments
+        let socket = try SSHDestination("h/run/a%20b;reboot'.sock").arguments()
         #expect(socket.contains(#"'unix:///run/a b;reboot'\''.sock'"#))
-        #expect(try SSHDestination("h/").arguments == SSHDestination("h").arguments)
+        #expect(try SSHDestination("h/").arguments() == SSHDestination("h").arguments())
     }
 }
 

@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import Foundation
 import SwarmModel
 import SwarmStore
@@ -74,6 +75,23 @@ enum Fixture {
         _ = try mirror.merge(Array(none.utf8), to: .list(.volumes))
         #expect(mirror.store.volumes.isEmpty)
         #expect(mirror.store.changes.isEmpty)
+    }
+
+    @Test func `containers that no swarm started are those of the engine's own node`() throws {
+        var mirror = try mirror()
+        let node = try #require(mirror.store.nodes.first?.id)
+        mirror.ownNode = node
+        let id = String(repeating: "ab", count: 32)
+        let answer = """
+            [{"Id":"\(id)","Names":["/job"],"Image":"alpine","Command":"sh","Created":1796000000,
+            "State":"exited","Status":"Exited (3) 5 minutes ago","Labels":{},"Ports":[]},
+            {"Id":"\(id.reversed().map(String.init).joined())","Names":["/web.1.x"],
+            "Labels":{"com.docker.swarm.task.id":"x"}}]
+            """
+        _ = try mirror.merge(Array(answer.utf8), to: .list(.containers))
+        #expect(mirror.singleContainers.map(\.name) == ["job"])
+        #expect(mirror.singleContainers.first?.node == node)
+        #expect(mirror.singleContainers.first?.exitCode == 3)
     }
 
     @Test func `who replaces a task within a second is quick`() throws {

@@ -34,6 +34,8 @@ final class FakeEngine: Sendable {
         case whole([UInt8])
         /// The connection ends without an answer.
         case cut
+        /// It takes the request and says nothing.
+        case silence
     }
 
     typealias Script = @Sendable (Call) -> Answer?
@@ -201,6 +203,7 @@ private final class FakeConnection: ChannelInboundHandler {
             send(chunked, chunk(bytes))
         case .whole(let bytes): send(chunked, chunk(bytes) + Array("0\r\n\r\n".utf8))
         case .cut: context.close(promise: nil)
+        case .silence: break
         }
     }
 

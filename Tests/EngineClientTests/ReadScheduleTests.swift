@@ -109,10 +109,8 @@ import Testing
         )
     }
 
-    @Test func `containers that are no swarm's, and health checks, are nobody's business`() {
+    @Test func `containers that no swarm started are listed again, health checks change nothing`() {
         var schedule = settled()
-        let isOwn = schedule.record(EngineEventHint(type: "container", action: "die"), at: start)
-        #expect(!isOwn)
         let check = EngineEventHint(
             type: "container",
             action: "exec_start: wget",
@@ -121,6 +119,8 @@ import Testing
         let isHeard = schedule.record(check, at: start)
         #expect(!isHeard)
         #expect(schedule.due(at: start).isEmpty)
+        _ = schedule.record(EngineEventHint(type: "container", action: "die"), at: start)
+        #expect(schedule.due(at: start + .seconds(1)).contains(.list(.containers)))
     }
 
     @Test func `what does not move is read ever more seldom`() throws {

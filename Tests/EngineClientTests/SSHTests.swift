@@ -37,8 +37,15 @@ import Testing
         let calls = served.folder.appending(path: "calls")
         let script = served.folder.appending(path: "relay.pl")
         try Self.relay.write(to: script, atomically: true, encoding: .utf8)
+        // As ssh does, the first makes the way that the others share.
         let environment = try environment(
-            "echo \"$@\" >>\(calls.path)\nexec perl \(script.path) \(served.socket)\n",
+            """
+            echo "$@" >>\(calls.path)
+            case "$*" in -G*) echo "controlpath none"; exit;; *"-O exit"*) exit;; esac
+            for word; do case "$word" in ControlPath=*) touch "${word#*=}";; esac; done
+            exec perl \(script.path) \(served.socket)
+
+            """,
             in: served.folder
         )
         let target = EngineTarget(
@@ -53,13 +60,22 @@ import Testing
             try #require(ContinuousClock.now < deadline)
             try await Task.sleep(for: .milliseconds(5))
         }
-        let lines = try String(contentsOf: calls, encoding: .utf8).split(separator: "\n")
-        let expected =
-            "-o BatchMode=yes -o ConnectTimeout=10 -T -l ann -p 2222 -- manager docker "
-            + "system dial-stdio"
-        #expect(lines.count >= 2)
-        for line in lines { #expect(line == expected) }
+        func lines() throws -> [String] {
+            try String(contentsOf: calls, encoding: .utf8).split(separator: "\n").map(String.init)
+        }
+        let place = "-l ann -p 2222 -- manager"
+        #expect(try lines().first == "-G " + place)
+        let connections = try lines().dropFirst()
+        #expect(connections.count >= 2)
+        for line in connections {
+            #expect(line.hasPrefix("-o BatchMode=yes -o ConnectTimeout=10 -o ControlMaster=auto "))
+            #expect(line.hasSuffix(" -T " + place + " docker system dial-stdio"))
+        }
         await session.close()
+        #expect(try lines().last?.hasSuffix("-O exit " + place) == true)
+        let way = connections.first?.split(separator: " ").first { $0.hasPrefix("ControlPath=") }
+        let path = String(try #require(way).dropFirst("ControlPath=".count))
+        #expect(!FileManager.default.fileExists(atPath: path))
         await served.stop()
     }
 

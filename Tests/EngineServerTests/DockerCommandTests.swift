@@ -323,11 +323,13 @@ struct RunningServer {
 /// - Parameters:
 ///   - tls: how clients prove who they are; then it is served at a port of loopback.
 ///   - limits: what clients may ask of it.
+///   - isReadOnly: whether they may only look.
 ///   - body: the test.
 /// - Throws: what the test throws, or that nothing can be served.
 func withServer(
     tls: ServerTLS? = nil,
     limits: ServerLimits = ServerLimits(),
+    isReadOnly: Bool = false,
     _ body: (RunningServer) async throws -> Void
 ) async throws {
     let kit = try await ServerKit()
@@ -340,7 +342,7 @@ func withServer(
         limits: limits
     )
     let wish = try ListenAddress(tls == nil ? folder.path + "/docker.sock" : "tcp://127.0.0.1:0")
-    let address = try #require(try await server.start([.init(wish)]).first)
+    let address = try #require(try await server.start([.init(wish, isReadOnly: isReadOnly)]).first)
     do {
         try await body(RunningServer(host: kit.host, address: address.description))
     } catch {

@@ -13,21 +13,23 @@ import Testing
             "skep asks no registry: its images are simulated"
         ),
         (
-            "POST", "/containers/create", 501,
-            "skep runs containers of services only: use docker service create"
+            "POST", "/build?version=2", 501,
+            "skep builds as the classic builder does: set DOCKER_BUILDKIT=0"
         ),
         (
-            "POST", "/networks/create", 501,
-            "skep simulates networks of the swarm only: create the network with --driver overlay"
+            "POST", "/images/web/push", 501,
+            "skep asks no registry: docker save writes an image to a file"
         ),
         (
-            "GET", "/containers/web/archive?path=/x", 501,
-            "skep's containers are simulated and have no files but mounted configs and secrets: "
-                + "docker exec CONTAINER cat FILE shows one"
+            "GET", "/containers/web/attach/ws", 501,
+            "skep attaches without web sockets: POST /containers/ID/attach does it"
         ),
         ("GET", "/images/search?term=x", 501, "skep asks no registry: its images are simulated"),
-        ("POST", "/commit", 501, "skep makes no images: those there are come from its catalogue"),
-        ("POST", "/plugins/a/b/enable", 501, "skep's engines have no plugins"),
+        (
+            "POST", "/plugins/pull?remote=a/b", 501,
+            "skep asks no registry: docker plugin create makes a plugin of a folder"
+        ),
+        ("POST", "/plugins/a/b/enable", 404, "plugin \"a/b\" not found"),
         ("GET", "/plugins/a/b/json", 404, "plugin \"a/b\" not found"),
     ])
     func `API-8 what skep does not do it refuses in words`(

@@ -42,6 +42,24 @@ import Darwin
         }
     }
 
+    @Test func `who may only look can neither change nor run anything`() async throws {
+        try await withServer(isReadOnly: true) { server in
+            for (line, status) in [
+                ("GET /v1.41/services HTTP/1.1", 200), ("HEAD /_ping HTTP/1.1", 200),
+                ("POST /v1.41/services/create HTTP/1.1\r\nContent-Length: 0", 403),
+                ("POST /containers/x/exec HTTP/1.1\r\nContent-Length: 0", 403),
+                ("DELETE /services/x HTTP/1.1", 403),
+                ("GET /containers/x/attach/ws HTTP/1.1\r\nUpgrade: websocket", 403),
+            ] {
+                let answer = try await Socket.exchange(
+                    "\(line)\r\nHost: a\r\nConnection: close\r\n\r\n",
+                    at: server.address
+                )
+                #expect(answer.hasPrefix("HTTP/1.1 \(status) "), "\(line): \(answer.prefix(60))")
+            }
+        }
+    }
+
     @Test func `API-1 every answer carries the version, a ping the state of the swarm`()
         async throws
     {

@@ -62,6 +62,58 @@ import Testing
         #expect(spec?["Orchestration"]?["TaskHistoryRetentionLimit"] == 2)
     }
 
+    /// As docker-py asks for them, and as managers answer it.
+    @Test(
+        arguments: [
+            (["DefaultAddrPool": nil], ["10.0.0.0/8"], 24),
+            (["DefaultAddrPool": [], "SubnetSize": 24], nil, 24),
+            (["DefaultAddrPool": ["10.0.0.0/8"], "SubnetSize": 26], ["10.0.0.0/8"], 26),
+            (["DefaultAddrPool": ["2.0.0.0/16", "3.0.0.0/16"]], ["2.0.0.0/16", "3.0.0.0/16"], 24),
+        ] as [(JSONValue, JSONValue, JSONValue)]
+    )
+    func `API-4 a swarm tells the pool that it was begun with`(
+        wishes: JSONValue,
+        pool: JSONValue,
+        size: JSONValue
+    ) async throws {
+        var kit = try await ServerKit(nodes: 1, fresh: true)
+        kit.pause = .real
+        let spec: JSONValue = ["CAConfig": ["ForceRotate": 6]]
+        let body = wishes.adding("DataPathPort", 5_000).adding("Spec", spec)
+        #expect(try await kit.send("POST", "/swarm/init", body, to: "node1").status == 200)
+        let swarm = try await kit.send("GET", "/swarm", to: "node1").json
+        #expect(swarm["DefaultAddrPool"] == pool)
+        #expect(swarm["SubnetSize"] == size)
+        #expect(swarm["DataPathPort"] == 5_000)
+        #expect(swarm["Spec"]?["CAConfig"]?["ForceRotate"] == 6)
+        let info = try await kit.send("GET", "/info", to: "node1").json
+        #expect(info["Swarm"]?["Cluster"]?["SubnetSize"] == size)
+    }
+
+    @Test(
+        arguments: [
+            (["DataPathPort": 80], "Datapath port number is not in valid range"),
+            (
+                ["DefaultAddrPool": ["10.0.0.0/8"], "SubnetSize": 30],
+                "subnet size is out of range: 30"
+            ),
+            (
+                ["DefaultAddrPool": ["10.0.0.0/26"], "SubnetSize": 24],
+                "Subnet size is too small for pool"
+            ),
+            (["DefaultAddrPool": ["ten"]], "invalid CIDR address: ten"),
+        ] as [(JSONValue, String)]
+    )
+    func `API-4 pools and ports that cannot be are refused`(
+        wishes: JSONValue,
+        reason: String
+    ) async throws {
+        let kit = try await ServerKit(nodes: 1, fresh: true)
+        let refused = try await kit.send("POST", "/swarm/init", wishes, to: "node1")
+        #expect(refused.status >= 400)
+        #expect(refused.json["message"]?.text?.contains(reason) == true)
+    }
+
     @Test func `API-4 nodes trust the swarm's authority, before and after it was replaced`()
         async throws
     {

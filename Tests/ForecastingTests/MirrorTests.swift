@@ -221,6 +221,22 @@ struct MirrorTests {
         #expect(estimate(stage, good).services.first?.update == .completed)
     }
 
+    @Test func `the loss of a machine says nothing of the images that ran there`() throws {
+        var stage = try Stage(managers: 1, workers: 1)
+        try stage.create("web", replicas: 4) {
+            $0.update = UpdateConfig(parallelism: 4, monitor: .seconds(60))
+            $0.task.placement.constraints = ["node.role == worker"]
+        }
+        let home = try #require(stage.store.allTasks.first?.nodeID)
+        try stage.perform(.fault(.powerOff(home)))
+        stage.run(.milliseconds(500))
+        try stage.perform(.fault(.powerOn(home)))
+        stage.run(.seconds(15))
+        #expect(stage.store.allTasks.count { $0.status.container?.exitCode == 255 } == 4)
+        let again = try stage.update("web") { $0.task.forceUpdate += 1 }
+        #expect(estimate(stage, again).services.first?.update == .completed)
+    }
+
     @Test func `demotion and promotion are estimated with the managers that are there`() throws {
         let stage = try Stage()
         let node = try stage.node("node2")

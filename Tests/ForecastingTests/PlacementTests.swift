@@ -60,6 +60,19 @@ struct PlacementTests {
         #expect(rows["node3"]?.refusal == nil && rows["node3"]?.reason == "")
     }
 
+    @Test func `a global service's waiting task is not what it waits for`() throws {
+        var stage = try Stage(managers: 1, workers: 0)
+        for (name, replicas) in [("stats", 1), ("proxy", nil)] as [(String, UInt64?)] {
+            try stage.create(name, replicas: replicas) {
+                $0.endpoint = EndpointSpec(ports: [
+                    PortConfig(targetPort: 80, publishedPort: 80, publishMode: .host)
+                ])
+            }
+        }
+        let rows = try rows(stage, .next(try stage.service("proxy").id))
+        #expect(rows["node1"]?.reason == "80/tcp is stats.1's")
+    }
+
     @Test func `host ports and the limit per node are explained by who is in the way`() throws {
         var stage = try Stage(managers: 1, workers: 1)
         try stage.create("web", replicas: 2) {

@@ -94,7 +94,8 @@ struct HostKit {
     func open(
         seed: UInt64 = 7,
         clockState: ClockState = ClockState(),
-        links: LinkDefaults = LinkDefaults()
+        links: LinkDefaults = LinkDefaults(),
+        replicas: ReplicaSource = .simulation
     ) async throws -> ClusterHost {
         var configuration = HostConfiguration(
             storage: storage,
@@ -104,20 +105,21 @@ struct HostKit {
         )
         configuration.preloadsImages = true
         configuration.links = links
+        configuration.replicas = replicas
         configuration.clock = clockState
         return try await ClusterHost.open(configuration, clock: clock)
     }
 
     /// Opens the cluster of a host that was let go of, as soon as nothing holds it any more.
-    func reopen() async throws -> ClusterHost {
+    func reopen(replicas: ReplicaSource = .simulation) async throws -> ClusterHost {
         for _ in 0..<10_000 {
             do {
-                return try await open()
+                return try await open(replicas: replicas)
             } catch HostingError.inUse {
                 await Task.yield()
             }
         }
-        return try await open()
+        return try await open(replicas: replicas)
     }
 
     /// A host with a swarm of so many managers and a worker.

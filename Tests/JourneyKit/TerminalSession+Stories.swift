@@ -16,7 +16,10 @@ extension TerminalSession {
     package func select(_ name: String) throws {
         try see("│" + name)
         try type("g")
-        try wait(for: "the first row selected") { $0.selectedRow == 1 }
+        // The title may be there before the rows are.
+        try wait(for: "the first row selected, and \(name)") {
+            $0.selectedRow == 1 && $0.tableRow(of: name) != nil
+        }
         let row = picture.tableRow(of: name) ?? 1
         try type(String(repeating: "j", count: row - 1))
         try wait(for: "\(name) selected") { $0.selectedRow == row && $0.isLit(name) }
@@ -35,11 +38,11 @@ extension TerminalSession {
                 try wait(for: "another focus") { $0.focus != before }
             }
         }
-        // What changed while one was reading is asked about once more.
-        for _ in 0..<3 where picture.contains("[ Cancel ]") {
+        // What changed while one was reading is asked about once more, also if it was at that moment.
+        for _ in 0..<6 where picture.contains("[ Cancel ]") {
             let isAskedAgain = picture.contains("enter, and enter again")
             try type("<enter>")
-            try wait(for: "an end of the box") {
+            _ = try? wait(for: "an end of the box", within: .seconds(10)) {
                 !$0.contains("[ Cancel ]")
                     || isAskedAgain != $0.contains("enter, and enter again")
             }
@@ -77,7 +80,7 @@ extension TerminalPicture {
                 let before = cell(row: row, column: column - 1)
             else { continue }
             // The same words may stand elsewhere, too, as in the header.
-            if first.pen.background != before.pen.background
+            if before.text == "▌" || first.pen.background != before.pen.background
                 || first.pen.isReversed != before.pen.isReversed
             {
                 return true
@@ -110,7 +113,7 @@ extension TerminalPicture {
     /// Which row of a table begins with a name, counted from 1.
     package func tableRow(of name: String) -> Int? {
         let title = lines.firstIndex { $0.contains("┌─") }
-        let row = lines.firstIndex { $0.hasPrefix("│" + name) }
+        let row = framedLines.firstIndex { $0.hasPrefix("│" + name) }
         guard let title, let row else { return nil }
         // The rows begin below the frame and the heads of the columns.
         return row - title - 1

@@ -1,5 +1,6 @@
 import Foundation
 import JourneyKit
+import ProgramKit
 import TerminalKit
 import Testing
 
@@ -9,11 +10,7 @@ final class Console {
     let terminal: TerminalSession
     private let home: URL
 
-    static let binary: String = {
-        if let path = ProcessInfo.processInfo.environment["SKEP_BINARY"] { return path }
-        return URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
-            .deletingLastPathComponent().appending(path: "skep").path
-    }()
+    static let binary = Installed.skep
 
     /// Attaches to an engine and waits for the first picture.
     init(
@@ -58,6 +55,11 @@ final class Console {
 
     func seeNo(_ words: String) throws { try terminal.seeNo(words) }
 
+    /// Waits until no list has a row of that name, be it the one with the cursor.
+    func seeNoRow(_ name: String) throws {
+        try terminal.seeNo("│" + name)
+    }
+
     func command(_ line: String) throws { try terminal.type(":\(line)<enter>") }
 
     /// Opens a shell in a running task of `lab/web:1`, is answered there, and comes back.
@@ -101,7 +103,8 @@ final class Console {
             $0.count == 5 && isWanted($0)
         } isSeen: { line, picture in
             let words = line.split(separator: " ").map(String.init)
-            guard let row = picture.lines.first(where: { $0.hasPrefix("│" + words[0]) }) else {
+            guard let row = picture.framedLines.first(where: { $0.hasPrefix("│" + words[0]) })
+            else {
                 return false
             }
             let roles = ["leader", "reachable", "unreachable"]
@@ -135,13 +138,19 @@ final class Console {
                 format,
                 service
             )
-            // Running 5 seconds ago: the age is another clock's.
-            .map { $0.split(separator: " ").prefix(4).joined(separator: " ").lowercased() }
+            .map { line in
+                // Running 5 seconds ago: the age is another clock's.
+                var words = line.split(separator: " ").prefix(4).map { $0.lowercased() }
+                // A task of a global service is named by its node's id there, and by its name here.
+                let hasSlot = words[0].split(separator: ".").last.flatMap { Int($0) } != nil
+                if !hasSlot, words.count > 1 { words[0] = "\(service)@\(words[1])" }
+                return words.joined(separator: " ")
+            }
         } where: {
             isWanted($0)
         } isSeen: { line, picture in
             let words = line.split(separator: " ").map(String.init)
-            return picture.lines.contains { row in
+            return picture.framedLines.contains { row in
                 row.hasPrefix("│" + words[0]) && words.allSatisfy { row.contains($0) }
             }
         }

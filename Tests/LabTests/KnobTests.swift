@@ -109,7 +109,7 @@ extension LabTests {
         }
         try skep.agree(to: "rm service work", "Remove")
         try skep.command("services")
-        try skep.seeNo("│work")
+        try skep.seeNoRow("work")
         #expect(lab.lines("m1", "service", "ls", "-q").isEmpty)
         try skep.leave()
     }
@@ -120,7 +120,7 @@ extension LabTests {
         let skep = try attach()
         try skep.agree(to: "create network inner", "Create")
         try skep.command("networks")
-        try skep.see("│inner", "overlay")
+        try skep.see("inner", "overlay")
         let names = ["network", "ls", "--filter", "name=inner", "--format", "{{.Driver}}"]
         #expect(
             lab.lines("m1", names[0], names[1], names[2], names[3], names[4], names[5]) == [
@@ -128,7 +128,7 @@ extension LabTests {
             ]
         )
         try skep.agree(to: "rm network inner", "Remove")
-        try skep.seeNo("│inner")
+        try skep.seeNoRow("inner")
         try skep.agree(to: "pause w1", "Pause")
         try skep.nodesAgree("w1 paused") { $0.contains("w1 ready pause") }
         try skep.agree(to: "activate w1", "Activate")
@@ -139,7 +139,7 @@ extension LabTests {
         try skep.see("type w2 to confirm")
         try skep.terminal.type("w2")
         try skep.agree("Remove")
-        try skep.seeNo("│w2")
+        try skep.seeNoRow("w2")
         #expect(lab.lines("m1", "node", "ls", "-q").count == 4)
         try lab.script("up", "--tls")
         try skep.nodesAgree("w2 is back") { $0.contains("w2 ready active") }

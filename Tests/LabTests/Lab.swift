@@ -79,6 +79,11 @@ final class Lab: Sendable {
     /// Runs the docker command on a node's engine.
     @discardableResult
     func docker(_ node: String, _ words: String...) throws -> String {
+        try run(on: node, words)
+    }
+
+    /// The same with words that come together.
+    func run(on node: String, _ words: [String]) throws -> String {
         try Self.succeed(
             "docker",
             ["-H", socket(node)] + words,
@@ -104,7 +109,9 @@ final class Lab: Sendable {
     }
 
     /// Lines that the docker command prints on a node, without those that are empty.
-    func lines(_ node: String, _ words: String...) -> [String] {
+    func lines(_ node: String, _ words: String...) -> [String] { lines(node, words) }
+
+    func lines(_ node: String, _ words: [String]) -> [String] {
         let told = Self.run(
             "docker",
             ["-H", socket(node)] + words,

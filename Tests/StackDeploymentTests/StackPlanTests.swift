@@ -49,6 +49,13 @@ import Testing
         #expect(!plan.isEmpty)
     }
 
+    @Test func `a network of each engine's own is refused, as services cannot use it`() async throws
+    {
+        let empty = await StubSession().store
+        let plan = try plan(("attachable: false", "driver: bridge"), in: empty)
+        #expect("\(plan.refusal, default: "none")".contains("cannot be used with services"))
+    }
+
     @Test func `what is deployed is unchanged`() async throws {
         let plan = try plan(in: try await deployed())
         #expect(plan.items.allSatisfy { $0.change == .unchanged })

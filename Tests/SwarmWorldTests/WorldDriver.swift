@@ -87,6 +87,9 @@ struct WorldDriver {
         world = try BinaryCoder.decode(World.self, from: BinaryCoder.encode(world))
     }
 
+    /// Has the cluster live by other rules from now on.
+    mutating func live(by rules: RuleEdition) { world.rules = rules }
+
     mutating func run(_ duration: Duration) {
         take(world.apply(.timePassed, at: world.now + duration))
     }

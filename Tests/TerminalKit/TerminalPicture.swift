@@ -118,11 +118,15 @@ extension TerminalPicture {
         return screen[row][column]
     }
 
-    package func contains(_ text: String) -> Bool { lines.contains { $0.contains(text) } }
+    /// The same, with the frame where a list marks the row of its cursor: who looks for a row by how it
+    /// begins means that one, too.
+    package var framedLines: [String] { lines.map { $0.replacing("▌", with: "│") } }
+
+    package func contains(_ text: String) -> Bool { framedLines.contains { $0.contains(text) } }
 
     /// The first row that contains all the words, in any order.
     package func row(with words: [String]) -> Int? {
-        lines.firstIndex { line in words.allSatisfy { line.contains($0) } }
+        framedLines.firstIndex { line in words.allSatisfy { line.contains($0) } }
     }
 
     /// The screen with a frame around it, for messages.

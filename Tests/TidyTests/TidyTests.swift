@@ -22,6 +22,17 @@ import Testing
             "SwarmModel": ["Basics", "GoTemplate"],
             "SwarmStore": model.union(["HashTreeCollections"]),
             "ClusterSession": core,
+            "Replicas": model,
+            // Makes sockets of its own; which thread a connection comes in on is the system's choice.
+            "PortBalancing": core.union([
+                "NIOCore", "NIOPosix", "FoundationEssentials", "Glibc", "Musl", "Darwin",
+                "Synchronization",
+            ]),
+            // Dispatch wakes it when a pipe has something; Synchronization: followers of logs are
+            // told from there.
+            "ProcessReplicas": model.union([
+                "Replicas", "CReplicaShim", "Dispatch", "Glibc", "Synchronization",
+            ]),
             // The protocol knows nothing of what it agrees on.
             "RaftCore": ["Basics"],
             "Scheduling": core,
@@ -32,8 +43,10 @@ import Testing
             // Glibc: which files of certificates there are.
             "TLS": ["COpenSSL", "Ciphers", "NIOCore", "Glibc", "Musl", "Darwin"],
             "YAMLText": ["CYAML"],
-            "Agents": ports.union(["GoTemplate"]),
-            "SwarmWorld": world,
+            // Commands of containers are carried out.
+            // What a runtime is to do comes of what the containers are to be.
+            "Agents": ports.union(["GoTemplate", "ContainerShell", "Replicas"]),
+            "SwarmWorld": world.union(["ContainerShell"]),
             "ClusterFuzzer": core.union(["SwarmWorld", "Agents", "Compose", "StackDeployment"]),
             // Runs Worlds ahead, and makes them of what is known of other clusters.
             "Forecasting": ports.union(["SwarmWorld", "Scheduling", "Agents"]),
@@ -41,7 +54,15 @@ import Testing
             "Compose": model.union(["YAMLText"]),
             "StackDeployment": ports.union(["Compose"]),
             "DockerCommands": ports.union(["GoTemplate"]),
+            // Names and pages are decided as the containers see them.
+            "Lessons": ports.union(["Overlay"]),
+            // Lines of docker's and keys are looked into when a lesson is read.
+            "LessonFile": model.union(["Lessons", "DockerCommands", "Cells", "YAMLText"]),
             "Hosting": ports.union([
+                // The engines of machines are the cluster's to keep and to run.
+                "Machines", "ContainerShell",
+                // Real replicas are told what to be, with their templates expanded.
+                "Replicas", "GoTemplate",
                 "SwarmWorld", "Forecasting", "Agents", "CSQLite", "Ciphers", "Foundation",
                 "FoundationEssentials",
                 "Glibc", "Musl", "Darwin", "Synchronization",
@@ -52,13 +73,15 @@ import Testing
                 "Ciphers", "FoundationEssentials", "Glibc", "Synchronization",
             ]),
             // Synchronization: requests share what they remember of lists, a memo and no more.
-            "EngineAPI": ports.union(["ContainerShell", "Synchronization"]),
+            "EngineAPI": ports.union(["Machines", "ContainerShell", "Synchronization"]),
             "ContainerShell": model,
+            // Images of the catalogue come through the session's port.
+            "Machines": model.union(["ContainerShell", "ClusterSession"]),
             // NIO has the sockets; the system's own calls are for the file of a socket;
             // Synchronization counts connections, which several threads may accept; Ciphers signs
             // the certificate of the swarm's root.
             "EngineServer": ports.union([
-                "EngineAPI", "ContainerShell", "NIOCore", "NIOPosix", "NIOHTTP1", "TLS",
+                "EngineAPI", "Machines", "ContainerShell", "NIOCore", "NIOPosix", "NIOHTTP1", "TLS",
                 "Synchronization", "Ciphers",
                 "Glibc", "Musl", "Darwin",
             ]),
@@ -75,13 +98,17 @@ import Testing
                 "Cells", "Localization", "HashTreeCollections",
                 // Docker lines at the prompt, and their completion.
                 "DockerCommands",
+                // The goals that a learner is about to reach.
+                "Lessons",
             ]),
             // Decides when a rollout is over; the console knows how an update goes on.
             "Rollouts": ports.union(["Console"]),
             // Decides from what the console finds and has words for.
             "Upkeep": ports.union(["Console"]),
-            // The nearest word is the themes' own; the text knows the lines.
-            "ConfigFile": ["Basics", "Cells", "Console", "Localization", "Theming", "YAMLText"],
+            // The nearest word is the themes' own; the text knows the lines; addresses are engines'.
+            "ConfigFile": [
+                "Basics", "Cells", "Console", "EngineClient", "Localization", "Theming", "YAMLText",
+            ],
             "Curses": [
                 "Basics", "Cells", "Theming", "CNcurses", "Foundation", "FoundationEssentials",
                 "Glibc", "Darwin", "Synchronization",
@@ -94,6 +121,20 @@ import Testing
                 "Recording", "Asciicasts", "Theming", "Cells", "Glibc", "Synchronization",
                 // What a recording shows is looked ahead of, as a cluster that is attached to.
                 "Forecasting",
+            ]),
+            // Makes sockets of its own, and serves a simulated node's engine to itself.
+            "Reach": ports.union([
+                "Console", "EngineAPI", "EngineClient", "EngineServer", "NIOCore", "NIOPosix",
+                "FoundationEssentials", "Glibc", "Musl", "Darwin", "Synchronization",
+                // Where an engine is out of reach, a task pulls its image.
+                "StackDeployment",
+                // Published ports of simulated services are opened as those of real ones.
+                "PortBalancing",
+            ]),
+            // Makes connections of its own, and keeps a class's key; the board has the learners' form.
+            "Classroom": model.union([
+                "ConsoleLoop", "EngineServer", "NIOCore", "NIOPosix", "Ciphers", "TLS",
+                "FoundationEssentials", "Glibc", "Musl", "Darwin", "Synchronization",
             ]),
             "ConsoleLoop": ports.union([
                 "Cells", "Console", "Localization", "Glibc", "Synchronization",
@@ -110,7 +151,7 @@ import Testing
         "ClusterFuzzer",
         "EngineAPI", "Cells",
         "Localization", "Console", "Upkeep", "Rollouts", "Asciicasts", "Recording", "GoTemplate",
-        "ContainerShell",
+        "ContainerShell", "Machines", "Lessons", "LessonFile",
     ]
 
     /// Every Swift file of a target, by its path below the project's root.

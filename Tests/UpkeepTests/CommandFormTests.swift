@@ -53,6 +53,43 @@ struct CommandFormTests {
         #expect(try await swarm.skep("status", "--quiet", "--exit-code").output == "")
     }
 
+    @Test func `checks and a rebalance have their documented keys`() async throws {
+        let swarm = try await ServedSwarm(nodes: 3, managers: 2)
+        let file = try swarm.write(
+            """
+            services:
+              web:
+                image: plain:1.0
+                deploy: {replicas: 3}
+            """,
+            to: "stack.yml"
+        )
+        let deployed = try await swarm.skep("deploy", "-c", file, "shop", "--wait")
+        #expect(deployed.code == 0, "\(deployed.errors)")
+        let checks = try await swarm.skep("status", "--checks", "--format", "json", "--exit-code")
+        #expect(checks.code == 1)
+        let report = try JSONValue(bytes: Array(checks.output.utf8))
+        #expect(keys(report) == ["Schema", "Status", "Answer", "Findings"])
+        #expect(report["Schema"] == "skep.checks/1" && report["Status"] == "warning")
+        #expect(
+            keys(first(report["Findings"]))
+                == ["Severity", "Check", "Message", "Reason", "WayOut", "Objects"]
+        )
+        #expect(try await swarm.skep("status", "--checks").output.contains("Way out"))
+
+        #expect(try await swarm.skep("drain", "node3", "--wait").code == 0)
+        #expect(try await swarm.skep("activate", "node3").code == 0)
+        let plan = try await swarm.skep("rebalance", "--dry-run", "--format", "json")
+        let moves = try JSONValue(bytes: Array(plan.output.utf8))
+        #expect(keys(moves) == ["Schema", "Answer", "Staying", "Troubles", "Moves"])
+        #expect(keys(first(moves["Moves"])) == ["Service", "From", "To"], "\(plan.output)")
+        let done = try await swarm.skep("rebalance")
+        #expect(done.code == 0 && done.errors.hasSuffix("1 of 1 tasks moved\n"), "\(done.errors)")
+        let again = try await swarm.skep("rebalance")
+        #expect(again.code == 0 && again.errors.contains("Nothing has to move"))
+        #expect(try await swarm.skep("rebalance", "nothing").code == 1)
+    }
+
     @Test func `a watch tells a webhook once, also if it is started again`() async throws {
         let swarm = try await ServedSwarm(nodes: 1, managers: 1)
         let file = try swarm.write(
@@ -83,11 +120,14 @@ struct CommandFormTests {
         let other = try swarm.start(words)
         #expect(try await swarm.skep("scale", "shop_big=0").code == 0)
         // It has to be well for half a minute.
-        for _ in 0..<1_800 where server.calls.count < 3 {
+        let end = "well: service shop_big: all replicas run again"
+        for _ in 0..<1_800 where server.calls.last?.body != end {
             try await Task.sleep(for: .milliseconds(50))
         }
         other.end()
-        #expect(server.calls.last?.body == "well: service shop_big: all replicas run again")
+        #expect(server.calls.last?.body == end)
+        // One that was ended before it had the answer tells once more.
+        #expect(server.calls.count <= 4)
         try await server.close()
     }
 

@@ -73,6 +73,42 @@ struct DrainRiskTests {
         )
     }
 
+    @Test func `a service whose update is held would never leave the node`() throws {
+        var swarm = try TestSwarm(managers: 1, workers: 2)
+        try swarm.create("web", replicas: 6)
+        try swarm.update("web") {
+            $0.task.forceUpdate += 1
+            $0.update = UpdateConfig(parallelism: 1, delay: .seconds(60))
+        }
+        swarm.run(.seconds(10))
+        let service = try #require(swarm.world.store.service(named: "web"))
+        let hold = ServiceChange(.hold, of: service.id, in: swarm.snapshot)
+        try swarm.perform(try #require(hold.command))
+        swarm.run(.seconds(10))
+        let script = try #require(
+            DryRun.safeDrain(try swarm.node("node2").id, parallelism: 1).script
+        )
+        let forecast = Forecaster.play(
+            script,
+            in: swarm.world,
+            at: swarm.world.now,
+            basis: .rehearsal
+        )
+        #expect(
+            DrainRisk.found(by: forecast, beside: []) == [
+                DrainRisk(.service, "web: its own update is held")
+            ]
+        )
+        // One that goes on is waited for.
+        var drain = NodeDrain(try swarm.node("node2"), parallelism: 1, in: swarm.world.store)
+        let resume = ServiceChange(.resume, of: service.id, in: swarm.snapshot)
+        try swarm.perform(try #require(resume.command))
+        swarm.run(.seconds(1))
+        try swarm.set(.pause, of: "node2")
+        #expect(drain.step(swarm.world.store, now: swarm.world.now) == [])
+        #expect(drain.words == "waiting for the update of web")
+    }
+
     @Test func `what is left half done can be taken back by another program`() throws {
         var swarm = try TestSwarm()
         try swarm.create("web", replicas: 4)

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import SwarmModel
+import SwarmStore
 import Testing
 import Upkeep
 
@@ -18,8 +19,8 @@ struct NodeReturnTests {
     @Test func `a node that was not touched is back once it would have been missed`() throws {
         var swarm = try TestSwarm()
         var back = NodeReturn(try swarm.node("node2").id)
-        #expect(seconds(&swarm, &back) == 20)
-        #expect(!back.wasAway)
+        #expect(seconds(&swarm, &back) == 30)
+        #expect(!back.wasAway && !back.hasRestarted)
     }
 
     @Test func `a machine that loses its power is not back before it is`() throws {
@@ -32,6 +33,22 @@ struct NodeReturnTests {
         let time = try #require(seconds(&swarm, &back))
         #expect(time < 20)
         #expect(try swarm.node("node2").status.state == .ready)
+    }
+
+    @Test func `a machine that is back before it is missed has registered anew`() throws {
+        var swarm = try TestSwarm()
+        var back = NodeReturn(try swarm.node("node2").id)
+        _ = back.read(swarm.snapshot, at: swarm.now)
+        // What somebody changes meanwhile is no sign of it.
+        try swarm.set(.drain, of: "node2")
+        _ = back.read(swarm.snapshot, at: swarm.now)
+        #expect(!back.hasRestarted)
+        var snapshot = swarm.snapshot
+        // As SwarmKit's dispatcher writes a node that registers, whether anything is new or not.
+        snapshot.store.beginTransaction()
+        snapshot.store.put(try swarm.node("node2"), isAsked: true)
+        _ = back.read(snapshot, at: swarm.now)
+        #expect(back.hasRestarted && !back.wasAway)
     }
 
     @Test func `a manager is back when it takes part again`() throws {
@@ -52,5 +69,9 @@ struct NodeReturnTests {
         let looks = [(0, swarm.snapshot), (9, silent), (10, swarm.snapshot), (12, swarm.snapshot)]
         let answers = looks.map { back.read($1, at: swarm.now + .seconds($0)) }
         #expect(answers == [false, false, false, true])
+        // Nor does it say that the node has restarted: the network may be the one that failed.
+        var leader = NodeReturn(try swarm.node("node1").id)
+        for (_, look) in looks { _ = leader.read(look, at: swarm.now) }
+        #expect(!leader.hasRestarted)
     }
 }

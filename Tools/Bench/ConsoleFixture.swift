@@ -14,6 +14,8 @@ struct ConsoleFixture {
 
     private(set) var cluster: ClusterFixture
     private(set) var model: ConsoleModel
+    /// Whose use it has asked for last.
+    private(set) var usageCall: (id: NodeCallID, call: UsageCall)?
     private var ticks = 0
 
     init(screen: String) throws {
@@ -43,7 +45,14 @@ struct ConsoleFixture {
     /// Sends a message, at one and the same time of the wall.
     mutating func send(_ message: ConsoleMessage) {
         _ = model.update(.time(Self.morning))
-        _ = model.update(message)
+        for case .askNodes(.usage(let call), let id) in model.update(message) {
+            usageCall = (id, call)
+        }
+    }
+
+    /// Takes in what containers use.
+    mutating func hear(_ reply: UsageReply) {
+        if let usageCall { send(.nodes(usageCall.id, .usage(reply))) }
     }
 
     mutating func press(_ key: Key) { send(.input(.key(key))) }

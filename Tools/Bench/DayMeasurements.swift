@@ -77,7 +77,12 @@ extension Measurement {
         var updates = 0
         while !hoursLeft.isEmpty {
             if day.seconds >= Double(updates + 1) * hour / 2 {
-                try session.type(":image day_web web:\(updates % 2 + 2)<enter>")
+                // At this pace a service moves while its box is read, which then asks once more.
+                if session.picture.contains("[ Update ]") {
+                    try session.type("<esc>")
+                    try session.seeNo("[ Update ]")
+                }
+                try session.type(":image day_web web:\(updates + 2)<enter>")
                 try session.see("[ Update ]")
                 try session.type("<enter><enter>")
                 try session.seeNo("[ Update ]")

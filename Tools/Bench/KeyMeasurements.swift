@@ -92,6 +92,12 @@ extension Measurement {
         figures.append(
             Figure("keys-100k-resident", ProcessUsage.residentMegabytes(of: process), "MB")
         )
+        try session.type("U")
+        try session.see("CPU", "MEM")
+        session.watch(for: Extent.time(.seconds(10)))
+        figures += try keyFigures("keys-100k-usage", session)
+        try session.type("U")
+        try session.seeNo("MEM")
         try session.type(":image huge_web web:2<enter>")
         try session.see("[ Update ]")
         try session.type("<enter><enter>")

@@ -25,8 +25,8 @@ struct Measurement: Sendable {
 
     /// All there is, in the order in which it is printed.
     static let all: [Measurement] =
-        scheduling + store + raft + wholeCluster + copies + slopes + frames + attaching + program
-        + day + server
+        scheduling + store + raft + wholeCluster + copies + slopes + frames + usage + attaching
+        + program + day + server + balancing + reach
 }
 
 /// What is measured.

@@ -76,6 +76,52 @@ final class RawEngine {
 
     func connect() throws -> RawClient { try RawClient(socketPath) }
 
+    /// As `DOCKER_HOST` has it.
+    var address: String { "unix://" + socketPath }
+
     /// CPU seconds of the engine's process so far.
     var cpu: Double { ProcessUsage.cpu(of: process.processIdentifier) }
+
+    /// The same with the programs that keep its containers, but not what runs in those.
+    var wholeCPU: Double {
+        let processes = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
+        return processes.compactMap { Int32($0) }.reduce(0) { sum, process in
+            let line = FileManager.default.contents(atPath: "/proc/\(process)/cmdline") ?? Data()
+            let isOurs = String(decoding: line, as: UTF8.self).contains(folder.path)
+            let cpu = isOurs ? ProcessUsage.cpu(of: process) : 0
+            return sum + (cpu.isFinite ? cpu : 0)
+        }
+    }
+
+    // MARK: - Containers
+
+    private static let busybox: String? = ["/bin/busybox", "/usr/bin/busybox"]
+        .first { access($0, X_OK) == 0 }
+
+    /// Why it can run no containers here; `nil` if it can.
+    static var lackForContainers: String? {
+        if let lack = lackForDocker { return lack }
+        return busybox != nil && Measurement.docker != nil
+            ? nil : "containers need the docker command, and a static busybox for their image"
+    }
+
+    /// Makes an image of busybox.
+    func importImage(_ name: String) throws {
+        guard let busybox = Self.busybox, let docker = Measurement.docker else {
+            throw Unmeasurable("there is no image")
+        }
+        let root = folder.path + "/root"
+        let script = """
+            mkdir -p \(root)/bin && cp \(busybox) \(root)/bin/busybox &&
+            for name in sh sleep; do ln -s busybox \(root)/bin/$name; done &&
+            tar -C \(root) -c . | \(docker) -H \(address) import -c 'ENV PATH=/bin' - \(name)
+            """
+        let making = Process()
+        making.executableURL = URL(filePath: "/bin/sh")
+        making.arguments = ["-c", script]
+        making.standardOutput = FileHandle.nullDevice
+        try making.run()
+        making.waitUntilExit()
+        guard making.terminationStatus == 0 else { throw Unmeasurable("no image can be made") }
+    }
 }

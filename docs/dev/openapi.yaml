@@ -495,10 +495,11 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
   /containers/json:
     get:
-      summary: The machine's containers.
+      summary: The machine's containers: its own, and those of the swarm's tasks.
       parameters:
         - {$ref: '#/components/parameters/all'}
         - {$ref: '#/components/parameters/limit'}
+        - {$ref: '#/components/parameters/size'}
         - {$ref: '#/components/parameters/filters'}
       responses:
         '200': {$ref: '#/components/responses/JSON'}
@@ -506,15 +507,24 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
   /containers/create:
     post:
-      summary: "Refused: containers belong to services."
-      requestBody: {$ref: '#/components/requestBodies/any'}
+      summary: Makes a container of the machine's own.
+      parameters:
+        - {$ref: '#/components/parameters/newName'}
+      requestBody: {$ref: '#/components/requestBodies/ContainerSpec'}
       responses:
+        '201': {$ref: '#/components/responses/JSON'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '501': {$ref: '#/components/responses/NotDone'}
   /containers/prune:
     post:
-      summary: Forgets containers that have ended.
+      summary: Removes containers that do not run.
+      parameters:
+        - {$ref: '#/components/parameters/filters'}
       responses:
         '200': {$ref: '#/components/responses/JSON'}
+        '400': {$ref: '#/components/responses/BadRequest'}
   /containers/{name}/json:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
@@ -526,14 +536,68 @@ paths:
   /containers/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     delete:
-      summary: Removes a container; the swarm replaces its task.
+      summary: Removes a container; the swarm replaces a task's.
       parameters:
         - {$ref: '#/components/parameters/force'}
+        - {$ref: '#/components/parameters/v'}
+        - {$ref: '#/components/parameters/link'}
       responses:
         '204': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '500': {$ref: '#/components/responses/SwarmRefused'}
+        '501': {$ref: '#/components/responses/NotDone'}
+  /containers/{name}/changes:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    get:
+      summary: What is different from its image.
+      responses:
+        '200': {$ref: '#/components/responses/JSON'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '501': {$ref: '#/components/responses/NotDone'}
+  /containers/{name}/export:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    get:
+      summary: Its files as an archive.
+      responses:
+        '200': {$ref: '#/components/responses/Archive'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '501': {$ref: '#/components/responses/NotDone'}
+  /containers/{name}/archive:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    get:
+      summary: Some of its files as an archive.
+      parameters:
+        - {$ref: '#/components/parameters/path'}
+      responses:
+        '200': {$ref: '#/components/responses/Archive'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '501': {$ref: '#/components/responses/NotDone'}
+    head:
+      summary: What kind of file it is.
+      parameters:
+        - {$ref: '#/components/parameters/path'}
+      responses:
+        '200': {$ref: '#/components/responses/Empty'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '501': {$ref: '#/components/responses/NotDone'}
+    put:
+      summary: Unpacks an archive in it.
+      parameters:
+        - {$ref: '#/components/parameters/path'}
+      requestBody: {$ref: '#/components/requestBodies/archive'}
+      responses:
+        '200': {$ref: '#/components/responses/Empty'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '500': {$ref: '#/components/responses/SwarmRefused'}
+        '501': {$ref: '#/components/responses/NotDone'}
   /containers/{name}/logs:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
@@ -618,33 +682,41 @@ paths:
   /containers/{name}/start:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Nothing for one that runs; one that has ended is replaced by the swarm.
+      summary: Starts it, if it is the machine's own.
       responses:
+        '204': {$ref: '#/components/responses/Empty'}
         '304': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '500': {$ref: '#/components/responses/SwarmRefused'}
         '501': {$ref: '#/components/responses/NotDone'}
   /containers/{name}/stop:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Asks the process to end.
+      summary: Asks its process to end, and ends it after a while.
       parameters:
         - {$ref: '#/components/parameters/t'}
+        - {$ref: '#/components/parameters/signal'}
       responses:
         '204': {$ref: '#/components/responses/Empty'}
         '304': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '501': {$ref: '#/components/responses/NotDone'}
   /containers/{name}/restart:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Stops it; the swarm starts another.
+      summary: Stops and starts it; the swarm has another one for a task's.
       parameters:
         - {$ref: '#/components/parameters/t'}
+        - {$ref: '#/components/parameters/signal'}
       responses:
         '204': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '500': {$ref: '#/components/responses/SwarmRefused'}
         '501': {$ref: '#/components/responses/NotDone'}
   /containers/{name}/kill:
     parameters: [{$ref: '#/components/parameters/name'}]
@@ -660,8 +732,9 @@ paths:
   /containers/{name}/pause:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Refused.
+      summary: Holds its process, if it is the machine's own.
       responses:
+        '204': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
@@ -669,30 +742,62 @@ paths:
   /containers/{name}/unpause:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Refused.
+      summary: Lets it go on.
       responses:
+        '204': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '500': {$ref: '#/components/responses/SwarmRefused'}
         '501': {$ref: '#/components/responses/NotDone'}
   /containers/{name}/rename:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Refused.
+      summary: Calls it otherwise, if it is the machine's own.
       parameters:
         - {$ref: '#/components/parameters/newName'}
       responses:
+        '204': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '501': {$ref: '#/components/responses/NotDone'}
   /containers/{name}/update:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Refused.
+      summary: Changes its limits and when it starts again, if it is the machine's own.
       requestBody: {$ref: '#/components/requestBodies/any'}
       responses:
+        '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '501': {$ref: '#/components/responses/NotDone'}
+  /commit:
+    post:
+      summary: Makes an image of a container.
+      parameters:
+        - {$ref: '#/components/parameters/container'}
+        - {$ref: '#/components/parameters/repo'}
+        - {$ref: '#/components/parameters/tag'}
+      requestBody: {$ref: '#/components/requestBodies/any'}
+      responses:
+        '201': {$ref: '#/components/responses/JSON'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '501': {$ref: '#/components/responses/NotDone'}
+  /build:
+    post:
+      summary: Builds an image as the classic builder does.
+      parameters:
+        - {$ref: '#/components/parameters/t_'}
+        - {$ref: '#/components/parameters/dockerfile'}
+        - {$ref: '#/components/parameters/target'}
+        - {$ref: '#/components/parameters/nocache'}
+      requestBody: {$ref: '#/components/requestBodies/archive'}
+      responses:
+        '200': {$ref: '#/components/responses/Lines'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '501': {$ref: '#/components/responses/NotDone'}
   /exec/{name}/json:
     parameters: [{$ref: '#/components/parameters/name'}]
@@ -728,13 +833,15 @@ paths:
     get:
       summary: The machine's images.
       parameters:
+        - {$ref: '#/components/parameters/all'}
         - {$ref: '#/components/parameters/filters'}
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
   /images/create:
     post:
-      summary: Acts out a pull.
+      summary: Acts out a pull, or makes an image of files.
       parameters:
         - {$ref: '#/components/parameters/fromImage'}
         - {$ref: '#/components/parameters/tag'}
@@ -745,9 +852,26 @@ paths:
         '501': {$ref: '#/components/responses/NotDone'}
   /images/prune:
     post:
-      summary: "Nothing: images are simulated."
+      summary: Removes images that no container uses.
+      parameters:
+        - {$ref: '#/components/parameters/filters'}
       responses:
         '200': {$ref: '#/components/responses/JSON'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+  /images/load:
+    post:
+      summary: Takes images of an archive in.
+      requestBody: {$ref: '#/components/requestBodies/archive'}
+      responses:
+        '200': {$ref: '#/components/responses/Lines'}
+  /images/get:
+    get:
+      summary: Images as an archive.
+      parameters:
+        - {$ref: '#/components/parameters/names'}
+      responses:
+        '200': {$ref: '#/components/responses/Archive'}
+        '404': {$ref: '#/components/responses/NotFound'}
   /images/{name}/json:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
@@ -759,32 +883,41 @@ paths:
   /images/{name}/history:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: Its one layer.
+      summary: The steps that it was made in.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+  /images/{name}/get:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    get:
+      summary: One image as an archive.
+      responses:
+        '200': {$ref: '#/components/responses/Archive'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
   /images/{name}/tag:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Refused.
+      summary: Gives it one more name.
       parameters:
         - {$ref: '#/components/parameters/repo'}
         - {$ref: '#/components/parameters/tag'}
       responses:
+        '201': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '501': {$ref: '#/components/responses/NotDone'}
   /images/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     delete:
-      summary: Refused.
+      summary: Takes a name away, and the image with its last one.
       parameters:
         - {$ref: '#/components/parameters/force'}
       responses:
+        '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '501': {$ref: '#/components/responses/NotDone'}
+        '409': {$ref: '#/components/responses/Conflict'}
   /distribution/{name}/json:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
@@ -794,21 +927,81 @@ paths:
         '403': {$ref: '#/components/responses/Refused'}
   /plugins:
     get:
-      summary: None.
+      summary: Plugins that were made of folders.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
+  /plugins/create:
+    post:
+      summary: Makes a plugin of a folder; no program of it runs.
+      parameters:
+        - {$ref: '#/components/parameters/newName'}
+      requestBody: {$ref: '#/components/requestBodies/archive'}
+      responses:
+        '204': {$ref: '#/components/responses/Empty'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '409': {$ref: '#/components/responses/Conflict'}
   /plugins/{name}/json:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: None.
+      summary: One plugin.
       responses:
+        '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
+  /plugins/{name}/enable:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    post:
+      summary: Notes that it is enabled.
+      responses:
+        '200': {$ref: '#/components/responses/Empty'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '500': {$ref: '#/components/responses/SwarmRefused'}
+  /plugins/{name}/disable:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    post:
+      summary: Notes that it is not.
+      responses:
+        '200': {$ref: '#/components/responses/Empty'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '500': {$ref: '#/components/responses/SwarmRefused'}
+  /plugins/{name}/set:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    post:
+      summary: Sets its variables.
+      requestBody: {$ref: '#/components/requestBodies/texts'}
+      responses:
+        '204': {$ref: '#/components/responses/Empty'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /plugins/{name}:
+    parameters: [{$ref: '#/components/parameters/name'}]
+    delete:
+      summary: Removes it.
+      parameters:
+        - {$ref: '#/components/parameters/force'}
+      responses:
+        '200': {$ref: '#/components/responses/Empty'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
 components:
   parameters:
     name: {name: name, in: path, required: true, schema: {type: string, minLength: 1, pattern: '^[a-zA-Z0-9][a-zA-Z0-9_.-]*$'}, example: web, description: An id, a name or the beginning of an id.}
     all: {name: all, in: query, schema: {type: boolean}, description: 'Those that have ended, too.'}
+    container: {name: container, in: query, schema: {type: string}, description: 'Which container.'}
     condition: {name: condition, in: query, schema: {type: string}, description: 'not-running, next-exit or removed.'}
+    dockerfile: {name: dockerfile, in: query, schema: {type: string}, description: 'Its path in the archive.'}
+    link: {name: link, in: query, schema: {type: boolean}, description: 'A link, PARENT/ALIAS, and no container.'}
+    names: {name: names, in: query, schema: {type: string}, description: 'An image; again for more.'}
+    nocache: {name: nocache, in: query, schema: {type: boolean}, description: 'Do each step anew.'}
+    path: {name: path, in: query, schema: {type: string}, description: 'Where in the container.'}
+    size: {name: size, in: query, schema: {type: boolean}, description: 'With the bytes that were written.'}
+    t_: {name: t, in: query, schema: {type: string}, description: 'What the image is called.'}
+    target: {name: target, in: query, schema: {type: string}, description: 'The last stage that is wanted.'}
+    v: {name: v, in: query, schema: {type: boolean}, description: 'With its volumes that have no name.'}
     details: {name: details, in: query, schema: {type: boolean}, description: 'With what a line is of.'}
     filters: {name: filters, in: query, schema: {type: string}, description: 'Filters as JSON, in either form that engines take.'}
     follow: {name: follow, in: query, schema: {type: boolean}, description: 'Go on with new lines.'}
@@ -841,6 +1034,9 @@ components:
     w: {name: w, in: query, schema: {type: integer}, description: 'Columns.'}
   requestBodies:
     any: {content: {application/json: {schema: {type: object}}}}
+    archive: {content: {application/x-tar: {schema: {type: string, format: binary}}}}
+    texts: {content: {application/json: {schema: {type: array, items: {type: string}}}}}
+    ContainerSpec: {required: true, content: {application/json: {schema: {type: object, properties: {Image: {type: string}, Cmd: {type: array, items: {type: string}}, Env: {type: array, items: {type: string}}, Tty: {type: boolean}, Labels: {type: object, additionalProperties: {type: string}}, HostConfig: {type: object, properties: {NetworkMode: {type: string}, Binds: {type: array, items: {type: string}}, AutoRemove: {type: boolean}, RestartPolicy: {type: object, properties: {Name: {type: string}, MaximumRetryCount: {type: integer}}}}}}}}}}
     SwarmInit: {required: true, content: {application/json: {schema: {type: object, properties: {AdvertiseAddr: {type: string}, AutoLockManagers: {type: boolean}, ForceNewCluster: {type: boolean}}}}}}
     SwarmJoin: {required: true, content: {application/json: {schema: {type: object, properties: {RemoteAddrs: {type: array, items: {type: string}}, JoinToken: {type: string}}}}}}
     NodeSpec: {required: true, content: {application/json: {schema: {type: object, properties: {Labels: {type: object, additionalProperties: {type: string}}, Role: {type: string, enum: [worker, manager]}, Availability: {type: string, enum: [active, pause, drain]}}}}}}
@@ -874,6 +1070,7 @@ components:
     Text: {description: Two letters., content: {text/plain; charset=utf-8: {schema: {type: string}}}}
     JSON: {description: What was asked for., content: {application/json: {schema: {}}}}
     Lines: {description: 'JSON, one object a line.'}
+    Archive: {description: 'A tar archive.'}
     Bytes: {description: 'Frames, or the bytes of a terminal.'}
     BadRequest: {description: 'The request cannot be read or says what cannot be.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
     Refused: {description: 'Not done here.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}

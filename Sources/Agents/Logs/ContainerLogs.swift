@@ -149,6 +149,19 @@ extension ContainerLogs {
         )
         let saysGoodbye = !isCut && task.isDead && task.endedInPeace
         life.streams = streams(life, task.id.seed, saysGoodbye: saysGoodbye)
+        let words = task.spec.value.container.command + task.spec.value.container.args
+        if let name = words.first, !Agents.isCommandKnown(task.spec.value.container) {
+            let line = "(simulated) \(name) does what the image catalogue says of \(task.image)"
+            let rule = LogRule(
+                trigger: .start(after: .zero),
+                lines: [LogTemplate(lenient: line)],
+                isError: true
+            )
+            life.streams.insert(
+                LogStream(rule: rule, ticks: .once(at: 0), seed: 0, path: ""),
+                at: 0
+            )
+        }
         return life
     }
 
@@ -251,6 +264,32 @@ extension Agents {
         to: Moment,
         limit: Int? = nil
     ) -> [LogLine] {
+        guard let run = runSlot(of: task.id).flatMap({ runs[$0] }) else {
+            return imageLines(of: task, node: node, from: from, to: to, limit: limit)
+        }
+        if task.logDriver?.name == "none" { return [] }
+        var lines = run.output.lines(of: task, from: from, to: to, limit: limit)
+        guard run.isSucceeded, let handedOver = run.output.lines.last?.moment, to >= handedOver
+        else {
+            return lines
+        }
+        // What the image wrote from its start on comes behind what the command has written.
+        let since = from < handedOver ? .zero : from
+        lines += imageLines(of: task, node: node, from: since, to: to, limit: limit).map { line in
+            var line = line
+            line.moment = max(line.moment, handedOver)
+            return line
+        }
+        return Array(lines.suffix(limit ?? lines.count))
+    }
+
+    private func imageLines(
+        of task: SwarmTask,
+        node: Node?,
+        from: Moment,
+        to: Moment,
+        limit: Int?
+    ) -> [LogLine] {
         logs.lines(
             of: task,
             node: node,
@@ -263,7 +302,12 @@ extension Agents {
 
     /// When a task's container writes next after `moment`; `nil` when it will not.
     package func nextLogMoment(of task: SwarmTask, after moment: Moment) -> Moment? {
-        logs.nextMoment(of: task, after: moment, silentFrom: silentFrom(task))
+        if let run = runSlot(of: task.id).flatMap({ runs[$0] }), !run.isSucceeded {
+            // It may write whenever it wakes.
+            let next = run.wakeAt.map { max(Self.beat(notBefore: $0), moment) }
+            return run.output.next(after: moment) ?? next
+        }
+        return logs.nextMoment(of: task, after: moment, silentFrom: silentFrom(task))
     }
 
     /// When the task's process ended, or will, though no manager knows yet.

@@ -59,8 +59,13 @@ void cn_use_mouse(bool wanted);
 void cn_use_title(const char *wanted);
 /* Writes a control string that ncurses need not know of. */
 void cn_transmit(const char *text);
-/* Writes what a captured frame came to. */
+/* Writes a frame that somebody else than ncurses has made. */
 void cn_transmit_bytes(const uint8_t *bytes, size_t count);
+
+/* Whether the terminal surely reads control sequences as xterm does. */
+bool cn_reads_as_xterm(void);
+/* Whether what is erased takes the background that is drawn with. */
+bool cn_erases_in_color(void);
 
 int cn_columns(void);
 int cn_rows(void);
@@ -94,12 +99,6 @@ void cn_hide_cursor(void);
 void cn_forget(void);
 /* Sends what has changed. */
 void cn_flush(void);
-/*
- * Hands out what would be sent, for the caller to send and to free. False where that cannot be, and
- * nothing has happened then.
- */
-bool cn_flush_captured(uint8_t **bytes, size_t *count);
-
 /* ---- Keys ---- */
 
 typedef enum {

@@ -382,7 +382,13 @@ extension ClusterState {
 
     /// `web.3`, or `agent@node2` for a global service.
     func placeName(of task: SwarmTask) -> SafeText {
-        switch task.place {
+        // The tasks of a global job all have slot 0.
+        if task.slot == 0, let node = task.nodeID,
+            store.service(task.serviceID)?.spec.mode == .globalJob
+        {
+            return task.serviceName.safe + "@" + nodeName(node)
+        }
+        return switch task.place {
         case .slot(let slot): "\(task.serviceName).\(slot)".safe
         case .node(let node): task.serviceName.safe + "@" + nodeName(node)
         }

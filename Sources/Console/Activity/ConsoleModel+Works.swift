@@ -14,12 +14,14 @@ extension ConsoleModel {
     }
 
     private mutating func finish(_ id: OperationID, _ end: OperationEnd) {
+        lesson?.refusal = nil
         switch end {
         case .done:
             guard let operation = operations.finish(id, .done(""), at: now) else { return }
             toast("\(operation.title): done", .success)
         case .failed(let error), .halfDone(let error, _):
             let words = error.message.safe
+            lesson?.refusal = words.string
             guard let operation = operations.finish(id, .failed(words), at: now) else { return }
             toast(operation.title + ": " + words, .failure)
         case .stopped(let left, let unanswered):

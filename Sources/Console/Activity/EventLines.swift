@@ -10,6 +10,10 @@ import SwarmStore
 package struct EventLines: Sendable {
     private var cluster: ClusterState?
     private var connection: String?
+    /// Services whose tasks end again and again, which was told.
+    private var looping: Set<ServiceID> = []
+    /// Those of which something ended or began since it was last looked whether they do.
+    private var suspects: Set<ServiceID> = []
 
     package init() {}
 
@@ -20,16 +24,64 @@ package struct EventLines: Sendable {
     ///   - now: the wall time.
     /// - Returns: lines without their ends; times are in UTC.
     package mutating func read(_ snapshot: ClusterSnapshot, at now: WallTime) -> [SafeText] {
-        if cluster != nil { return events(of: snapshot, at: now).map(\.words) }
+        if cluster != nil {
+            let lines = lines(of: snapshot, at: now) { $0.isPartOfLoop($1) }.map(\.words)
+            return lines + loopLines()
+        }
         let first = ClusterState(snapshot, receivedAt: now)
         cluster = first
         return Self.standing(of: first)
+    }
+
+    /// Says once that a service's tasks end again and again, and once that they last: a line for
+    /// each end would leave no ear for anything else.
+    private mutating func loopLines() -> [SafeText] {
+        let candidates = suspects.union(looping)
+        suspects = []
+        guard let cluster, !candidates.isEmpty else { return [] }
+        let time = Self.time(cluster.snapshot.now, in: cluster)
+        var lines: [SafeText] = []
+        for id in cluster.serviceOrder where candidates.contains(id) {
+            guard let service = cluster.store.service(id) else { continue }
+            let isLooping = ServiceHealth(service, in: cluster).restarting > 0
+            guard isLooping != looping.contains(id) else { continue }
+            if isLooping { looping.insert(id) } else { looping.remove(id) }
+            let words =
+                isLooping
+                ? "its tasks end again and again; no more of them is told until that is over"
+                : "its tasks do not end again and again any more"
+            lines.append(time + " \(service.name): \(words)".safe)
+        }
+        looping.formIntersection(cluster.serviceOrder)
+        return lines
+    }
+
+    /// Whether it is one more start or end of what is known to end again and again.
+    private func isPartOfLoop(_ event: ClusterEvent) -> Bool {
+        service(ofTasksIn: event).map { looping.contains($0) } ?? false
+    }
+
+    /// Whose tasks an event is about; several are told of as their service's.
+    private func service(ofTasksIn event: ClusterEvent) -> ServiceID? {
+        switch event.subject {
+        case .task(let id): cluster?.store.task(id)?.serviceID
+        case .service(let id) where event.attributes["tasks"] != nil: id
+        default: nil
+        }
     }
 
     /// The same without how things stand at first, and whether each is trouble.
     package mutating func events(
         of snapshot: ClusterSnapshot,
         at now: WallTime
+    ) -> [(words: SafeText, isBad: Bool)] {
+        lines(of: snapshot, at: now) { _, _ in false }
+    }
+
+    private mutating func lines(
+        of snapshot: ClusterSnapshot,
+        at now: WallTime,
+        without isLeftOut: (Self, ClusterEvent) -> Bool
     ) -> [(words: SafeText, isBad: Bool)] {
         guard var next = cluster else {
             cluster = ClusterState(snapshot, receivedAt: now)
@@ -38,7 +90,9 @@ package struct EventLines: Sendable {
         let before = next
         let differences = next.advance(to: snapshot, receivedAt: now)
         cluster = next
-        var lines = ClusterEventBuilder.events(of: differences, in: next).map { event in
+        let events = ClusterEventBuilder.events(of: differences, in: next)
+        suspects.formUnion(events.compactMap { service(ofTasksIn: $0) })
+        var lines = events.filter { !isLeftOut(self, $0) }.map { event in
             (
                 words: Self.time(event.moment, in: next) + " " + event.words,
                 isBad: event.slot == .bad

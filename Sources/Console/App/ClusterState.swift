@@ -23,6 +23,8 @@ struct ClusterState: Sendable {
     private(set) var stacks = StackIndex()
     private(set) var hues = VersionHues()
     private(set) var restarts = RestartLoops()
+    /// What nodes' own engines have told of their disks.
+    var held = HeldImages()
 
     init(_ snapshot: ClusterSnapshot, receivedAt: WallTime) {
         self.snapshot = snapshot
@@ -71,6 +73,11 @@ struct ClusterState: Sendable {
         return snapshot.now + passed * snapshot.clock.speed
     }
 
+    /// Whether all its machines are in no swarm: there is nobody yet who could have a quorum.
+    var isWithoutSwarm: Bool {
+        nodeOrder.isEmpty && snapshot.managers.total == 0 && snapshot.lostContact == nil
+    }
+
     /// Tasks that run; those that a lost node was running last are not known to.
     var runningTasks: Int {
         let running = store.taskTally.running
@@ -78,6 +85,11 @@ struct ClusterState: Sendable {
         return nodeOrder.reduce(running) { count, id in
             store.node(id)?.status.state == .down ? count - store.tally(on: id).running : count
         }
+    }
+
+    /// A container that no swarm started; `nil` if it is gone.
+    func singleContainer(_ id: ContainerID) -> SingleContainerInfo? {
+        snapshot.singleContainers.first { $0.id == id }
     }
 
     /// What a node is called on the screen; the id of a node that is gone.
@@ -207,7 +219,7 @@ struct ReferenceIndex: Sendable {
         case .secret(let id): secrets[id] ?? []
         case .volume(let name, _): volumes[name] ?? []
         case .image(let name): imageUsers[name] ?? []
-        case .node, .service, .task, .stack: []
+        case .node, .service, .task, .stack, .container: []
         }
     }
 }

@@ -69,6 +69,13 @@ package enum ConsoleEffect: Hashable, Sendable {
     case stopDocker(OperationID)
     /// Stop a work after its step, or without waiting for the answer to that.
     case stopWork(OperationID, awaitsStep: Bool)
+    /// Do something for a lesson; answer with ``LessonMessage/carriedOut(_:refusal:)``.
+    case lesson(LessonWish)
+    /// Read which lessons there are; answer with ``LessonMessage/listed(_:)``.
+    case listLessons
+    /// Ask nodes' own engines; answer with ``ConsoleMessage/nodes(_:_:)`` until told to stop.
+    case askNodes(NodeCall, NodeCallID)
+    case stopAsking(NodeCallID)
     /// Remember that the user needs no hints any more.
     case hintsFollowed
     /// Keep how tables are arranged for the next start.
@@ -81,6 +88,8 @@ package enum ConsoleEffect: Hashable, Sendable {
     case save(SavedText, place: SaveDestination)
     /// Put a text on the terminal's clipboard.
     case copy(String)
+    /// Show an address in the user's browser, where there is one.
+    case browse(String)
     /// Tell a user who may be looking elsewhere.
     case notify(SafeText)
     case suspend

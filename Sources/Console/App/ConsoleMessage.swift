@@ -33,6 +33,9 @@ package enum ConsoleMessage: Sendable {
     case stackPlan(OperationID, Result<StackPlanText, EngineError>)
     /// What a work of several steps has done so far, and how it ended.
     case workProgress(OperationID, [SafeText], ended: OperationEnd?)
+    /// What came of a ``ConsoleEffect/askNodes(_:_:)``, or a piece of it.
+    case nodes(NodeCallID, NodeReply)
+    case lesson(LessonMessage)
     /// What a plugin has written since the last time, and its exit code once it has ended.
     case pluginOutput(OperationID, [SafeText], status: Int32?)
     /// What a docker line has written since the last time, and its exit code once it has ended.
@@ -51,6 +54,8 @@ package enum ConsoleMessage: Sendable {
     case configured(ConsoleSettings)
     /// The configuration was changed and is wrong: what, with its file and line.
     case misconfigured(SafeText)
+
+    var isSnapshot: Bool { if case .snapshot = self { true } else { false } }
 }
 
 /// How loud a message to the user is.

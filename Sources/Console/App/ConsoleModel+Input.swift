@@ -24,6 +24,7 @@ extension ConsoleModel {
 
     private mutating func handle(_ key: Key) -> [ConsoleEffect] {
         if key == .control("c") { return stopDockerLines() ?? quit() }
+        if let effects = handle(lessonKey: key) { return effects }
         asksToQuit = false
         let accepted = acceptedAt
         acceptedAt = nil

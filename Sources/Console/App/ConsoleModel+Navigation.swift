@@ -199,12 +199,18 @@ extension TextPage.Content {
         case .swarm: .swarm
         case .events: .eventPage
         case .aliases: .aliases
+        case .lessons: .lessons
         case .messages: .messages
         case .docker: .docker
         case .plugin: .output
         case .whatIf: .whatIf
         case .why: .why
         case .safeDrain: .safeDrain
+        case .rebalance: .rebalance
+        case .checks: .checks
+        case .reach: .reach
+        case .forwards: .forwards
+        case .storage: .disks
         }
     }
 
@@ -216,10 +222,12 @@ extension TextPage.Content {
             case .task(let id): .task(id)
             case .next(let id): .service(id)
             }
-        case .safeDrain(let id): .node(id)
+        case .safeDrain(let id), .reach(.node(let id)): .node(id)
         case .help, .operations, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey,
-            .swarm, .events, .aliases, .messages, .docker, .plugin, .whatIf, .raw:
+            .swarm, .events, .aliases, .messages, .docker, .plugin, .whatIf, .raw, .rebalance,
+            .checks, .forwards, .lessons, .reach, .storage(.pull), .storage(.prune):
             nil
+        case .storage(.disks(let node)): node.map { .node($0) }
         }
     }
 }

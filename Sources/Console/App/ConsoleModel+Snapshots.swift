@@ -26,6 +26,9 @@ extension ConsoleModel {
         rollouts.record(differences, in: next)
         if frozen == nil {
             forEachTable { $0.record(differences, in: next) }
+            if before.snapshot.singleContainers != next.snapshot.singleContainers {
+                forEachTable { $0.recordSingleContainers() }
+            }
             flashChanges(differences, from: before, to: next)
         } else {
             frozen?.unseen += differences.objectCount
@@ -44,6 +47,7 @@ extension ConsoleModel {
         guard !hasStarted else { return [] }
         hasStarted = true
         tellLeftDrains(in: first)
+        tellLeftRebalance(in: first)
         tellResumption()
         do {
             return settings.startScreen == "deck" ? [] : try run(line: settings.startScreen)
@@ -120,6 +124,7 @@ extension ClusterState {
             && snapshot.readOnlyReason == other.snapshot.readOnlyReason
             && snapshot.lostContact == other.snapshot.lostContact
             && snapshot.clock == other.snapshot.clock
+            && snapshot.singleContainers == other.snapshot.singleContainers
     }
 }
 

@@ -16,6 +16,7 @@ extension ConsoleModel {
         }
         let names = logNames
         for id in logs.keys.sorted() { logs[id]?.release(at: now, names: names) }
+        if nextCheck.map({ $0 <= now }) == true { refreshText() }
         goOnScanning()
     }
 
@@ -50,8 +51,9 @@ extension ConsoleModel {
         if logs.values.contains(where: \.isScanning) { times.append(now) }
         if let tick = nextTick { times.append(tick) }
         if let change = nextDeckLogChange { times.append(change) }
-        if let step = nextDrainStep { times.append(step) }
+        times += [nextDrainStep, nextRebalanceStep, nextCheck, nextUsageCall].compactMap(\.self)
         if let dialog = nextLateDialog { times.append(dialog) }
+        times += [nextLessonStep, nextForecast].compactMap(\.self)
         return times.min().map { max($0, now + .milliseconds(1)) }
     }
 

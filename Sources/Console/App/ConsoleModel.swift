@@ -38,6 +38,8 @@ package struct ConsoleModel: Sendable {
     /// Whether this is a copy, made to see what a command would ask.
     var isTrial = false
     var placements: [PlacementQuestion: PlacementAnswer] = [:]
+    var inquiry: PostMortemInquiry?
+    var forwards = ForwardList()
     /// What was seen, and which moment of it is looked at; `nil` = the present.
     var pastBook = SnapshotHistory()
     var past: PastView?
@@ -45,10 +47,26 @@ package struct ConsoleModel: Sendable {
     /// The key or line that began each drain, and which drain waits for which answer.
     var drainOrigins: [NodeID: SafeText] = [:]
     var drainOperations: [OperationID: NodeID] = [:]
+    /// The last rebalance, the key or line that began it, and the answer that it waits for.
+    var rebalance: Rebalance?
+    var rebalanceOrigin = SafeText()
+    var rebalanceOperation: OperationID?
+    /// What was last found in the whole swarm.
+    var checks = CheckMemory()
+    /// Images, volumes and disks of the nodes.
+    var storage = StorageMemory()
     /// Nodes that were told to drain, and still run something.
     var emptying: [NodeID: EmptyingNode] = [:]
+    var reach = ReachMemory()
+    /// Shells that were left running in containers.
+    var shells: [LeftShell] = []
     var logs: [LogStreamID: LogBuffer] = [:]
     var nodeLogs = NodeLogs()
+    /// What containers use, and who is asked for it.
+    var usageBook = UsageBook()
+    var usageWatch = UsageWatch()
+    /// Whether anybody can see this console; it may be a tab behind others.
+    private(set) var isSeen = true
     /// The stream of the deck's log pane, and whose lines it brings.
     var deckStream: (id: LogStreamID, service: ServiceID)?
     var commandHistory: [String] = []
@@ -62,6 +80,9 @@ package struct ConsoleModel: Sendable {
     var configured: ConsoleSettings
     var mouse = MouseMemory()
     var hints: Hints
+    /// The lesson that is open, and what its solutions have used.
+    var lesson: LessonRun?
+    package internal(set) var lessonWords: [String] = []
     /// The members of JSON lines that the user has chosen.
     var logFields: [String] = []
     var showsHeader = true
@@ -76,6 +97,7 @@ package struct ConsoleModel: Sendable {
     /// When a box was agreed to last.
     var acceptedAt: WallTime?
     private var nextStream = 1
+    private var nextNodeCall = 1
     private(set) var statistics = ConsoleStatistics()
 
     package init(settings: ConsoleSettings) {
@@ -94,20 +116,32 @@ package struct ConsoleModel: Sendable {
 
     private mutating func updated(by message: ConsoleMessage) -> [ConsoleEffect] {
         let before = memory
+        let refusal = lesson?.refusal
         var effects = handle(message)
         if memory != before { effects.append(.remember(memory)) }
         openLateDialog()
-        if message.mayMoveDrains { effects += stepDrains() }
+        if message.mayMoveDrains { effects += stepDrains() + stepRebalance() }
+        if message.isSnapshot || lesson?.refusal != refusal { effects += followLesson() }
+        effects += continueLesson()
         effects += settleDocker()
         refreshLists()
         effects += syncStreams()
+        effects += syncReach()
+        effects += syncNodeStorage()
+        effects += syncUsage()
         effects += syncForecasts()
+        effects += syncPostMortem()
         return effects
     }
 
     private mutating func handle(_ message: ConsoleMessage) -> [ConsoleEffect] {
         switch message {
-        case .input(let event): return handle(event)
+        case .input(let event):
+            // Who presses a key wants to go on alone.
+            if case .key = event { lesson?.script = KeyScript() }
+            return handle(event)
+        case .lesson(let message): return handle(message)
+        case .nodes(let id, let reply): return handle(id, reply)
         case .snapshot(let snapshot): return handle(snapshot)
         case .time(let time): handle(time)
         case .outcome(let id, let result): return handle(id, result)
@@ -144,9 +178,21 @@ package struct ConsoleModel: Sendable {
         return []
     }
 
+    /// Nodes are asked for what is used only while somebody sees it.
+    mutating func setSeen(_ isSeen: Bool) -> [ConsoleEffect] {
+        guard isSeen != self.isSeen else { return [] }
+        self.isSeen = isSeen
+        return syncUsage()
+    }
+
     mutating func takeStreamID() -> LogStreamID {
         defer { nextStream += 1 }
         return LogStreamID(number: nextStream)
+    }
+
+    mutating func takeNodeCallID() -> NodeCallID {
+        defer { nextNodeCall += 1 }
+        return NodeCallID(number: nextNodeCall)
     }
 
     mutating func countBuild(of list: RowList) {
@@ -172,6 +218,8 @@ package struct ConsoleModel: Sendable {
             plan: shownPlan?.plan,
             isPluginAtWork: shownPluginRun.map { $0.run.status == nil } ?? false,
             drainPhase: shownDrainPhase,
+            isRebalancing: rebalance?.phase.isOver == false,
+            isStorageAtWork: storage.isAtWork,
             event: chosenEvent,
             whyNotStopped: whyNotStopped
         )

@@ -8,7 +8,7 @@ extension ConsoleModel {
     package var windowTitle: SafeText {
         guard let cluster else { return "skep" }
         let name = "skep \(cluster.snapshot.source.shortName)"
-        let hasQuorum = cluster.snapshot.managers.hasQuorum
+        let hasQuorum = cluster.snapshot.managers.hasQuorum || cluster.isWithoutSwarm
         return "\(hasQuorum ? rollouts.titleWords : "NO QUORUM · ")\(name)".safe
     }
 

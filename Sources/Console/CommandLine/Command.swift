@@ -7,11 +7,15 @@ struct Command: Sendable {
         case node, service, task, stack, network, config, secret, volume, image, theme
         /// `NODE:PORT` with the ports that are published, or a service.
         case endpoint
+        /// One of the ports that services publish.
+        case publishedPort
         case zone
         /// A node or a zone, or several with commas.
         case linkEnd
         /// A node or a service.
         case labelled
+        /// A kind of object, or the name of one.
+        case object
         /// What `fault` may be about.
         case fault
         /// A cluster that a tab can be opened on.
@@ -90,12 +94,15 @@ extension Command {
 /// All commands of the command line.
 enum CommandRegistry {
     static let all: [Command] =
-        ViewCommands.all + ServiceCommands.all + NodeCommands.all + LabelCommand.all
+        ViewCommands.all + AddressCommands.all + ServiceCommands.all + NodeCommands.all
+        + LabelCommand.all
         + SwarmCommands.all
-        + FaultCommands.all + NetworkCommands.all + ForecastCommands.all
+        + FaultCommands.all + NetworkCommands.all + ForecastCommands.all + RebalanceCommands.all
+        + CheckCommands.all + ReachCommands.all + ForwardCommands.all + OpenCommands.all
+        + NodeStorageCommands.all + UsageCommands.all
         + CreateCommands.all + EditCommands.all + TaskCommands.all + PictureCommands.all
         + TabCommands.all + TimeCommands.all + DeployCommands.all + DockerLineCommands.all
-        + SettingsCommands.all
+        + SettingsCommands.all + LessonCommands.all
         + ConsoleCommands.all
 
     /// The command of a name, an alias, or an unambiguous beginning; with a `!` where it takes one.

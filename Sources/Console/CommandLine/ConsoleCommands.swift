@@ -22,6 +22,10 @@ enum ConsoleCommands {
                 case .network, .config, .secret, .volume: .removeObject(reference)
                 case .image:
                     throw CommandRefusal("an image is removed on its node: docker image rm")
+                case .container:
+                    throw CommandRefusal(
+                        "it is no task of the swarm: the docker command on its node is for that"
+                    )
                 }
             return try model.ask(change, call: call)
         },

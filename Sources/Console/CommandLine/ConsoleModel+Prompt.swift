@@ -28,6 +28,11 @@ extension ConsoleModel {
         default: break
         }
         var prompt = prompt
+        // After a refused line the next command is begun as any other.
+        if prompt.kind == .command, prompt.error != nil, key == .character(":"), prompt.isAtEnd {
+            openPrompt(.command, text: "")
+            return []
+        }
         switch (key, prompt.kind) {
         case (.tab, .command), (.backTab, .command):
             let head = String(prompt.editor.text.prefix(prompt.editor.cursor))

@@ -39,7 +39,7 @@ struct NameResolver {
         )
     }
 
-    /// A task by id, by `SERVICE.SLOT` (its newest one), or by the beginning of its id.
+    /// A task by id, by `SERVICE.SLOT` or `SERVICE@NODE` (its newest one), or by the beginning of its id.
     func task(_ text: String) throws(CommandRefusal) -> SwarmTask {
         if let id = TaskID(text), let task = store.task(id) { return task }
         if let task = taskOfSlot(text) { return task }
@@ -52,6 +52,13 @@ struct NameResolver {
     }
 
     private func taskOfSlot(_ text: String) -> SwarmTask? {
+        // Of a global service: `agent@node2`.
+        if let at = text.lastIndex(of: "@"),
+            let node = try? node(String(text[text.index(after: at)...])),
+            let service = store.service(named: String(text[..<at]))
+        {
+            return store.currentTask(of: service.id, in: .node(node.id))
+        }
         guard let dot = text.lastIndex(of: "."), let slot = Int(text[text.index(after: dot)...]),
             let service = store.service(named: String(text[..<dot]))
         else { return nil }

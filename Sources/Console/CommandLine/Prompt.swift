@@ -40,6 +40,9 @@ struct Prompt: Sendable {
         }
     }
 
+    /// Whether what is typed now comes after the whole line.
+    var isAtEnd: Bool { editor.cursor == editor.text.count }
+
     mutating func edited() {
         error = nil
         candidates = []
@@ -155,10 +158,11 @@ struct Completion: Sendable {
         let words = words.filter { !command.flags.contains($0) }
         let position = min(words.count - 2, command.arguments.count - 1)
         var argument = command.arguments[position]
-        if position == 1, case .words = command.arguments[0], argument != .text,
-            ViewCommands.kinds.contains(words[1])
-        {
-            argument = kind(words[1])
+        if position == 1, argument != .text, ViewCommands.kinds.contains(words[1]) {
+            switch command.arguments[0] {
+            case .words, .object: argument = kind(words[1])
+            default: break
+            }
         }
         return names(argument, model: model, word: words.last ?? "")
     }
@@ -201,11 +205,15 @@ struct Completion: Sendable {
         case .labelled:
             cluster.nodeOrder.map { cluster.nodeName($0).string }
                 + cluster.serviceOrder.compactMap { store.service($0)?.name }
+        case .object:
+            ViewCommands.kinds + cluster.serviceOrder.compactMap { store.service($0)?.name }
+                + cluster.nodeOrder.map { cluster.nodeName($0).string } + cluster.stacks.names
         case .task: tasks(in: cluster)
         case .zone: cluster.snapshot.topology.zones.map(\.name)
         case .linkEnd: ends(in: cluster, after: word)
         case .fault: FaultCommands.verbs + cluster.nodeOrder.map { cluster.nodeName($0).string }
         case .endpoint: endpoints(in: cluster)
+        case .publishedPort: cluster.store.publishedPorts.map { "\($0.port)" }
         case .stack: cluster.stacks.names
         case .network: store.networks.map(\.name)
         case .config: store.configs.map(\.name)

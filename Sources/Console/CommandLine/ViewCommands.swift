@@ -1,3 +1,4 @@
+import Basics
 import ClusterSession
 import SwarmModel
 
@@ -9,12 +10,12 @@ enum ViewCommands {
             _ throws(CommandRefusal) in
             model.openDeck()
         },
-        list("nodes", "node", .nodes, "docker node ls"),
-        list("services", "service", .services(.all), "docker service ls"),
-        list("stacks", "stacks", .stacks, "docker stack ls"),
-        list("networks", "network", .networks, "docker network ls"),
-        list("configs", "config", .configs, "docker config ls"),
-        list("secrets", "secret", .secrets, "docker secret ls"),
+        list("nodes", .nodes, "docker node ls", aliases: ["node"]),
+        list("services", .services(.all), "docker service ls", aliases: ["service", "svc"]),
+        list("stacks", .stacks, "docker stack ls"),
+        list("networks", .networks, "docker network ls", aliases: ["network"]),
+        list("configs", .configs, "docker config ls", aliases: ["config"]),
+        list("secrets", .secrets, "docker secret ls", aliases: ["secret"]),
         Command(
             "volumes [NODE]",
             "list of volumes, or those of a node",
@@ -29,7 +30,7 @@ enum ViewCommands {
             let node = try model.resolver().node(name)
             return model.openTable(.volumes(.node(node.id)), fromRoot: true)
         },
-        list("images", "image-list", .images, "docker service ls"),
+        list("images", .images, "docker service ls", aliases: ["image-list"]),
         Command(
             "tasks [SERVICE|NODE]",
             "all tasks, or those of a service or node",
@@ -75,13 +76,13 @@ enum ViewCommands {
             return model.openLogs(.task(try resolver.task(call.word(0)).id))
         },
         Command(
-            "describe KIND NAME",
+            "describe [KIND] NAME",
             "an object in words",
             docker: "docker inspect NAME",
-            arguments: [.words(Self.kinds), .service],
-            counts: 2...2
+            arguments: [.object, .service],
+            counts: 1...2
         ) { model, call throws(CommandRefusal) in
-            let reference = try model.resolver().object(call.word(0), call.word(1))
+            let reference = try model.resolver().object(of: call)
             return model.openText(.describe(reference))
         },
         Command(
@@ -105,14 +106,14 @@ enum ViewCommands {
 
     private static func list(
         _ name: String,
-        _ alias: String,
         _ kind: TableKind,
-        _ docker: String
+        _ docker: String,
+        aliases: [String] = []
     ) -> Command {
         Command(
             name,
             "list of \(word: name)",
-            aliases: alias == name ? [] : [alias],
+            aliases: aliases,
             docker: docker
         ) { model, _ throws(CommandRefusal) in
             model.openTable(kind, fromRoot: true)
@@ -121,6 +122,22 @@ enum ViewCommands {
 }
 
 extension NameResolver {
+    /// An object by its kind and name, or by its name alone: of the first kind that has it, as
+    /// `docker inspect` takes it.
+    func object(
+        of call: Command.Call,
+        among kinds: [String] = ViewCommands.kinds
+    ) throws(CommandRefusal) -> ObjectReference {
+        guard call.words.count == 1 else { return try object(call.word(0), call.word(1)) }
+        let name = call.word(0)
+        let found = kinds.compactMap { try? object($0, name) }
+        let exact = found.first { cluster.name(of: $0).string == name }
+        guard let reference = exact ?? found.first else {
+            throw CommandRefusal("no such object: \(name)")
+        }
+        return reference
+    }
+
     /// An object of a kind by its name.
     func object(_ kind: String, _ name: String) throws(CommandRefusal) -> ObjectReference {
         switch kind {

@@ -8,6 +8,8 @@ enum Change: Hashable, Sendable {
     case availability(NodeID, NodeAvailability)
     /// skep's own drain, so many tasks of a service at a time.
     case safeDrain(NodeID, parallelism: UInt64)
+    /// As few tasks as possible go to other nodes.
+    case rebalance(RebalancePlan)
     case role(NodeID, NodeRole)
     case nodeLabels(NodeID)
     case removeNode(NodeID)
@@ -45,6 +47,8 @@ enum Change: Hashable, Sendable {
     case rotateData(DataRotation)
     /// What a docker line wants to do.
     case docker(DockerChange)
+    /// Of the images and volumes on nodes' disks.
+    case storage(StorageChange)
     /// An earlier moment becomes the present, and what came until that was asked is undone.
     ///
     /// What is kept of that time is forgotten with the whole cluster when its console ends, or not.
@@ -69,7 +73,7 @@ enum Change: Hashable, Sendable {
         case .docker(let change): change.subject
         case .addNode, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .fault,
             .rotateToken,
-            .rotateUnlockKey, .lock, .rotateData, .branch:
+            .rotateUnlockKey, .lock, .rotateData, .branch, .rebalance, .storage:
             nil
         }
     }
@@ -79,11 +83,11 @@ enum Change: Hashable, Sendable {
         switch self {
         case .addNode, .leave, .forceNewCluster, .unlock, .fault, .branch: true
         case .docker(let change): change.commands.contains(where: \.isSimulationOnly)
-        case .availability, .safeDrain, .role, .nodeLabels, .removeNode, .rotateToken,
+        case .availability, .safeDrain, .rebalance, .role, .nodeLabels, .removeNode, .rotateToken,
             .rotateUnlockKey, .lock, .scale, .image, .environment, .serviceLabels, .forceUpdate,
             .resumeUpdate, .rollback, .removeService, .flagged, .killContainer, .removeObject,
             .removeStack, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec,
-            .holdUpdate, .rotateData:
+            .holdUpdate, .rotateData, .storage:
             false
         }
     }
@@ -91,10 +95,11 @@ enum Change: Hashable, Sendable {
     /// Whether a majority of the managers must agree: not where it is about machines as such.
     var needsQuorum: Bool {
         switch self {
-        case .leave, .forceNewCluster, .unlock, .fault, .killContainer, .branch: false
+        case .leave, .forceNewCluster, .unlock, .fault, .killContainer, .branch, .storage: false
         case .docker(let change): change.needsQuorum
-        case .availability, .safeDrain, .role, .nodeLabels, .removeNode, .addNode, .rotateToken,
-            .rotateUnlockKey, .lock, .scale, .image, .environment, .serviceLabels, .forceUpdate,
+        case .availability, .safeDrain, .rebalance, .role, .nodeLabels, .removeNode, .addNode,
+            .rotateToken, .rotateUnlockKey, .lock, .scale, .image, .environment, .serviceLabels,
+            .forceUpdate,
             .resumeUpdate, .rollback, .removeService, .flagged, .removeObject, .removeStack,
             .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec, .holdUpdate,
             .rotateData:
@@ -116,18 +121,23 @@ enum ConfirmedAction: Hashable, Sendable {
     case rotateData(DataRotation)
     case branch(Moment)
     case safeDrain(NodeID, parallelism: UInt64)
+    case rebalance(RebalancePlan)
     case docker(DockerChange)
+    case storage(StorageChange)
 }
 
 /// What a box offers besides what it asks about.
 enum AlternativeAction: Hashable, Sendable {
     /// skep's own drain: no replica less meanwhile; and the docker commands for it.
     case safeDrain(NodeID, docker: String)
+    /// Nodes pull the new image before the update begins.
+    case pullFirst(PullOrder)
 
     /// The word on the button.
     var verb: LocalizedText {
         switch self {
         case .safeDrain: "Safe drain"
+        case .pullFirst: "Pull first"
         }
     }
 
@@ -135,6 +145,7 @@ enum AlternativeAction: Hashable, Sendable {
     var change: Change {
         switch self {
         case .safeDrain(let id, _): .safeDrain(id, parallelism: ConsoleModel.drainParallelism)
+        case .pullFirst(let order): .storage(.pull(order))
         }
     }
 
@@ -142,6 +153,7 @@ enum AlternativeAction: Hashable, Sendable {
     var docker: String {
         switch self {
         case .safeDrain(_, let docker): docker
+        case .pullFirst(let order): "docker pull \(order.image)"
         }
     }
 }

@@ -67,18 +67,24 @@ extension ConsoleModel {
             return []
         case .field, .accept: return accept(dialog)
         case .alternative:
-            guard case .safeDrain(let id, _)? = dialog.contents.alternative else { return [] }
+            guard let alternative = dialog.contents.alternative else { return [] }
             if let reason = situation.standstill { return refuse(dialog, reason) }
             layer = nil
-            return beginSafeDrain(
-                id,
-                parallelism: Self.drainParallelism,
-                origin: dialog.origin
-            )
+            switch alternative {
+            case .safeDrain(let id, _):
+                return beginSafeDrain(
+                    id,
+                    parallelism: Self.drainParallelism,
+                    origin: dialog.origin
+                )
+            case .pullFirst(let order):
+                return beginPull(order, origin: dialog.origin, then: dialog)
+            }
         }
     }
 
-    private mutating func accept(_ dialog: Dialog) -> [ConsoleEffect] {
+    /// Does what a box asks about, if nothing is in the way.
+    mutating func accept(_ dialog: Dialog) -> [ConsoleEffect] {
         let needsQuorum = dialog.parts.contains { $0.change.needsQuorum }
         if let reason = situation.standstill(needsQuorum: needsQuorum) {
             return refuse(dialog, reason)
@@ -95,6 +101,8 @@ extension ConsoleModel {
             case .deployStack(let id)?: beginDeployment(id)
             case .safeDrain(let id, let parallelism)?:
                 beginSafeDrain(id, parallelism: parallelism, origin: dialog.origin)
+            case .rebalance(let plan)?: beginRebalance(plan, origin: dialog.origin)
+            case .storage(let change)?: begin(change, origin: dialog.origin)
             case let action?: start(action, part, dialog)
             }
         }
@@ -171,9 +179,14 @@ extension ConsoleModel {
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
     ) -> [ConsoleEffect] {
-        let isTold = noteDrain(id, result)
+        let isTold = noteDrain(id, result) || noteRebalance(id, result)
         let areRequests = record(id, result) || isTold
         defer { refreshText() }
+        if case .failure(let error) = result {
+            lesson?.refusal = error.message
+        } else {
+            lesson?.refusal = nil
+        }
         switch result {
         case .success(let outcome):
             let warnings = (outcome.warnings + words(of: outcome, id)).joined(separator: "; ")
@@ -238,7 +251,7 @@ extension ConfirmedAction {
         switch self {
         case .command(let command) where options != RequestOptions(): .send(command, options, id)
         case .command(let command): .perform(command, id)
-        case .commands, .deployStack, .safeDrain, .docker: nil
+        case .commands, .deployStack, .safeDrain, .rebalance, .docker, .storage: nil
         case .removeStack(let name): .removeStack(name: name, id)
         case .takeBackStack(let operation): .takeBackStack(id, of: operation)
         case .branch(let moment): .branch(moment, id)

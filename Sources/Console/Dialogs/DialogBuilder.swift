@@ -55,6 +55,7 @@ struct DialogBuilder {
         case .availability(let id, let availability):
             node(id) { availabilityContents($0, availability, leaving: leaving) }
         case .safeDrain(let id, let count): node(id) { safeDrainContents($0, count) }
+        case .rebalance(let plan): rebalanceContents(plan)
         case .role(let id, let role): node(id) { roleContents($0, role) }
         case .nodeLabels(let id): node(id) { labelContents($0, input: input) }
         case .removeNode(let id): node(id) { removeContents($0) }
@@ -88,6 +89,7 @@ struct DialogBuilder {
             createContents(kind, name: name, path: path)
         case .createNetwork(let name): createNetworkContents(name)
         case .docker(let change): dockerContents(change)
+        case .storage(let change): storageContents(change)
         case .branch(let moment, let now, let isForgotten):
             branchContents(moment, now: now, isForgotten: isForgotten)
         }

@@ -13,6 +13,7 @@ extension ConsoleModel {
             let error =
                 pieces.last { $0.isError }?.text.split(whereSeparator: \.isNewline).last ?? ""
             let words = String(error).safe
+            lesson?.refusal = status == 0 ? nil : words.string
             let end = operations.finish(id, status == 0 ? .done("") : .failed(words), at: now)
             if let operation = end, !isDockerSeen {
                 status == 0

@@ -48,7 +48,8 @@ struct DockerChange: Hashable, Sendable {
         case .removeConfig(let id): .config(id)
         case .removeSecret(let id): .secret(id)
         case .removeVolume(let name, let node, _): .volume(name: name, node: node)
-        case .removeContainer(let id), .stopContainer(let id, _), .signalContainer(let id, _):
+        case .removeContainer(let id), .stopContainer(let id, _), .signalContainer(let id, _),
+            .changeFiles(let id, _):
             .task(id)
         default: nil
         }
@@ -60,7 +61,7 @@ struct DockerChange: Hashable, Sendable {
         return !commands.allSatisfy { command in
             switch command {
             case .removeContainer, .stopContainer, .signalContainer, .leaveSwarm, .unlockSwarm,
-                .forceNewCluster:
+                .forceNewCluster, .addNode:
                 true
             default: false
             }
@@ -135,10 +136,9 @@ extension DialogBuilder {
     private func plannedContents(_ plan: CommandPlan) -> DialogContent {
         let first = plan.changes.first
         let verb = first?.kind.verb ?? "Change"
+        let several: LocalizedText = "\(verb) \(Amount.count(plan.changes.count, "object"))"
         var contents = DialogContent(
-            title: plan.changes.count == 1
-                ? "\(verb) \(first?.object ?? "") \(first?.name ?? "")"
-                : "\(verb) \(Amount.count(plan.changes.count, "object"))",
+            title: plan.changes.count == 1 ? first?.title ?? several : several,
             docker: "",
             verb: verb
         )
@@ -162,6 +162,21 @@ extension DialogBuilder {
         }
         contents.action = plan.commands.first.map { .command($0) }
         return contents
+    }
+}
+
+extension PlannedChange {
+    /// What is done to what, as one text: the verb does not come first in every language.
+    fileprivate var title: LocalizedText {
+        switch kind {
+        case .create: "Create \(word: object) \(name)"
+        case .update: "Update \(word: object) \(name)"
+        case .rollback: "Roll back \(word: object) \(name)"
+        case .remove: "Remove \(word: object) \(name)"
+        case .stop: "Stop \(word: object) \(name)"
+        case .signal: "Signal \(word: object) \(name)"
+        case .rotate: "Rotate \(object) \(name)"
+        }
     }
 }
 

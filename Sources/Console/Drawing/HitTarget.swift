@@ -22,11 +22,18 @@ enum HitTarget: Hashable, Sendable {
 
 /// Where everything is that the mouse can act on, in the order in which it was drawn.
 struct HitMap: Sendable {
-    private var parts: [(rect: Rect, target: HitTarget)] = []
+    struct Part: Sendable {
+        let rect: Rect
+        let target: HitTarget
+    }
+
+    private(set) var parts: [Part] = []
 
     mutating func add(_ rect: Rect, _ target: HitTarget) {
-        if !rect.isEmpty { parts.append((rect, target)) }
+        if !rect.isEmpty { parts.append(Part(rect: rect, target: target)) }
     }
+
+    mutating func add(_ parts: some Sequence<Part>) { self.parts.append(contentsOf: parts) }
 
     /// Forgets everything: what is drawn next lies over it, and takes all clicks.
     mutating func cover() { parts.removeAll() }

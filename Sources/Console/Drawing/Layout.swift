@@ -7,6 +7,8 @@ struct ScreenLayout: Hashable, Sendable {
     let header: Rect
     let crumbs: Rect
     let content: Rect
+    /// The text of a lesson, while one is open.
+    let lesson: Rect
     /// The line of time, while the past is shown.
     let timeline: Rect
     /// Hints, or the line that is typed.
@@ -16,7 +18,8 @@ struct ScreenLayout: Hashable, Sendable {
         size: Size,
         showsHeader: Bool = true,
         showsCrumbs: Bool = true,
-        showsTimeline: Bool = false
+        showsTimeline: Bool = false,
+        lessonRows: Int = 0
     ) {
         var headerRows = size.rows >= 16 ? 2 : (size.rows >= 5 ? 1 : 0)
         if !showsHeader { headerRows = 0 }
@@ -24,7 +27,9 @@ struct ScreenLayout: Hashable, Sendable {
         let footerRows = size.rows >= 5 ? 1 : 0
         let (header, afterHeader) = Rect(size).splitTop(headerRows)
         let (crumbs, afterCrumbs) = afterHeader.splitTop(crumbRows)
-        let (body, footer) = afterCrumbs.splitBottom(footerRows)
+        let (lesson, afterLesson) = afterCrumbs.splitTop(lessonRows)
+        let (body, footer) = afterLesson.splitBottom(footerRows)
+        self.lesson = lesson
         let (content, timeline) = body.splitBottom(showsTimeline && body.rows >= 3 ? 1 : 0)
         self.timeline = timeline
         self.header = header
@@ -65,7 +70,8 @@ extension ConsoleModel {
             size: size,
             showsHeader: showsHeader,
             showsCrumbs: showsCrumbs,
-            showsTimeline: past != nil || replay != nil
+            showsTimeline: past != nil || replay != nil,
+            lessonRows: lessonRows(of: size)
         )
     }
 }

@@ -4,11 +4,37 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
+/// What the lines above all screens are drawn from, while the present is shown.
+struct HeaderContent: Equatable, Sendable {
+    let look: ClusterLook
+    let connection: ConnectionState
+    let isReadOnly: Bool
+}
+
 extension Painter {
     // MARK: - The header
 
     mutating func drawHeader(in rect: Rect) {
         guard !rect.isEmpty else { return }
+        let isPresent = model.past == nil && model.replay == nil && model.frozen == nil
+        let content =
+            isPresent
+            ? clusterLook.map { look in
+                PartContent.header(
+                    HeaderContent(
+                        look: look,
+                        connection: model.connection,
+                        isReadOnly: model.settings.isReadOnly
+                    )
+                )
+            } : nil
+        _ = drawKept(content, in: rect) { painter in
+            painter.drawHeaderAnew(in: rect)
+            return 0
+        }
+    }
+
+    private mutating func drawHeaderAnew(in rect: Rect) {
         let identity = identity(in: rect)
         let first = identity + pastBanner + managers
         let second = counts
@@ -52,8 +78,11 @@ extension Painter {
     private func identity(called name: String) -> [Line] {
         guard let snapshot = model.cluster?.snapshot else { return [Line("skep", .title)] }
         if let replay = model.replay { return [replayIdentity(replay, called: name)] }
+        let present = model.past?.present ?? model.cluster
         let badge =
             switch snapshot.source {
+            case .simulated where present?.snapshot.hasRealReplicas == true:
+                Span(" LOCAL ", .bannerTraining)
             case .simulated: Span(" SIMULATED ", .bannerTraining)
             case .served: Span(" SIMULATED (served) ", .bannerTraining)
             case .live: Span(" LIVE ", .bannerProduction)
@@ -69,6 +98,7 @@ extension Painter {
 
     private var managers: [Line] {
         guard let cluster = known else { return [] }
+        if cluster.isWithoutSwarm { return [Line("in no swarm yet", .dim)] }
         let managers = cluster.snapshot.managers
         let slot: StyleRole = managers.hasQuorum ? (managers.tolerance == 0 ? .warn : .text) : .bad
         let loss: LocalizedText =
@@ -98,12 +128,18 @@ extension Painter {
         let nodes: StyleRole = cluster.readyNodes == total ? .text : .bad
         let (running, wanted) = (cluster.runningTasks, cluster.store.taskTally.wanted)
         let tasks: StyleRole = running < wanted ? .warn : .text
-        return [
+        // Nobody notes what becomes of nodes and tasks then.
+        let isBlind =
+            model.connection == .connected && !cluster.isWithoutSwarm
+            && !cluster.snapshot.managers.hasQuorum
+        let caution = isBlind ? [Line("LAST KNOWN:", .bad)] : []
+        let parts: [Line] = [
             [Span("nodes ", .dim), Span("\(cluster.readyNodes)/\(total) ready", nodes)],
             [Span("tasks ", .dim), Span("\(running)/\(wanted) running", tasks)],
             missing(in: cluster),
             [Span("services ", .dim), Span("\(cluster.serviceOrder.count)")],
         ]
+        return caution + parts
     }
 
     /// What the two numbers before it lack, by name: a node that is gone, else a service.

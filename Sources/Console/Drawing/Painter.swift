@@ -4,11 +4,19 @@ import Localization
 
 /// Draws the screen that a model describes.
 ///
-/// A function of the model and the size alone: nothing is remembered from one frame to the next.
+/// A function of the model and the size alone.
 package func view(_ model: ConsoleModel, size: Size) -> Grid {
+    var memory = DrawingMemory()
+    return view(model, size: size, keeping: &memory)
+}
+
+/// The same, with parts of the last frame where they would be drawn alike.
+func view(_ model: ConsoleModel, size: Size, keeping memory: inout DrawingMemory) -> Grid {
     Wording.$language.withValue(model.settings.language) {
         var painter = Painter(model: model, size: size)
+        swap(&painter.memory, &memory)
         painter.draw()
+        swap(&painter.memory, &memory)
         return painter.grid
     }
 }
@@ -24,6 +32,8 @@ struct Painter {
     var rowsBuilt = 0
     /// What the mouse can act on.
     var hits = HitMap()
+    /// Parts of the last frame.
+    var memory = DrawingMemory()
 
     init(model: ConsoleModel, size: Size) {
         var shown = model
@@ -37,6 +47,7 @@ struct Painter {
     mutating func draw() {
         drawHeader(in: layout.header)
         drawCrumbs(in: layout.crumbs)
+        drawLesson(in: layout.lesson)
         drawPage(in: layout.content)
         drawTimeline(in: layout.timeline)
         drawFooter()
@@ -94,11 +105,13 @@ extension Line {
         guard self.width > width else { return self }
         var left = width
         var kept: [Span] = []
-        for span in spans {
-            guard left > 0 else { break }
-            var span = span
-            let isLastThatFits = span.text.width >= left
-            span.text = isLastThatFits ? (span.text + "…").truncated(toWidth: left) : span.text
+        for var span in spans {
+            guard span.text.width < left else {
+                // A wide letter may leave a column free, which is not for the next span.
+                span.text = (span.text + "…").truncated(toWidth: left)
+                kept.append(span)
+                break
+            }
             left -= span.text.width
             kept.append(span)
         }

@@ -51,7 +51,7 @@ extension ConsoleModel {
         // A name that is typed to confirm changes nothing.
         let input = dialog.contents.confirmName == nil ? dialog.field.text : ""
         let known = dialogForecast.flatMap { $0.changes == changes && $0.input == input ? $0 : nil }
-        if let known, !mustRefresh(known, cluster) { return [] }
+        if known != nil, nextForecast.map({ $0 > now }) ?? true { return [] }
         let id = forecasts.nextID
         guard let effect = foresight.effect(id) else {
             dialogForecast = nil
@@ -64,10 +64,14 @@ extension ConsoleModel {
         return [effect]
     }
 
-    private func mustRefresh(_ known: DialogForecast, _ cluster: ClusterState) -> Bool {
-        guard let entry = forecasts[known.id], !entry.isAsked else { return false }
-        return entry.version != cluster.store.version
-            && now - entry.askedAt >= max(Self.refreshTime, entry.cost * Self.rest)
+    /// When the forecast of the box that is open is worked out anew; `nil` while it is up to date.
+    ///
+    /// A cluster at rest sends nothing more that would remind of it.
+    var nextForecast: WallTime? {
+        guard let id = dialogForecast?.id, let entry = forecasts[id], !entry.isAsked,
+            let cluster, entry.version != cluster.store.version
+        else { return nil }
+        return entry.askedAt + max(Self.refreshTime, entry.cost * Self.rest)
     }
 
     mutating func handle(_ id: ForecastID, _ result: Result<Forecast, EngineError>) {

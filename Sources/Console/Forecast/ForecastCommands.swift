@@ -6,7 +6,8 @@ enum ForecastCommands {
     private static let verbs = [
         "activate", "demote", "deploy", "drain", "env", "fault", "force-new-cluster", "heal",
         "hold",
-        "image", "join", "kill", "label", "leave", "pause", "promote", "resume", "rm", "rollback",
+        "image", "join", "kill", "label", "leave", "pause", "promote", "rebalance", "resume", "rm",
+        "rollback",
         "rotate", "safe-drain", "scale", "stack", "start", "update",
     ]
 

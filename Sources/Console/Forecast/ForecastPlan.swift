@@ -6,6 +6,7 @@ import SwarmStore
 /// A deed of several commands, each of which depends on what came of those before it.
 package enum DryRun: Hashable, Sendable {
     case safeDrain(NodeID, parallelism: UInt64)
+    case rebalance(RebalancePlan)
     case rotation(DataRotation)
     /// The plan of that operation, which is kept beside the console.
     case deployment(OperationID)
@@ -15,6 +16,7 @@ package enum DryRun: Hashable, Sendable {
         switch self {
         case .safeDrain(let node, let parallelism):
             SafeDrainDryRun(node, parallelism: parallelism)
+        case .rebalance(let plan): RebalanceDryRun(plan)
         case .rotation(let rotation): RotationDryRun(rotation)
         case .deployment: nil
         }
@@ -96,8 +98,9 @@ extension DialogItem {
         case .rotateData(let rotation)?: return .rehearsal(.rotation(rotation))
         case .safeDrain(let id, let parallelism)?:
             return .rehearsal(.safeDrain(id, parallelism: parallelism))
+        case .rebalance(let plan)?: return .rehearsal(.rebalance(plan))
         case .docker(let change)?: return Self.foresight(change.commands)
-        case .createFromFile?: return .without(.nothingMoves)
+        case .createFromFile?, .storage?: return .without(.nothingMoves)
         case .branch?, .takeBackStack?: return .without(.isKnown)
         }
     }
@@ -156,7 +159,8 @@ extension ClusterCommand {
         case .createNetwork, .removeNetwork, .attachNetwork, .detachNetwork,
             .removeTask, .createSecret, .updateSecret, .removeSecret, .createConfig, .updateConfig,
             .removeConfig, .removeVolume, .updateCluster, .rotateJoinToken, .rotateUnlockKey,
-            .stopContainer, .signalContainer, .createVolume, .joinSwarm, .sendRequests, .request:
+            .stopContainer, .signalContainer, .changeFiles, .createVolume, .joinSwarm,
+            .sendRequests, .request, .reportReplica:
             false
         }
     }

@@ -216,6 +216,10 @@ struct ForecastText {
         let before = forecast.managersBefore
         let after = forecast.managersAfter
         var lines: [Line] = []
+        if before.total == 0 {
+            // A swarm that begins has lost nothing, and its leader has no name yet.
+            return [[Span("  quorum ", .dim), Span(Self.words(after), .manager)]]
+        }
         if before.total != after.total || before.reachable != after.reachable {
             let slot: StyleRole = after.hasQuorum ? (after.tolerance == 0 ? .warn : .manager) : .bad
             lines.append([
@@ -276,7 +280,13 @@ struct ForecastText {
         guard forecast.isSettled else {
             return Line("  ▲ not at rest after \(Self.length(span(forecast)))", .warn)
         }
-        return Line("  all at rest after \(Self.length(forecast.duration))", .ok)
+        let length = Self.length(forecast.duration)
+        let isJobAtWork = forecast.services.contains {
+            $0.after > 0 && cluster.store.service($0.service)?.spec.mode.isJob == true
+        }
+        return isJobAtWork
+            ? Line("  all is begun after \(length); a job ends by itself", .ok)
+            : Line("  all at rest after \(length)", .ok)
     }
 
     private func span(_ forecast: Forecast) -> Duration { forecast.end - forecast.start }

@@ -13,6 +13,8 @@ struct PlacementText {
     /// Why it cannot be asked; `nil` if it can.
     var whyUnanswered: LocalizedText?
     let width: Int
+    /// Whether the page has said already which task it is about.
+    var isSubjectKnown = false
 
     private static let titles: [LocalizedText] = [
         "READY", "CPU/MEM", "PLUGINS", "CONSTR", "PLATFORM", "PORTS", "MAX",
@@ -49,6 +51,7 @@ struct PlacementText {
     // MARK: - What it is about
 
     private func subject(into text: inout Description) {
+        if isSubjectKnown { return }
         switch question {
         case .next(let id):
             text.section(isGlobal ? "One task on each node" : "The next replica")
@@ -83,8 +86,12 @@ struct PlacementText {
             text.answer("The managers have no quorum: nothing is placed until it is back", .bad)
         } else if unallocated != nil {
             text.answer("No node is looked for until its networks have given it addresses", .warn)
-        } else if let standstill = standstill(report) {
-            text.answer(standstill, .bad)
+        } else if let (words, slot) = standstill(report) {
+            // A forced update places nothing either where no node takes the task.
+            if words.english == WaitReason.passedOverWords.english, ranked.open.isEmpty {
+                refusal(report, into: &text)
+            }
+            text.answer(words, slot)
         } else {
             verdict(report, ranked, into: &text)
         }
@@ -125,19 +132,37 @@ struct PlacementText {
     }
 
     /// Why no node is looked for, whatever the nodes would say; `nil` if one is.
-    private func standstill(_ report: PlacementReport) -> LocalizedText? {
+    private func standstill(_ report: PlacementReport) -> (LocalizedText, StyleRole)? {
         guard let service = cluster.store.service(report.service) else { return nil }
         switch question {
         case .next:
-            return EndedSlots(of: service, in: cluster.store).reason?.words
+            if ServiceHealth(service, in: cluster).isCompleteJob {
+                return ("The job is complete: an update runs it anew", .ok)
+            }
+            if let end = EndedSlots(of: service, in: cluster.store).reason {
+                return (end.words, end == .complete ? .ok : .bad)
+            }
+            return isGlobal ? standstill(ofGlobal: service) : nil
         case .task(let id):
             guard let task = cluster.store.task(id) else { return nil }
-            if let end = RestartEnd(task), isLast(task) { return end.words }
+            if let end = RestartEnd(task), isLast(task) {
+                if end == .complete { return (end.words, .ok) }
+                return JobEnds.fillsAnew(task, in: cluster.store)
+                    ? (JobEnds.fillsAnewWords, .warn) : (end.words, .bad)
+            }
             let isPassedOver =
                 report.isPassedOver
                 || report.isEstimate && WaitReason.isPassedOver(task, by: service)
-            return isPassedOver ? WaitReason.passedOverWords : nil
+            return isPassedOver ? (WaitReason.passedOverWords, .bad) : nil
         }
+    }
+
+    /// A task that waits for a node that has room for one, but not for a second beside the old one.
+    private func standstill(ofGlobal service: Service) -> (LocalizedText, StyleRole)? {
+        let waiting = cluster.store.tasks(of: service.id).first {
+            $0.state == .pending && $0.desiredState <= .complete && !$0.status.error.isEmpty
+        }
+        return waiting.map { ("\(cluster.placeName(of: $0)) waits: \($0.status.error)", .warn) }
     }
 
     /// Whether nothing came after a task in its place.

@@ -67,5 +67,7 @@ enum ActionRegistry {
         + ObjectActions.all + LiveActions.all
         + RolloutActions.all + LogActions.all + TextActions.all + JumpActions.all
         + SwarmActions.all + ViewStateActions.all + ForecastActions.all + DrainActions.all
-        + PastActions.all + TabActions.all
+        + RebalanceActions.all + CheckActions.all + ForwardActions.all
+        + NodeStorageActions.all + UsageActions.all
+        + PastActions.all + TabActions.all + LessonActions.all
 }

@@ -20,6 +20,10 @@ struct ActionContext: Sendable {
     var isPluginAtWork = false
     /// How far the safe drain that is looked at has come; `nil` on other pages.
     var drainPhase: SafeDrain.Phase?
+    /// Whether a rebalance is under way.
+    var isRebalancing = false
+    /// Whether nodes pull an image, or are pruned.
+    var isStorageAtWork = false
     /// The event under the cursor, on a list of events.
     var event: ClusterEvent?
     /// Why no work of several steps can be stopped from here; `nil` if one can.
@@ -37,6 +41,9 @@ struct ActionContext: Sendable {
             return "the cluster does not answer: \(reason)"
         }
         if let reason = cluster.readOnlyReason { return reason }
+        if needsQuorum, cluster.isWithoutSwarm {
+            return "there is no swarm yet: :docker swarm init begins one"
+        }
         if needsQuorum, !cluster.snapshot.managers.hasQuorum {
             return "the managers have no quorum: changes cannot be made"
         }
@@ -60,6 +67,12 @@ struct ActionContext: Sendable {
     var service: Service? {
         guard case .service(let id)? = selection else { return nil }
         return cluster?.store.service(id)
+    }
+
+    /// Why nothing is done to a container that no swarm started; `nil` for anything else.
+    var whyNoTask: LocalizedText? {
+        guard case .container? = selection else { return nil }
+        return "it is no task of the swarm: the docker command on its node is for that"
     }
 
     var task: SwarmTask? {
@@ -98,10 +111,11 @@ extension Action {
 
     /// Whether the action is about the selected object; one that the zones have is not.
     private var needsSelection: Bool {
-        let about: Set<KeyGroup> = [
-            .nodes, .services, .service, .tasks, .stacks, .networks, .configs, .secrets, .volumes,
-            .images, .objects,
-        ]
-        return !contexts.contains(.zones) && contexts.contains { about.contains($0) }
+        !contexts.contains(.zones) && contexts.contains { Self.aboutObjects.contains($0) }
     }
+
+    private static let aboutObjects: Set<KeyGroup> = [
+        .nodes, .services, .service, .tasks, .stacks, .networks, .configs, .secrets, .volumes,
+        .images, .objects,
+    ]
 }

@@ -5,7 +5,7 @@ enum KeyGroup: String, Hashable, Sendable, CaseIterable {
     case objects
     case deck, map, events, deckLogs
     case rollout, logs, text, json, describe, plan, requests, zones, swarm, whatIf, safeDrain
-    case deployed, output, records, atWork
+    case deployed, output, records, atWork, rebalance, forwards, disks
 }
 
 /// What the user looks at, as far as keys go.
@@ -13,8 +13,8 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
     case nodes, managers, services, tasks, stacks, networks, configs, secrets, volumes, images
     case deckServices, deckNodes, deckMap, deckEvents, deckLogs
     case rollout, logs, help, operations, describe, json, plan, lookup, requests, zones, secretText
-    case swarm, eventPage, aliases, messages, output
-    case whatIf, why, safeDrain, deployed, docker
+    case swarm, eventPage, aliases, messages, output, lessons
+    case whatIf, why, safeDrain, deployed, docker, rebalance, checks, reach, forwards, disks
 
     /// The groups of keys that work here.
     var contexts: [KeyGroup] {
@@ -35,7 +35,11 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .deckLogs: [.global, .deck, .deckLogs]
         case .rollout: [.global, .list, .objects, .service, .rollout]
         case .logs: [.global, .list, .logs]
-        case .help, .lookup, .secretText, .messages, .why, .docker: [.global, .list, .text]
+        case .help, .lookup, .secretText, .messages, .why, .docker, .lessons, .checks, .reach:
+            [.global, .list, .text]
+        case .rebalance: [.global, .list, .text, .rebalance]
+        case .forwards: [.global, .list, .text, .forwards]
+        case .disks: [.global, .list, .text, .disks]
         case .operations: [.global, .list, .text, .records, .atWork]
         case .aliases: [.global, .list, .text, .records]
         case .output: [.global, .list, .text, .output]
@@ -85,12 +89,18 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .swarm: "swarm"
         case .eventPage: "events"
         case .aliases: "aliases"
+        case .lessons: "lessons"
         case .messages: "messages"
         case .output: "output"
         case .docker: "docker"
         case .whatIf: "what if"
         case .why: "why here"
         case .safeDrain: "safe drain"
+        case .rebalance: "rebalance"
+        case .checks: "checks"
+        case .reach: "ways to nodes"
+        case .forwards: "forwarded ports"
+        case .disks: "disks"
         }
     }
 }

@@ -33,7 +33,7 @@ extension DialogBuilder {
         case .active:
             contents.say("New tasks may come here again.")
             contents.say(
-                "Nothing moves back by itself: a force update spreads a service anew.",
+                "Nothing moves back by itself: rebalance moves the fewest tasks that level the nodes.",
                 .dim
             )
         case .pause:

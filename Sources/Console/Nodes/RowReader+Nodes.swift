@@ -76,12 +76,17 @@ extension RowReader {
 }
 
 extension TableKind {
-    static let nodeColumns = [
+    static let nodeColumns = nodeStateColumns + nodeUsageColumns + nodeFactColumns
+
+    private static let nodeStateColumns = [
         Column(.name, "NAME", rank: 0),
         Column(.status, "STATUS", rank: 0),
         Column(.availability, "AVAILABILITY", rank: 1),
         Column(.manager, "MANAGER", rank: 1),
         Column(.tasks, "TASKS", alignment: .trailing, rank: 2),
+    ]
+
+    private static let nodeFactColumns = [
         Column(.cpus, "CPU", alignment: .trailing, rank: 6),
         Column(.memory, "MEM", alignment: .trailing, rank: 6),
         labels,

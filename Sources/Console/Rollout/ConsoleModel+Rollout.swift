@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import SwarmModel
+import SwarmStore
 
 extension ConsoleModel {
     mutating func changeRollout(_ change: (inout RolloutPage) -> Void) {
@@ -39,7 +40,12 @@ extension RolloutPage {
 }
 
 extension ConsoleModel {
+    /// A job is not updated step by step: its tasks tell how far it is.
     mutating func openRollout(_ id: ServiceID) -> [ConsoleEffect] {
+        if cluster?.store.service(id)?.spec.mode.isJob == true {
+            toast("a job has no rollout: these are its tasks", .information)
+            return openTable(.tasks(.service(id)))
+        }
         if let present = past?.present ?? cluster { rollouts.open(id, in: present) }
         if let cluster { past?.rollouts.open(id, in: cluster) }
         return open(.rollout(RolloutPage(service: id)))

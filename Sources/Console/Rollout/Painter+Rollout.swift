@@ -151,7 +151,13 @@ extension Painter {
         where model.cluster?.restarts.contains(row.slot.place, of: service, at: reading.now) == true:
             return ("ends again and again", .bad)
         case .untouched: return ("waits for its turn", .dim)
-        case .blocked(let reason): return ("no node: \(reason)", .warn)
+        case .blocked(let reason):
+            if let task = row.slot.new.flatMap({ model.cluster?.store.task($0.id) }),
+                WaitReason.isPassedOver(task, by: reading.tracker.service)
+            {
+                return ("only a forced update (r) places it", .bad)
+            }
+            return ("no node: \(Self.inner(reason))", .warn)
         case .held:
             return (
                 row.slot.attempts > 1
@@ -161,12 +167,19 @@ extension Painter {
         case .working(.prepare): return ("preparing", .progress)
         case .working(.start): return ("starting, not healthy yet", .progress)
         case .working(.watch): return ("in watch", .progress)
-        case .watched(let left): return ("in watch for \(Age.tenths(left)) s more", .ok)
+        case .watched(let left): return ("watched \(Age.tenths(left)) s more", .ok)
         case .kept: return ("kept, nothing to replace", .dim)
         case .stopped: return ("stopped, to be replaced", .progress)
         case .done: return ("done\(tries)", .ok)
         case .failed(let reason): return ("failed\(tries): \(reason)", .bad)
         }
+    }
+
+    /// What the scheduler says between its brackets: `no suitable node (…)` is said already.
+    private static func inner(_ reason: String) -> String {
+        let (head, tail) = ("no suitable node (", ")")
+        guard reason.hasPrefix(head), reason.hasSuffix(tail) else { return reason }
+        return String(reason.dropFirst(head.count).dropLast(tail.count))
     }
 
     /// Of a place that no update is about to reach.

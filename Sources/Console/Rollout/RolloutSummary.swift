@@ -30,7 +30,8 @@ struct RolloutSummary {
 
     /// What is going on.
     private var verdict: Line {
-        if tracker.state == nil, tracker.service.previousSpec == nil {
+        let isScaledOnly = tracker.count(.blocked) > 0 && tracker.count(.untouched) == 0
+        if tracker.state == nil, tracker.service.previousSpec == nil || isScaledOnly {
             return Line("no update so far", .dim)
         }
         let kind: LocalizedText =
@@ -65,7 +66,11 @@ struct RolloutSummary {
         line += Span(SafeText("▒").repeated(working), .progress)
         line += Span(SafeText("·").repeated(max(0, width - up - working)), .dim)
         line += Span(" \(reading.up)/\(reading.total) new", .text)
-        if reading.working > 0 { line += Span(", \(reading.working) at work", .progress) }
+        let blocked = reading.isActive ? 0 : tracker.count(.blocked)
+        if blocked > 0 { line += Span(", \(blocked) without a node", .bad) }
+        if reading.working > blocked {
+            line += Span(", \(reading.working - blocked) at work", .progress)
+        }
         if let batch = reading.batch {
             line += Span(", batch \(batch.current) of \(batch.count)", .dim)
         }
@@ -85,7 +90,8 @@ struct RolloutSummary {
     private var ways: Line {
         guard let obstacle = reading.obstacle else { return Line() }
         let startsFirst = reading.config.order == .startFirst
-        var ways: [LocalizedText] = ["one more node"]
+        // A global service has its task on each node, and a new one does not help the old ones.
+        var ways: [LocalizedText] = tracker.service.isGlobal ? [] : ["one more node"]
         if tracker.kind == .update, tracker.service.previousSpec != nil {
             ways.insert("a rollback", at: 0)
         }
@@ -134,8 +140,11 @@ struct RolloutSummary {
         let action: LocalizedText =
             reading.config.failureAction == .rollback && tracker.kind == .update
             ? "roll back" : "pause"
+        // None allowed is what "the first" says already.
         line += Span(
-            "\(least)\(failures) failed, \(limit - 1) allowed, \(Self.ordinal(limit)) makes it \(action)",
+            limit == 1
+                ? "\(least)\(failures) failed, the first makes it \(action)"
+                : "\(least)\(failures) failed, \(limit - 1) allowed, \(Self.ordinal(limit)) makes it \(action)",
             slot
         )
         return line
@@ -143,7 +152,6 @@ struct RolloutSummary {
 
     private static func ordinal(_ number: Int) -> LocalizedText {
         switch number {
-        case 1: "the first"
         case 2: "the second"
         case 3: "the third"
         default: "the \(number)th"

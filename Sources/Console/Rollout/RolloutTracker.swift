@@ -28,8 +28,8 @@ struct TaskSummary: Hashable, Sendable {
     }
 
     var isDead: Bool { state > .running }
-    /// Whether the scheduler has looked for a node and found none.
-    var isRefused: Bool { state == .pending && node == nil && !error.isEmpty }
+    /// Whether the scheduler has found no room: on any node, or on a global service's own.
+    var isRefused: Bool { state == .pending && !error.isEmpty }
 }
 
 /// One place of a service in a rollout: the task that was there, and the one that takes over.

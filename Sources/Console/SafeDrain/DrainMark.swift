@@ -45,9 +45,12 @@ struct DrainMark: Sendable {
         return spec
     }
 
-    /// Whether a rollback of the service would only put a drain's mark back.
+    /// Whether a rollback of the service would only put a mark of skep's own back: a safe drain's, or
+    /// a rebalance's.
     static func isPrevious(of service: Service) -> Bool {
-        service.previousSpec?.labels[label] != nil && service.spec.labels[label] == nil
+        [label, RebalanceMark.label].contains {
+            service.previousSpec?.labels[$0] != nil && service.spec.labels[$0] == nil
+        }
     }
 
     // MARK: - On the node

@@ -80,6 +80,7 @@ struct DrainText {
             ),
         ]
         if case .straggling = item.state { line += Span("  cannot move:", .bad) }
+        if item.waitsForUpdate { line += Span("  waits for its own update", .dim) }
         return line
     }
 

@@ -55,21 +55,16 @@ struct SafeDrain: Sendable {
         /// Tasks on the node when it began.
         let count: Int
         var state = State.waiting
+        /// Whether its turn has come, and an update of its own has to end first.
+        fileprivate(set) var waitsForUpdate = false
         /// Tasks still on the node.
         var left: Int
         /// Replacements that run elsewhere.
         var healthy = 0
         /// The tasks that were to be replaced.
         let old: Set<TaskID>
-        fileprivate var since: Moment?
+        fileprivate var watch = ReplacementWatch()
     }
-
-    /// How long a replacement may find no node before its service counts as one that cannot move.
-    private static let patience = Duration.seconds(10)
-    /// After a refusal it is tried again, but not at once.
-    private static let rest = Duration.seconds(1)
-    /// How long a change that was accepted may take to be seen.
-    private static let sight = Duration.seconds(5)
 
     let node: NodeID
     let name: String
@@ -80,13 +75,9 @@ struct SafeDrain: Sendable {
     private(set) var items: [Item] = []
     /// Services whose tasks stop with the drain, as global ones have no other place.
     private(set) var stopping: [String] = []
-    private(set) var lastRefusal: String?
     /// Whether it ended because the node was lost, with tasks on it that nobody could stop.
     private(set) var isLost = false
-    private var inFlight = 0
-    private var notBefore = Moment(nanoseconds: .min)
-    /// The command that was given last, until the cluster is seen to have followed it.
-    private var given: ClusterCommand?
+    private var turn = CommandTurn()
 
     init(_ node: Node, parallelism: UInt64, in store: Store) {
         self.node = node.id
@@ -132,7 +123,9 @@ struct SafeDrain: Sendable {
     /// Whether its page has nothing new to show since another look.
     func looks(like before: SafeDrain) -> Bool {
         phase == before.phase && moved == before.moved && healthy == before.healthy
-            && items.elementsEqual(before.items) { $0.state == $1.state }
+            && items.elementsEqual(before.items) {
+                $0.state == $1.state && $0.waitsForUpdate == $1.waitsForUpdate
+            }
     }
 
     var stragglers: [(name: String, reason: String)] {
@@ -168,13 +161,11 @@ struct SafeDrain: Sendable {
 
     /// Takes the answer to a command.
     mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        inFlight = max(0, inFlight - 1)
-        guard case .failure(let error) = result else { return }
-        // Somebody else was faster, or the managers changed: the next look tells what is left.
-        lastRefusal = error.message
-        given = nil
-        notBefore = now + Self.rest
+        turn.receive(result, now: now)
     }
+
+    /// Why the cluster refused the last command, which is tried again.
+    var lastRefusal: String? { turn.lastRefusal }
 
     // MARK: - The next step
 
@@ -186,20 +177,9 @@ struct SafeDrain: Sendable {
             return []
         }
         look(at: store)
-        guard inFlight == 0 else { return [] }
-        if let given {
-            // The answer may come before the snapshot with what it brought about.
-            if given.isUnseen(in: store), now < notBefore { return [] }
-            self.given = nil
-            notBefore = Moment(nanoseconds: .min)
-        }
-        guard now >= notBefore else { return [] }
+        guard turn.isOurs(store, now: now) else { return [] }
         let commands = next(node, store, now: now)
-        inFlight = commands.count
-        if let last = commands.last {
-            given = last
-            notBefore = now + Self.sight
-        }
+        turn.pass(commands, now: now)
         return commands
     }
 
@@ -288,7 +268,7 @@ struct SafeDrain: Sendable {
         let isUpdating = service.updateStatus?.state.isActive ?? false
         guard mark.marks(service.spec) else { return begin(index, service, isUpdating: isUpdating) }
         items[index].state = .moving
-        if let reason = obstacle(index, service, store, now: now) {
+        if let reason = items[index].watch.obstacle(service, store, now: now) {
             items[index].state = .straggling(reason)
             return [restoring(service)]
         }
@@ -302,16 +282,24 @@ struct SafeDrain: Sendable {
         _ service: Service,
         isUpdating: Bool
     ) -> [ClusterCommand] {
+        items[index].waitsForUpdate = false
         if items[index].left == 0 {
             items[index].state = .moved
             return []
         }
-        if isUpdating { return [] }
+        if isUpdating {
+            if UpdateHold.isHeld(service.spec) {
+                items[index].state = .straggling(ReplacementWatch.holdWords)
+            } else {
+                items[index].waitsForUpdate = true
+            }
+            return []
+        }
         if service.updateStatus?.state.isPaused == true, items[index].state == .waiting {
             items[index].state = .straggling("its own update is paused")
             return []
         }
-        items[index].since = nil
+        items[index].watch = ReplacementWatch()
         return [
             .updateService(
                 service.id,
@@ -323,36 +311,6 @@ struct SafeDrain: Sendable {
 
     private func isComplete(_ service: Service, _ store: Store) -> Bool {
         UInt64(store.tally(of: service.id).running) >= service.spec.mode.replicas ?? 0
-    }
-
-    /// Why a service that was told to move does not; `nil` while it does.
-    private mutating func obstacle(
-        _ index: Int,
-        _ service: Service,
-        _ store: Store,
-        now: Moment
-    ) -> String? {
-        let tasks = store.tasks(of: service.id)
-        if service.updateStatus?.state.isPaused == true {
-            let failed = tasks.last { $0.state == .failed || $0.state == .rejected }
-            let error = failed?.status.error ?? ""
-            return "its replacement failed: "
-                + (error.isEmpty ? service.updateStatus?.message ?? "" : error)
-        }
-        // One that stays new is not seen by the scheduler, which could say why.
-        let waiting = tasks.first {
-            $0.desiredState <= .running
-                && ($0.state < .pending || $0.state == .pending && !$0.status.error.isEmpty)
-        }
-        guard let waiting else {
-            items[index].since = nil
-            return nil
-        }
-        let since = items[index].since ?? now
-        items[index].since = since
-        guard now - since >= Self.patience else { return nil }
-        return waiting.state < .pending
-            ? "its networks give its replacement no address" : waiting.status.error
     }
 
     // MARK: - Commands
@@ -374,16 +332,5 @@ struct SafeDrain: Sendable {
         spec.availability = availability
         spec.labels[DrainMark.label] = mark?.rawValue
         return .updateNode(node.id, version: node.meta.version, spec: spec)
-    }
-}
-
-extension ClusterCommand {
-    /// Whether the object still has the version that the command was about.
-    fileprivate func isUnseen(in store: Store) -> Bool {
-        switch self {
-        case .updateNode(let id, let version, _): store.node(id)?.meta.version == version
-        case .updateService(let id, let version, _): store.service(id)?.meta.version == version
-        default: false
-        }
     }
 }

@@ -36,7 +36,7 @@ package struct ServiceChange: Sendable {
             // A box can be left at its warning; a script would take it for done.
             let way = service.stack.map { "`skep rollout undo \($0)` takes back a deployment" }
             refusal =
-                "its last update was a safe drain's, and Swarm keeps none before that: "
+                "its last update was a safe drain's or a rebalance's, and Swarm keeps none before it: "
                 + (way ?? "update it to what it was")
             command = nil
             warnings = []

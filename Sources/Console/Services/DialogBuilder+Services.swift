@@ -30,7 +30,7 @@ extension DialogBuilder {
         contents.action = .command(
             .updateService(service.id, version: service.meta.version, spec: spec)
         )
-        let change: LocalizedText = new > old ? "\(new - old) more" : "\(old - new) are stopped"
+        let change: LocalizedText = new > old ? "\(new - old) more" : "\(old - new) fewer"
         contents.say("\(old) → \(new) replicas: \(change)")
         if new == 0 { contents.warn("no replica is left: the service answers nobody") }
         tellLimits(service, new: new, &contents)
@@ -82,6 +82,7 @@ extension DialogBuilder {
             )
         } else {
             contents.say("\(old) → \(input)")
+            tellPull(of: input, for: service, &contents)
         }
         tellRollout(service, config: service.spec.update ?? .standard, &contents)
         return contents
@@ -130,7 +131,9 @@ extension DialogBuilder {
         contents.action = .command(
             .updateService(service.id, version: service.meta.version, spec: spec)
         )
-        contents.say("Every task is replaced, and placed anew; nothing else changes.")
+        if !service.spec.mode.isJob {
+            contents.say("Every task is replaced, and placed anew; nothing else changes.")
+        }
         tellRollout(service, config: service.spec.update ?? .standard, &contents)
         return contents
     }
@@ -174,7 +177,7 @@ extension DialogBuilder {
         for change in changes { contents.lines.append(Self.line(of: change)) }
         if DrainMark.isPrevious(of: service) {
             contents.warn(
-                "that spec is a safe drain's own: it keeps tasks off a node, and undoes nothing else"
+                "that spec is a safe drain's own, or a rebalance's: going back to it undoes nothing"
             )
         }
         tellRollout(service, config: previous.rollback ?? .standard, &contents)
@@ -218,6 +221,7 @@ extension DialogBuilder {
         config: UpdateConfig,
         _ contents: inout DialogContent
     ) {
+        if service.spec.mode.isJob { return tellNextRun(of: service, &contents) }
         let count = store.tally(of: service.id).wanted
         contents.say("\(Amount.count(count, "task")): \(config.words)")
         if config.order == .stopFirst, config.parallelism == 0 || Int(config.parallelism) >= count,
@@ -228,6 +232,22 @@ extension DialogBuilder {
             )
         }
         tellUpdate(service, &contents)
+    }
+
+    /// A job begins anew with each change of its tasks.
+    ///
+    /// - Source: JOB-6.
+    private func tellNextRun(of job: Service, _ contents: inout DialogContent) {
+        if store.tally(of: job.id).live > 0 {
+            contents.warn("what runs of it now is stopped, done or not")
+        }
+        if case .replicatedJob(let concurrent, let total) = job.spec.mode {
+            contents.say(
+                "The job runs anew from the start: \(total) in all, \(concurrent) at once."
+            )
+        } else {
+            contents.say("The job runs anew from the start: once on each node.")
+        }
     }
 
     private func tellUpdate(_ service: Service, _ contents: inout DialogContent) {

@@ -64,10 +64,15 @@ extension RowReader {
 }
 
 extension TableKind {
-    static let serviceColumns = [
+    static let serviceColumns = serviceStateColumns + usageColumns + serviceFactColumns
+
+    private static let serviceStateColumns = [
         Column(.name, "NAME", rank: 0),
         Column(.replicas, "REPLICAS", alignment: .trailing, rank: 0),
         Column(.status, "STATUS", rank: 1),
+    ]
+
+    private static let serviceFactColumns = [
         Column(.mode, "MODE", rank: 6),
         Column(.image, "IMAGE", rank: 2, isFlexible: true),
         Column(.ports, "PORTS", maximum: 30, rank: 5),

@@ -19,8 +19,13 @@ enum ServiceActions {
             hint: "rollout",
             keys: [.character("z")],
             in: [.services],
-            docker: "docker service inspect --pretty SERVICE"
-        ) { $0.openRolloutOfSelection() },
+            docker: "docker service inspect --pretty SERVICE",
+            refusal: { context in
+                context.service?.spec.mode.isJob == true
+                    ? "a job has no rollout; enter shows its tasks" : nil
+            },
+            perform: { $0.openRolloutOfSelection() }
+        ),
         Action(
             "service.logs",
             "Logs of all replicas, in order of time",

@@ -62,6 +62,7 @@ enum ServiceCommands {
             "update",
             "replace every task (force)",
             "docker service update --force SERVICE",
+            aliases: ["restart"],
             flags: auth
         ) { .forceUpdate($0) },
         onService(
@@ -125,12 +126,14 @@ enum ServiceCommands {
         _ name: String,
         _ summary: LocalizedText,
         _ docker: String,
+        aliases: [String] = [],
         flags: [String] = [],
         _ change: @escaping @Sendable (ServiceID) -> Change
     ) -> Command {
         Command(
             "\(name) SERVICE",
             summary,
+            aliases: aliases,
             docker: docker,
             arguments: [.service],
             flags: flags,

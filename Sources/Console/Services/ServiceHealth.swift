@@ -31,7 +31,10 @@ struct ServiceHealth: Sendable {
     init(_ service: Service, in cluster: ClusterState) {
         self.init(service, in: cluster.store)
         restarting = cluster.restarts.count(of: service.id, at: cluster.snapshot.now)
-        if service.spec.mode.isJob { jobCounts = cluster.store.counts(of: service.id) }
+        if service.spec.mode.isJob {
+            jobCounts = cluster.store.counts(of: service.id)
+            restarting = ended.isFailingJob ? max(1, tally.live) : 0
+        }
         guard tally.waiting > 0, service.previousSpec != nil else { return }
         passedOver = cluster.store.tasks(of: service.id).count {
             WaitReason.isPassedOver($0, by: service)
@@ -90,14 +93,22 @@ struct ServiceHealth: Sendable {
         return endedStatus ?? runningStatus
     }
 
+    /// Whether a job has done all its work.
+    var isCompleteJob: Bool {
+        guard let jobCounts, ended.failed == 0 else { return false }
+        if case .replicatedJob(_, let total) = service.spec.mode {
+            return jobCounts.completed >= total
+        }
+        return jobCounts.desired == 0 && jobCounts.completed > 0
+    }
+
     private func jobStatus(_ counts: EngineServiceCounts) -> (word: String, slot: StyleRole) {
-        let isComplete =
-            switch service.spec.mode {
-            case .replicatedJob(_, let total): counts.completed >= total
-            default: counts.desired == 0 && counts.completed > 0
-            }
-        if isComplete { return ("complete", .ok) }
-        if ended.failed > 0 { return (endedWord, .bad) }
+        if isCompleteJob { return ("complete", .ok) }
+        if ended.failed > 0 {
+            return counts.completed == 0
+                ? (endedWord, .bad) : ("\(ended.failed) ended for good", .bad)
+        }
+        if restarting > 0 { return ("job fails", .bad) }
         return counts.running > 0 ? ("job runs", .progress) : ("job waits", .warn)
     }
 
@@ -135,6 +146,7 @@ struct ServiceHealth: Sendable {
     var standstill: LocalizedText? {
         if let reason = ended.reason { return reason.words }
         if passedOver > 0 { return WaitReason.passedOverWords }
+        if ended.isFailingJob { return "its tasks fail, and others take their places" }
         if restarting > 0 {
             return "its tasks end soon after they have begun; no update counts that as a failure"
         }

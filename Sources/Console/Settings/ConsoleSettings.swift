@@ -37,6 +37,9 @@ package struct ConsoleSettings: Hashable, Sendable {
     /// The columns of tables that are not to have the usual ones, by `services` and its like.
     package var columns: [String: [String]] = [:]
 
+    /// The lessons that there are, with what this user has reached of them; `nil` = not read yet.
+    package var lessons: [LessonEntry]?
+
     /// Whether the terminal may be asked to copy.
     package var usesClipboard = true
 

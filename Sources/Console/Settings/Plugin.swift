@@ -1,5 +1,6 @@
 import Basics
 package import Cells
+import ClusterSession
 import SwarmModel
 import SwarmStore
 
@@ -190,6 +191,11 @@ extension ClusterState {
         case .network(let network): add("SKEP_STACK", network.stack)
         case .config(let config): add("SKEP_STACK", config.stack)
         case .secret(let secret): add("SKEP_STACK", secret.stack)
+        case .container(let container):
+            add("SKEP_IMAGE", container.image)
+            add("SKEP_CONTAINER", container.id.description)
+            add("SKEP_STATE", container.state)
+            add("SKEP_NODE", nodeName(container.node).string)
         case .stack, .image, nil: break
         }
         return fields

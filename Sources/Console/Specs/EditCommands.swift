@@ -5,14 +5,17 @@ import SwarmModel
 enum EditCommands {
     static let all: [Command] = [
         Command(
-            "edit KIND NAME",
+            "edit [KIND] NAME",
             "the whole spec in $EDITOR; the difference is shown before it is sent",
             docker: "docker service update SERVICE",
-            arguments: [.words(["node", "service"]), .service],
-            counts: 2...2
+            arguments: [.object, .service],
+            counts: 1...2
         ) { model, call throws(CommandRefusal) in
             if let reason = model.situation.standstill { throw CommandRefusal(reason) }
-            let reference = try model.resolver().object(call.word(0), call.word(1))
+            let reference = try model.resolver().object(
+                of: call,
+                among: ["service", "node"]
+            )
             switch reference {
             case .service, .node: return [.editSpec(reference)]
             default: throw CommandRefusal("usage: edit service NAME, edit node NAME")

@@ -43,11 +43,16 @@ extension RowReader {
 }
 
 extension TableKind {
-    static let stackColumns = [
+    static let stackColumns = stackStateColumns + usageColumns + stackPartColumns
+
+    private static let stackStateColumns = [
         Column(.name, "NAME", rank: 0),
         Column(.services, "SERVICES", alignment: .trailing, rank: 1),
         Column(.tasks, "TASKS", alignment: .trailing, rank: 0),
         Column(.status, "STATUS", rank: 1, isFlexible: true),
+    ]
+
+    private static let stackPartColumns = [
         Column(.networks, "NETWORKS", alignment: .trailing, rank: 3),
         Column(.configs, "CONFIGS", alignment: .trailing, rank: 3),
         Column(.secrets, "SECRETS", alignment: .trailing, rank: 3),

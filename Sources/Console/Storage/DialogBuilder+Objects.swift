@@ -36,7 +36,7 @@ extension DialogBuilder {
         case .secret(let id): .removeSecret(id)
         case .config(let id): .removeConfig(id)
         case .volume(let name, let node): .removeVolume(name: name, node: node, force: false)
-        case .node, .service, .task, .stack, .image: nil
+        case .node, .service, .task, .stack, .image, .container: nil
         }
     }
 }

@@ -15,6 +15,8 @@ extension RowReader {
             )
         case .stack: CellText(image.stacks.joined(separator: " "), .dim)
         case .id: CellText(image.parts.digest, .dim)
+        case .size: CellText(cluster.held.size(of: image.reference).map { Amount.bytes($0) } ?? "")
+        case .node: holders(of: image)
         default: .empty
         }
     }
@@ -23,8 +25,20 @@ extension RowReader {
         switch column {
         case .users: .number(Int64(image.services.count))
         case .tasks: .number(Int64(image.running))
+        case .size: .number(cluster.held.size(of: image.reference) ?? 0)
+        case .node: .number(Int64(cluster.held.holders(of: image.reference).count))
         default: .text(cell(column, of: image).text.string)
         }
+    }
+}
+
+extension RowReader {
+    /// How many of the nodes that have told have the image.
+    private func holders(of image: ImageSummary) -> CellText {
+        let told = cluster.held.nodes.count
+        guard told > 0 else { return .empty }
+        let count = cluster.held.holders(of: image.reference).count
+        return CellText("\(count)/\(told)", count == 0 ? .warn : .text)
     }
 }
 
@@ -48,8 +62,18 @@ extension Describer {
                 service.stack.map { localized("stack \($0)") } ?? localized("no stack")
             )
         }
-        text.section("Elsewhere")
-        text.line(Line("  Which nodes have pulled it only their engines can say.", .dim))
+        text.section("On the nodes")
+        let held = cluster.held
+        let holders = held.holders(of: image.reference)
+        if held.nodes.isEmpty {
+            text.line(Line("  Their engines are being asked which of them have it.", .dim))
+        } else {
+            let names = cluster.nodeOrder.filter { holders.contains($0) }.map {
+                cluster.nodeName($0).string
+            }
+            text.field("On disk", names.isEmpty ? localized("nowhere") : Amount.list(names))
+            text.field("Size", held.size(of: image.reference).map { Amount.bytes($0) } ?? "")
+        }
         return text.lines
     }
 }
@@ -60,6 +84,8 @@ extension TableKind {
         Column(.version, "TAG", maximum: 30, rank: 2),
         Column(.users, "SERVICES", alignment: .trailing, rank: 1),
         Column(.tasks, "TASKS", alignment: .trailing, rank: 1),
+        Column(.node, "NODES", alignment: .trailing, rank: 2),
+        Column(.size, "SIZE", alignment: .trailing, rank: 2),
         Column(.stack, "STACKS", rank: 3, isFlexible: true),
         Column(.id, "DIGEST", maximum: 71, rank: 9, isWide: true),
     ]

@@ -9,6 +9,10 @@ enum ColumnID: String, Hashable, Sendable, CaseIterable {
     case services, networks, configs, secrets
     case driver, scope, subnet, options, size, users
     case zone, standing, reachability, term, commit, applied, log
+    case cpuUsed = "cpu-used"
+    case memoryUsed = "mem-used"
+    case traffic = "net"
+    case disk = "io"
 }
 
 /// How a column is headed and laid out.

@@ -77,8 +77,13 @@ extension ConsoleModel {
         guard let table, let cluster = shownCluster else {
             throw CommandRefusal("there is no table here to export; :save writes what is shown")
         }
-        let reader = RowReader(cluster: cluster, rollouts: shownRollouts, now: clusterNow)
-            .reading(table.kind)
+        let reader = RowReader(
+            cluster: cluster,
+            rollouts: shownRollouts,
+            now: clusterNow,
+            usage: usageBook
+        )
+        .reading(table.kind)
         let text = TableExport(table: table, reader: reader).text(form)
         return [.save(SavedText(text), place: call.place(1, or: "skep-\(table.kind.noun).\(form)"))]
     }

@@ -99,7 +99,12 @@ extension ConsoleModel {
     /// Huge tables are listed once a second only.
     mutating func refreshLists() {
         guard let cluster = shownCluster else { return }
-        let reader = RowReader(cluster: cluster, rollouts: shownRollouts, now: clusterNow)
+        let reader = RowReader(
+            cluster: cluster,
+            rollouts: shownRollouts,
+            now: clusterNow,
+            usage: usageBook
+        )
         let now = now
         var builds: [RowList] = []
         var lost = 0

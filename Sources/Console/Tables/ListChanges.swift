@@ -20,6 +20,9 @@ struct SlotChanges: Sendable {
 
     var isEmpty: Bool { places.isEmpty }
 
+    /// Takes in that a task may stand elsewhere, though nothing became of it.
+    mutating func record(_ task: SwarmTask) { places.insert(ServiceSlot(task)) }
+
     /// Takes in what became of a task in one scope.
     ///
     /// - Parameters:

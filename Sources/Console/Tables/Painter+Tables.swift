@@ -1,5 +1,54 @@
 import Basics
 import Cells
+import SwarmModel
+import SwarmStore
+
+/// What the rows of a table are drawn from, marks and cursor apart.
+struct TableContent: Equatable, Sendable {
+    private let look: ClusterLook
+    private let kind: TableKind
+    private let entries: [RowEntry]
+    /// The first one's number in the list.
+    private let firstRow: Int
+    private let isFocused: Bool
+    private let columns: [ColumnID]
+    private let chosenColumn: ColumnID?
+    private let shift: Int?
+    private let order: SortOrder?
+    private let filter: RowFilter
+    /// Those that are seen now.
+    private let flashes: [ObjectReference: Flash]
+    /// Which figures of use are shown; 0 without any.
+    private let usage: Int
+    /// How far the updates of the listed services are.
+    private let rollouts: [RolloutGlance?]
+
+    init(
+        look: ClusterLook,
+        _ table: TablePage,
+        _ entries: [RowEntry],
+        _ columns: [Column],
+        firstRow: Int,
+        isFocused: Bool,
+        usage: Int,
+        rollouts: [RolloutGlance?],
+        at now: WallTime
+    ) {
+        self.look = look
+        self.usage = columns.contains(where: \.id.isUsage) ? usage : 0
+        self.rollouts = rollouts
+        kind = table.kind
+        self.entries = entries
+        self.firstRow = firstRow
+        self.isFocused = isFocused
+        self.columns = columns.map(\.id)
+        chosenColumn = table.chosenColumn
+        shift = table.showsColumnsInOrder ? table.columnShift : nil
+        order = table.order
+        filter = table.filter
+        flashes = table.flashes.isEmpty ? [:] : table.flashes.filter { $0.value.until > now }
+    }
+}
 
 extension Painter {
     mutating func drawTable(
@@ -9,12 +58,79 @@ extension Painter {
         showsAges: Bool = true
     ) {
         let pane = drawFrame(rect, title: title(of: table), isFocused: isFocused)
-        guard let cluster = model.cluster else { return }
-        let reader = RowReader(cluster: cluster, rollouts: model.rollouts, now: model.clusterNow)
-            .reading(table.kind)
+        guard let look = clusterLook else { return }
         let body = pane.tableBody
         let entries = Array(table.visibleEntries(height: body.rows))
         let columns = table.columns.filter { showsAges || !$0.isAge }
+        let content = TableContent(
+            look: look,
+            table,
+            entries,
+            columns,
+            firstRow: table.firstRow(height: body.rows),
+            isFocused: isFocused,
+            usage: model.usageBook.generation,
+            rollouts: glances(at: entries),
+            at: model.now
+        )
+        // With the frame at the sides, where signs tell of columns out of sight.
+        let area = pane.isFramed ? rect.inset(rows: 1, columns: 0) : pane.inner
+        let nameWidth = drawKept(entries.isEmpty ? nil : .table(content), in: area) { painter in
+            painter.drawRows(entries, columns, of: table, in: pane)
+        }
+        for (index, entry) in entries.enumerated() {
+            let row = body.rows(index..<index + 1)
+            if table.marks.contains(entry.reference) { grid.restyle(row, slot: .mark) }
+            if entry.reference == table.selection {
+                drawCursor(on: row, nameWidth: nameWidth, in: pane, isFocused: isFocused)
+            }
+        }
+    }
+
+    private func glances(at entries: [RowEntry]) -> [RolloutGlance?] {
+        entries.map { entry in
+            guard case .service(let id) = entry.reference,
+                let service = model.cluster?.store.service(id)
+            else { return nil }
+            return model.rollouts.glance(at: service)
+        }
+    }
+
+    /// Marks the row where the user is by its name and a sign on the frame beside it.
+    ///
+    /// All else keeps its colors: a bar across the row would hide what they say, and two rows would have
+    /// to be written anew for each step.
+    private mutating func drawCursor(
+        on row: Rect,
+        nameWidth: Int,
+        in pane: PaneLayout,
+        isFocused: Bool
+    ) {
+        let cell = row.splitLeft(nameWidth).left
+        let text = grid.row(row.row).dropFirst(row.column).prefix(cell.columns)
+        let end = text.lastIndex { $0.glyph != .space }.map { $0 - text.startIndex + 1 } ?? 1
+        let name = row.splitLeft(end).left
+        guard isFocused else { return grid.restyle(name, slot: nil, attributes: .bold) }
+        grid.restyle(name, slot: .cursor)
+        guard pane.isFramed else { return }
+        grid.write("▌", row: row.row, column: row.column - 1, slot: .cursor)
+    }
+
+    /// Draws headings and rows; returns how wide the first column is.
+    private mutating func drawRows(
+        _ entries: [RowEntry],
+        _ columns: [Column],
+        of table: TablePage,
+        in pane: PaneLayout
+    ) -> Int {
+        guard let cluster = model.cluster else { return 0 }
+        let reader = RowReader(
+            cluster: cluster,
+            rollouts: model.rollouts,
+            now: model.clusterNow,
+            usage: model.usageBook
+        ).reading(table.kind)
+        let body = pane.tableBody
         let rows = entries.map { cells(of: $0, columns: columns, reader: reader) }
         rowsBuilt += rows.count
         let layout = ColumnLayout(
@@ -30,17 +146,6 @@ extension Painter {
         for (index, row) in rows.enumerated() {
             drawRow(row, layout, table, entry: entries[index], row: body.row + index, in: body)
             hits.add(body.rows(index..<index + 1), .row(table.firstRow(height: body.rows) + index))
-            if table.marks.contains(entries[index].reference) {
-                grid.restyle(body.rows(index..<index + 1), slot: .mark)
-            }
-            if entries[index].reference == table.selection {
-                let bar = body.rows(index..<index + 1)
-                grid.restyle(
-                    bar,
-                    slot: isFocused ? .cursor : nil,
-                    attributes: isFocused ? [] : .bold
-                )
-            }
         }
         if rows.isEmpty {
             let words = table.emptyWords(
@@ -49,6 +154,7 @@ extension Painter {
             ).safe
             grid.write(words, row: body.row, column: body.column + 1, slot: .dim, in: body)
         }
+        return layout.places.first?.place.width ?? 0
     }
 
     private func cells(of entry: RowEntry, columns: [Column], reader: RowReader) -> [CellText] {
@@ -158,7 +264,8 @@ extension Painter {
         if table.list.hidden > 0 { line += Span(" \(table.list.hidden) finished hidden", .dim) }
         if let order = table.order {
             let title = table.kind.columns.first { $0.id == order.column }?.title.string
-            let name = LocalizedText(order.column.rawValue, foundBy: title ?? "")
+            let word = order.column.isUsage ? title?.lowercased() : order.column.rawValue
+            let name = LocalizedText(word ?? "", foundBy: title ?? "")
             line += Span(order.isAscending ? " by \(name) ↑" : " by \(name) ↓", .dim)
         }
         if let words = model.cluster?.headWords(of: table.kind), !words.isEmpty {

@@ -93,8 +93,13 @@ extension ConsoleModel {
         guard let table, let selection = table.selection, let cluster = shownCluster,
             let subject = cluster.subject(selection)
         else { throw CommandRefusal("nothing is selected") }
-        let reader = RowReader(cluster: cluster, rollouts: shownRollouts, now: clusterNow)
-            .reading(table.kind)
+        let reader = RowReader(
+            cluster: cluster,
+            rollouts: shownRollouts,
+            now: clusterNow,
+            usage: usageBook
+        )
+        .reading(table.kind)
         return table.columns.map { reader.cell($0.id, of: subject).text.string }
             .joined(separator: "\t")
     }

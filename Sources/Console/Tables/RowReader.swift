@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import ClusterSession
 import SwarmModel
 import SwarmStore
 
@@ -10,11 +11,19 @@ struct RowReader {
     let now: Moment
     /// The network whose addresses are shown; `nil` = all that a task has.
     var network: NetworkID?
+    /// What was heard of containers' use.
+    var usage = UsageBook()
 
-    init(cluster: ClusterState, rollouts: RolloutTrackers, now: Moment) {
+    init(
+        cluster: ClusterState,
+        rollouts: RolloutTrackers,
+        now: Moment,
+        usage: UsageBook = UsageBook()
+    ) {
         self.cluster = cluster
         self.rollouts = rollouts
         self.now = now
+        self.usage = usage
     }
 
     /// The same for a table of one kind.
@@ -25,7 +34,8 @@ struct RowReader {
     }
 
     func cell(_ column: ColumnID, of subject: RowSubject, isHistory: Bool = false) -> CellText {
-        switch subject {
+        if column.isUsage { return subject.user.map { usageCell(column, of: $0) } ?? .empty }
+        return switch subject {
         case .node(let node): cell(column, of: node)
         case .service(let service): cell(column, of: service)
         case .task(let task): cell(column, of: task, isHistory: isHistory)
@@ -35,16 +45,19 @@ struct RowReader {
         case .secret(let secret): dataCell(column, of: secret)
         case .volume(let volume): cell(column, of: volume)
         case .image(let image): cell(column, of: image)
+        case .container(let container): cell(column, of: container)
         }
     }
 
     func sortKey(_ column: ColumnID, of subject: RowSubject) -> SortKey {
-        switch subject {
+        if column.isUsage { return subject.user.map { usageKey(column, of: $0) } ?? .text("") }
+        return switch subject {
         case .node(let node): sortKey(column, of: node)
         case .service(let service): sortKey(column, of: service)
         case .task(let task): sortKey(column, of: task)
         case .stack(let stack): sortKey(column, of: stack)
         case .image(let image): sortKey(column, of: image)
+        case .container(let container): sortKey(column, of: container)
         case .network, .config, .secret, .volume: sortKeyOfOther(column, of: subject)
         }
     }
@@ -65,7 +78,7 @@ struct RowReader {
         case .config(let config): config.spec.labels
         case .secret(let secret): secret.spec.labels
         case .volume(let volume): volume.labels
-        case .image: [:]
+        case .image, .container: [:]
         }
     }
 
@@ -76,6 +89,7 @@ struct RowReader {
         case .service(let service): service.meta.createdAt
         case .task(let task): task.status.timestamp
         case .stack, .image: nil
+        case .container(let container): container.since
         case .network(let network): network.meta.createdAt
         case .config(let config): config.meta.createdAt
         case .secret(let secret): secret.meta.createdAt
@@ -101,6 +115,7 @@ struct RowReader {
         case .task(let task): TaskAppearance.isFaulty(task)
         case .stack(let stack): stack.running < stack.wanted || stack.isPaused
         case .image(let image): image.running < image.wanted
+        case .container(let container): SingleAppearance(container).isFaulty
         case .network, .config, .secret, .volume: false
         }
     }

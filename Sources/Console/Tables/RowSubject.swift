@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import SwarmModel
 import SwarmStore
 
@@ -13,6 +14,7 @@ enum RowSubject: Sendable {
     case secret(Secret)
     case volume(Volume)
     case image(ImageSummary)
+    case container(SingleContainerInfo)
 }
 
 extension ClusterState {
@@ -28,6 +30,7 @@ extension ClusterState {
         case .volume(let name, let node): store.volume(named: name, on: node).map(RowSubject.volume)
         case .stack(let name): stack(named: name).map(RowSubject.stack)
         case .image(let name): image(named: name).map(RowSubject.image)
+        case .container(let id, _): singleContainer(id).map(RowSubject.container)
         }
     }
 
@@ -43,6 +46,7 @@ extension ClusterState {
         case .volume(let name, let node): store.volume(named: name, on: node).map { _ in 0 }
         case .stack(let name): stacks.members[name].map { _ in 0 }
         case .image(let name): usage.users(of: .image(name)).isEmpty ? nil : 0
+        case .container(let id, _): singleContainer(id).map { _ in 0 }
         }
     }
 
@@ -61,6 +65,7 @@ extension ObjectReference {
         case .secret(let id): id.short
         case .volume(let name, _): name
         case .stack(let name), .image(let name): name
+        case .container(let id, _): id.short
         }
     }
 
@@ -75,6 +80,7 @@ extension ObjectReference {
         case .secret(let id): id.description
         case .volume(let name, _): name
         case .stack(let name), .image(let name): name
+        case .container(let id, _): id.description
         }
     }
 }

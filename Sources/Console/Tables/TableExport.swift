@@ -11,7 +11,7 @@ struct TableExport {
     let reader: RowReader
 
     private var columns: [Column] {
-        let all = table.kind.columns
+        let all = table.kind.columns.filter { !$0.id.isUsage }
         return table.columnChoice == nil ? all : table.columns
     }
 

@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import SwarmModel
 import SwarmStore
 
@@ -102,6 +103,7 @@ extension ClusterState {
         case .config(let id): (store.config(id)?.name ?? id.short).safe
         case .volume(let name, _): name.safe
         case .stack(let name), .image(let name): name.safe
+        case .container(let id, _): (singleContainer(id)?.name ?? id.short).safe
         }
     }
 
@@ -117,6 +119,7 @@ extension ClusterState {
         case .volume: "volume"
         case .stack: "stack"
         case .image: "image"
+        case .container: "container"
         }
     }
 }

@@ -12,6 +12,11 @@ extension TablePage {
         isStale = isPlain ? changesMembers(differences) : concerns(differences)
     }
 
+    /// Notes that containers which no swarm started came, went or changed: a node's list has them, too.
+    mutating func recordSingleContainers() {
+        if case .tasks(.node) = kind { isStale = true }
+    }
+
     /// Whether all rows are shown in their natural order.
     var isPlain: Bool { order == nil && filter.isEmpty && !showsOnlyFaulty }
 

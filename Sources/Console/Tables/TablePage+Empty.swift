@@ -14,7 +14,8 @@ extension TablePage {
                 "nothing alive is in trouble; \(keymap.words(for: "task.history")) shows finished tasks"
         }
         if showsOnlyFaulty {
-            return "nothing is in trouble; \(keymap.words(for: "faulty")) shows all rows"
+            return
+                "nothing is in trouble; \(keymap.words(for: "faulty")) shows all rows, \(keymap.words(for: "checks.anywhere")) looks over the whole swarm"
         }
         if list.hidden > 0 {
             return "all have finished; \(keymap.words(for: "task.history")) shows them"
@@ -25,10 +26,13 @@ extension TablePage {
         }
         // What was recorded cannot be added to.
         if snapshot?.replay != nil { return "none at this moment of the recording" }
+        if let snapshot, snapshot.source.isEmbedded, snapshot.managers.total == 0,
+            snapshot.store.nodes.isEmpty
+        {
+            return "there is no swarm yet: :docker swarm init begins one"
+        }
         return switch kind {
-        case .nodes, .managers:
-            snapshot?.source.isEmbedded == false
-                ? "no nodes" : "no nodes; :join worker adds a simulated one"
+        case .nodes, .managers: "no nodes"
         case .services(.all): "no services; :deploy FILE NAME makes a stack"
         case .services: "no service refers to it"
         case .tasks(.all): "no tasks; services make them: :deploy FILE NAME"

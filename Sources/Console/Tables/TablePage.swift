@@ -54,10 +54,16 @@ struct TablePage: Sendable {
     var count: Int { list.entries.count }
 
     /// Takes a new list over; the selection stays on its object, or goes to the row's next one.
+    ///
+    /// The first row of a ranking stays the first.
     mutating func show(_ list: RowList, height: Int) {
         self.list = list
         pruneMarks()
         if let anchor, list.index(of: anchor) != nil { selection = anchor }
+        // Who looks at the biggest user looks at whoever is the biggest.
+        if order?.column.isUsage == true, anchor == nil, index == 0 {
+            selection = list.entries.first?.reference
+        }
         if let selection, let found = list.index(of: selection) {
             index = found
         } else {
@@ -157,7 +163,11 @@ struct TablePage: Sendable {
     /// The columns that may be shown, narrow screens drop some.
     var columns: [Column] {
         let all = kind.columns
-        guard let columnChoice, !isWide else { return all.filter { isWide || !$0.isWide } }
+        // Nodes are asked for what is used, so it is shown to who wants it only.
+        guard let columnChoice, !isWide else {
+            let isWanted = columnChoice?.contains(where: \.isUsage) == true
+            return all.filter { (isWide || !$0.isWide) && (isWanted || !$0.id.isUsage) }
+        }
         return columnChoice.compactMap { id in all.first { $0.id == id } }
     }
 }

@@ -48,11 +48,11 @@ extension ConsoleTabs {
     mutating func carryOut(_ request: TabRequest, asker: TabID) -> [TabEffect] {
         switch request {
         case .attach(let target):
-            // It may be far away, or answer nobody.
-            if let index = tabs.firstIndex(where: { $0.id == asker }) {
-                tabs[index].model.toast("opening \(target) …", .information)
-            }
-            return [.open(target, asker: asker)]
+            leaving.remove(asker)
+            return open(target, for: asker)
+        case .exchange(let target):
+            leaving.insert(asker)
+            return open(target, for: asker)
         case .close: return close(asker)
         case .show(let index): return show(index)
         case .named(let name):
@@ -69,6 +69,14 @@ extension ConsoleTabs {
             return show((shown + count % tabs.count + tabs.count) % tabs.count)
         case .split: return toggleSplit()
         }
+    }
+
+    private mutating func open(_ target: String, for asker: TabID) -> [TabEffect] {
+        // It may be far away, or answer nobody.
+        if let index = tabs.firstIndex(where: { $0.id == asker }) {
+            tabs[index].model.toast("opening \(target) …", .information)
+        }
+        return [.open(target, asker: asker)]
     }
 
     private func index(named name: String) -> Int? {

@@ -6,15 +6,28 @@ import Localization
 ///
 /// A single tab has no bar and looks as a console alone does.
 package func view(_ tabs: ConsoleTabs, size: Size) -> Grid {
-    Wording.$language.withValue(tabs.language) { picture(of: tabs, size: size) }
+    var memory = DrawingMemory()
+    return view(tabs, size: size, keeping: &memory)
 }
 
-private func picture(of tabs: ConsoleTabs, size: Size) -> Grid {
+/// The same, with parts of the last frame where they would be drawn alike.
+package func view(_ tabs: ConsoleTabs, size: Size, keeping memory: inout DrawingMemory) -> Grid {
+    memory.beginFrame()
+    return Wording.$language.withValue(tabs.language) {
+        picture(of: tabs, size: size, keeping: &memory)
+    }
+}
+
+private func picture(
+    of tabs: ConsoleTabs,
+    size: Size,
+    keeping memory: inout DrawingMemory
+) -> Grid {
     var shown = tabs
     shown.size = size
     let places = shown.places
     if !shown.hasBar, let only = places.first {
-        return view(shown.tabs[only.index].model, size: size)
+        return view(shown.tabs[only.index].model, size: size, keeping: &memory)
     }
     var grid = Grid(size: size)
     let bar = TabBar(tabs: shown.summaries, width: size.columns)
@@ -26,7 +39,11 @@ private func picture(of tabs: ConsoleTabs, size: Size) -> Grid {
         in: Rect(row: 0, column: 0, rows: 1, columns: size.columns)
     )
     for place in places {
-        let part = view(shown.tabs[place.index].model, size: place.rect.size)
+        let part = view(
+            shown.tabs[place.index].model,
+            size: place.rect.size,
+            keeping: &memory
+        )
         grid.draw(part, row: place.rect.row, column: place.rect.column)
         if place.index == shown.shown, let cursor = part.cursor {
             grid.cursor = Position(
@@ -71,13 +88,16 @@ extension ConsoleTabs {
         return last.flatMap { $0 == shown ? nil : $0 } ?? (shown + 1) % tabs.count
     }
 
-    /// Tells each tab the size that it has now; those that are not seen have the whole.
+    /// Tells each tab whether it is seen, and the size that it has now: if not, the whole.
     mutating func fit() -> [TabEffect] {
         let whole = Rect(size).splitTop(hasBar ? 1 : 0).rest.size
         let places = places
         var effects: [TabEffect] = []
         for (index, tab) in tabs.enumerated() {
-            let own = places.first { $0.index == index }?.rect.size ?? whole
+            let seen = places.first { $0.index == index }?.rect.size
+            let wishes = tabs[index].model.setSeen(seen != nil)
+            effects += wishes.map { TabEffect.console($0, tab.id) }
+            let own = seen ?? whole
             if tab.model.size != own { effects += send(tab.id, .input(.resize(own))) }
         }
         return effects

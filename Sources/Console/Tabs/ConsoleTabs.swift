@@ -22,6 +22,8 @@ package enum TabRequest: Hashable, Sendable {
     case split
     /// Another cluster: an engine's address, a docker context, or a cluster of skep's own.
     case attach(String)
+    /// The same in this tab's place, which is left once the other is open.
+    case exchange(String)
 }
 
 /// What several tabs want done.
@@ -56,6 +58,8 @@ package struct ConsoleTabs: Sendable {
     /// The tab whose closing has been asked for once although something is in flight.
     var asksToClose: TabID?
     var asksToQuit = false
+    /// The tabs that are left as soon as what they have asked for is open.
+    var leaving: Set<TabID> = []
     var size: Size
     private var worn: String
     private var nextNumber = 1
@@ -65,12 +69,29 @@ package struct ConsoleTabs: Sendable {
         worn = theme
     }
 
-    /// Opens a tab at the end of the bar and shows it.
-    package mutating func open(_ settings: ConsoleSettings) -> (id: TabID, effects: [TabEffect]) {
+    /// Opens a tab and shows it: at the end of the bar, or in the place of one that is left for it.
+    ///
+    /// - Parameters:
+    ///   - settings: what it begins with.
+    ///   - asker: the tab that has asked for it.
+    /// - Returns: the tab, and what is to be done about it.
+    package mutating func open(
+        _ settings: ConsoleSettings,
+        for asker: TabID? = nil
+    ) -> (id: TabID, effects: [TabEffect]) {
         let id = TabID(number: nextNumber)
         nextNumber += 1
+        let tab = ConsoleTab(id: id, model: ConsoleModel(settings: settings))
+        if let asker, leaving.remove(asker) != nil,
+            let index = tabs.firstIndex(where: { $0.id == asker })
+        {
+            tabs[index] = tab
+            shown = index
+            if before == asker { before = nil }
+            return (id, [.end(asker)] + fit() + dress())
+        }
         if let focused { before = focused.id }
-        tabs.append(ConsoleTab(id: id, model: ConsoleModel(settings: settings)))
+        tabs.append(tab)
         shown = tabs.count - 1
         return (id, fit() + dress())
     }

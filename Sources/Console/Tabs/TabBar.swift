@@ -47,6 +47,7 @@ extension TabSummary {
         guard let cluster = model.past?.present ?? model.cluster else {
             return Span("no answer yet", .dim)
         }
+        if cluster.isWithoutSwarm { return nil }
         if !cluster.snapshot.managers.hasQuorum { return Span("✗ NO QUORUM", .bad) }
         if cluster.snapshot.managers.leader == nil { return Span("✗ no leader", .bad) }
         let missing = cluster.nodeOrder.count - cluster.readyNodes

@@ -41,6 +41,8 @@ package enum RestartEnd: Hashable, Sendable {
 struct EndedSlots: Sendable {
     private(set) var complete = 0
     private(set) var failed = 0
+    /// Whether a job fails again and again: its places are filled as long as a task of it ends.
+    private(set) var isFailingJob = false
     /// Of the first that failed; else of the first that is complete.
     private(set) var reason: RestartEnd?
 
@@ -48,6 +50,11 @@ struct EndedSlots: Sendable {
 
     /// O(tasks of the service), but O(1) where the policy never ends.
     init(of service: Service, in store: Store) {
+        if service.spec.mode.isJob {
+            let job = JobEnds(of: service, in: store)
+            (failed, reason, isFailingJob) = (job.failed, job.reason, job.isFailing)
+            return
+        }
         guard let policy = service.spec.task.restart,
             policy.condition != .any || policy.maxAttempts > 0
         else { return }

@@ -35,6 +35,7 @@ extension RowReader {
         case .age: .number(task.meta.createdAt.nanoseconds)
         case .state: .number(Int64(task.state.rawValue))
         case .desired: .number(Int64(task.desiredState.rawValue))
+        case .cpuUsed, .memoryUsed, .traffic, .disk: usageKey(column, of: .task(task.id))
         default: .text(cell(column, of: task, isHistory: false).text.string)
         }
     }
@@ -63,6 +64,9 @@ extension TableKind {
             Column(.since, "SINCE", alignment: .trailing, rank: 2, isAge: true),
             Column(.desired, "DESIRED", rank: 5),
             Column(.node, "NODE", maximum: 24, rank: 1),
+        ]
+        columns += usageColumns
+        columns += [
             Column(.image, "IMAGE", rank: 4),
             Column(.address, "ADDRESS", maximum: 48, rank: 7, isWide: true),
             Column(.ports, "PORTS", maximum: 30, rank: 8, isWide: true),

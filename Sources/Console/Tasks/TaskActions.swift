@@ -19,8 +19,10 @@ enum TaskActions {
             hint: "logs",
             keys: [.character("l")],
             in: [.tasks],
-            docker: "docker service logs -f TASK"
-        ) { $0.openLogsOfSelection() },
+            docker: "docker service logs -f TASK",
+            refusal: \.whyNoTask,
+            perform: { $0.openLogsOfSelection() }
+        ),
         Action(
             "task.previousLogs",
             "Logs of the slot's task before",
@@ -29,7 +31,7 @@ enum TaskActions {
             in: [.tasks],
             docker: "docker service logs TASK",
             refusal: { situation in
-                guard let task = situation.task else { return nil }
+                guard let task = situation.task else { return situation.whyNoTask }
                 return situation.cluster?.predecessor(of: task) == nil
                     ? "no task of this slot was before it" : nil
             },
@@ -42,7 +44,7 @@ enum TaskActions {
             keys: [.character("o")],
             in: [.tasks],
             docker: "docker node ps NODE",
-            refusal: { $0.task?.nodeID == nil ? "it has no node yet" : nil },
+            refusal: { $0.whyNoTask ?? ($0.task?.nodeID == nil ? "it has no node yet" : nil) },
             perform: { $0.openNodeOfTask() }
         ),
         Action(
@@ -51,8 +53,10 @@ enum TaskActions {
             hint: "service",
             keys: [.character("J")],
             in: [.tasks],
-            docker: "docker service ps SERVICE"
-        ) { $0.openServiceOfTask() },
+            docker: "docker service ps SERVICE",
+            refusal: \.whyNoTask,
+            perform: { $0.openServiceOfTask() }
+        ),
         Action(
             "task.history",
             "Show or hide finished tasks",
@@ -72,10 +76,12 @@ enum TaskActions {
             keys: [.control("d")],
             in: [.tasks],
             risk: .destroy,
-            docker: "docker container rm -f CONTAINER"
-        ) { model in
-            model.askAboutMarked { $0.task.map { .killContainer($0) } }
-        },
+            docker: "docker container rm -f CONTAINER",
+            refusal: \.whyNoTask,
+            perform: { model in
+                model.askAboutMarked { $0.task.map { .killContainer($0) } }
+            }
+        ),
     ]
 }
 

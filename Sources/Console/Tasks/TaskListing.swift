@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import SwarmModel
 import SwarmStore
 
@@ -12,6 +13,7 @@ struct TaskListing {
     private let order: SortOrder?
     private let showsFinished: Bool
     private let showsOnlyFaulty: Bool
+    private let filter: RowFilter
     private var matcher: TaskMatcher?
     private var rows = TaskRows()
     private var total = 0
@@ -27,6 +29,7 @@ struct TaskListing {
         order = builder.order
         showsFinished = builder.showsFinished
         showsOnlyFaulty = builder.showsOnlyFaulty
+        filter = builder.filter
         matcher = builder.filter.isEmpty ? nil : TaskMatcher(builder.filter, in: builder.cluster)
     }
 
@@ -36,12 +39,15 @@ struct TaskListing {
         let services = services
         let places = SlotOrder(services, in: cluster)
         if case .node(let id) = scope {
-            listing.add(cluster.store.tasks(on: id).sorted(by: Self.comesBefore), places)
+            // Places on networks, which containers of the node's own have, are no tasks to look at.
+            let tasks = cluster.store.tasks(on: id).filter { !$0.isServiceless }
+            listing.add(tasks.sorted(by: Self.comesBefore), places)
         } else {
             for id in services { listing.add(tasks(of: id), places) }
         }
         let rows = order.map { listing.rows.sorted(by: $0) } ?? listing.rows
         var list = RowList(entries: rows.entries, total: listing.total, hidden: listing.hidden)
+        if case .node(let id) = scope { listing.addSingleContainers(of: id, to: &list) }
         if listing.knowsPlaces { list.places = ListedPlaces(order: places, rows: rows) }
         list.looked = listing.total + listing.hidden
         return list
@@ -140,6 +146,26 @@ struct TaskListing {
     private mutating func keeps(_ task: SwarmTask) -> Bool {
         if showsOnlyFaulty, !TaskAppearance.isFaulty(task) { return false }
         return matcher?.keeps(task) ?? true
+    }
+
+    /// Containers that no swarm started come last.
+    private func addSingleContainers(of node: NodeID, to list: inout RowList) {
+        for container in cluster.snapshot.singleContainers where container.node == node {
+            let look = SingleAppearance(container)
+            guard look.isAlive || showsFinished else {
+                list.hidden += 1
+                continue
+            }
+            list.total += 1
+            let words = reader.words(
+                of: .container(container),
+                columns: TableKind.tasks(scope).columns
+            )
+            guard !showsOnlyFaulty || look.isFaulty, filter.isEmpty || filter.keeps(words) else {
+                continue
+            }
+            list.entries.append(RowEntry(reference: .container(container.id, node: node)))
+        }
     }
 
     private static func comesBefore(_ one: SwarmTask, _ other: SwarmTask) -> Bool {

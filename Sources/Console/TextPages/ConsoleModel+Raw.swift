@@ -48,7 +48,7 @@ extension ConsoleModel {
         let index: Int? =
             switch pages.top.body {
             case .deck(let deck): deck.focus == .events ? deck.eventIndex : nil
-            case .text(let page): page.cursor
+            case .text(let page): page.content == .events ? page.cursor : nil
             default: nil
             }
         guard let index else { return nil }

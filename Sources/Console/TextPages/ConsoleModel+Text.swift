@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Localization
 import SwarmModel
 
 extension ConsoleModel {
@@ -35,7 +36,8 @@ extension ConsoleModel {
         // They were opened on top of what they are about.
         case .raw(.event), .raw(.events): return goBack()
         case .help, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey, .events, .messages,
-            .plugin, .whatIf, .why, .safeDrain, .docker:
+            .lessons, .plugin, .whatIf, .why, .safeDrain, .rebalance, .checks, .forwards,
+            .docker, .reach, .storage:
             break
         }
         return loadJSONIfNeeded()
@@ -63,7 +65,7 @@ extension ConsoleModel {
     /// What brings the JSON of a page that the console cannot write itself.
     private func loading(of content: TextPage.Content) -> ConsoleEffect? {
         switch content {
-        case .json(.image): nil
+        case .json(.image), .json(.container): nil
         case .json(.stack(let name)):
             .loadParts(.stack(name), cluster?.stacks.members[name]?.references ?? [])
         case .json(let reference): .loadJSON(reference)
@@ -120,7 +122,10 @@ extension ConsoleModel {
         case .describe(let reference):
             guard let cluster else { return }
             page.lines = Description.fitting(
-                Describer(cluster: cluster, rollouts: shownRollouts).lines(about: reference),
+                withUsage(
+                    Describer(cluster: cluster, rollouts: shownRollouts).lines(about: reference),
+                    of: reference
+                ),
                 width: layout.logArea.columns
             )
         case .operations:
@@ -166,16 +171,38 @@ extension ConsoleModel {
             ).pageLines(of: question)
         case .why(let question):
             guard let cluster else { return }
-            page.lines = PlacementText(
+            page.lines = WhyText(
                 cluster: cluster,
                 question: question,
-                answer: placements[question]?.answer,
+                deceased: inquiry?.question == question ? inquiry?.task : nil,
+                postMortem: inquiry?.answer,
+                placement: placements[question]?.answer,
                 whyUnanswered: whyUnanswered,
                 width: layout.logArea.columns
             ).lines()
         case .safeDrain(let id):
             guard let drain = drains[id] else { return }
             page.lines = DrainText(drain: drain, width: layout.logArea.columns).lines()
+        case .rebalance:
+            guard let cluster, let rebalance else { return }
+            page.lines = RebalanceText(
+                rebalance: rebalance,
+                cluster: cluster,
+                width: layout.logArea.columns
+            ).lines()
+        case .checks:
+            guard let cluster else { return }
+            page.lines = ChecksText(
+                checks: checks.look(at: cluster, now: now),
+                width: layout.logArea.columns
+            ).lines()
+        case .reach(let topic): page.lines = lines(about: topic)
+        case .forwards:
+            page.lines = forwards.lines()
+            page.moveCursor(to: page.cursor ?? 0, height: layout.textHeight)
+        case .storage(let view):
+            guard let lines = storageLines(of: view, isEmpty: page.lines.isEmpty) else { return }
+            page.lines = lines
         case .swarm(let reveals):
             guard let cluster else { return }
             page.lines = SwarmSettingsText(cluster: cluster, reveals: reveals).lines()
@@ -187,6 +214,12 @@ extension ConsoleModel {
                 height: layout.textHeight
             )
         case .plugin(let id): page.lines = pluginRuns[id]?.text ?? []
+        case .lessons:
+            page.isLoading = settings.lessons == nil
+            page.lines = wrapped(
+                LessonListText.lines(settings.lessons ?? [], language: settings.language.rawValue),
+                indent: 6
+            )
         case .aliases: page.lines = wrapped(AliasText.lines(settings.aliases), indent: 18)
         case .docker: page.lines = transcript.lines(width: layout.logArea.columns)
         case .messages: page.lines = MessageText.lines(messages, width: layout.logArea.columns)
@@ -195,6 +228,12 @@ extension ConsoleModel {
             page.lines =
                 cluster.image(named: name)
                 .map { RawReader.lines(RawReader(cluster: cluster).image($0)) }
+                ?? [Line("it is gone", .bad)]
+        case .json(.container(let id, _)):
+            guard let cluster else { return }
+            page.lines =
+                cluster.singleContainer(id)
+                .map { RawReader.lines(RawReader(cluster: cluster).container($0)) }
                 ?? [Line("it is gone", .bad)]
         case .raw(let raw):
             guard let lines = rawLines(of: raw) else { return }

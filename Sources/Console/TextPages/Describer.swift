@@ -22,6 +22,7 @@ struct Describer {
             store.volume(named: name, on: node).map(lines) ?? Self.gone
         case .stack(let name): cluster.stack(named: name).map(lines) ?? Self.gone
         case .image(let name): cluster.image(named: name).map(lines) ?? Self.gone
+        case .container(let id, _): cluster.singleContainer(id).map(lines) ?? Self.gone
         }
     }
 

@@ -87,6 +87,7 @@ extension Painter {
         case .swarm: localized("swarm").safe
         case .events: localized("events").safe
         case .aliases: localized("aliases").safe
+        case .lessons: localized("lessons").safe
         case .messages: localized("messages").safe
         case .docker: "docker"
         case .plugin(let id): model.pluginRuns[id]?.title ?? localized("output").safe
@@ -94,6 +95,17 @@ extension Painter {
         case .requests(let id):
             localized("requests to \(target(of: id))").safe
         case .safeDrain(let id): localized("safe drain of \(name(of: .node(id)))").safe
+        case .rebalance: localized("rebalance").safe
+        case .checks: localized("checks of the swarm").safe
+        case .reach(.shells): localized("shells left running").safe
+        case .reach(.everyNode): localized("ways to the nodes").safe
+        case .reach(.node(let id)): localized("ways to \(name(of: .node(id)))").safe
+        case .forwards: localized("forwarded ports").safe
+        case .storage(.disks(let node)):
+            node.map { localized("disk of \(name(of: .node($0)))").safe }
+                ?? localized("disks of the nodes").safe
+        case .storage(.pull): localized("pull").safe
+        case .storage(.prune): localized("prune").safe
         case .whatIf(let id): localized("what if: \(model.whatIfs[id]?.title ?? "")").safe
         case .why(let question):
             title(of: question)

@@ -64,6 +64,23 @@ struct RawReader {
         }
     }
 
+    // MARK: - Containers
+
+    /// All that the console knows of a container that no swarm started.
+    func container(_ container: SingleContainerInfo) -> JSONValue {
+        let wall = { cluster.snapshot.wallTime(of: $0).rfc3339 }
+        return [
+            "Id": .string(container.id.description), "Name": .string(container.name),
+            "Node": .string(cluster.nodeName(container.node).string),
+            "Image": .string(container.image), "Command": JSONValue(container.command),
+            "State": .string(container.state), "ExitCode": JSONValue(container.exitCode),
+            "Health": .string(container.health),
+            "Created": .string(wall(container.createdAt)),
+            "Since": container.since.map { .string(wall($0)) } ?? .null,
+            "Addresses": JSONValue(container.addresses), "Ports": JSONValue(container.ports),
+        ]
+    }
+
     // MARK: - Images
 
     /// All that the swarm knows of an image: who names it, and where that runs.

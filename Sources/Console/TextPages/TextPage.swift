@@ -18,6 +18,14 @@ struct TextPage: Sendable {
         case whatIf(ForecastID)
         case why(PlacementQuestion)
         case safeDrain(NodeID)
+        case rebalance
+        /// All that stands out in the swarm.
+        case checks
+        case reach(ReachTopic)
+        /// Ports of tasks' containers that are open on this machine.
+        case forwards
+        /// Images, volumes and disks of the nodes.
+        case storage(StorageView)
         case joinToken(NodeRole)
         case unlockKey
         /// The swarm's settings, with its tokens written out or not.
@@ -25,6 +33,7 @@ struct TextPage: Sendable {
         case plugin(OperationID)
         case events
         case aliases
+        case lessons
         case messages
         /// Docker lines and what they wrote.
         case docker
@@ -57,7 +66,7 @@ struct TextPage: Sendable {
 
     init(_ content: Content) {
         self.content = content
-        if case .events = content { cursor = 0 }
+        if content == .events || content == .forwards { cursor = 0 }
     }
 
     /// Keeps the cursor on its event when newer ones have come on top; on the newest it stays.

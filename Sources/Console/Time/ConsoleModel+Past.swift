@@ -136,6 +136,7 @@ extension ConsoleModel {
         events.forget(after: snapshot.now)
         if case .dialog = layer { layer = nil }
         leaveDrains()
+        leaveRebalance()
         forEachTable { $0.isStale = true }
         arrive()
     }

@@ -1,6 +1,6 @@
 import Basics
 import Cells
-import ClusterSession
+package import ClusterSession
 
 /// The training bar: one prefix for what only a simulated cluster can do.
 struct TrainingBar: Sendable {
@@ -19,6 +19,11 @@ struct TrainingBar: Sendable {
     }
 }
 
+extension ClusterSnapshot {
+    /// Whether an embedded cluster's replicas run for real: only then is no forecast exact.
+    package var hasRealReplicas: Bool { source.isEmbedded && forecasts == .estimate }
+}
+
 extension ConsoleModel {
     mutating func openTrainingBar() {
         guard let snapshot = cluster?.snapshot, snapshot.source.isEmbedded || replay != nil else {
@@ -30,6 +35,9 @@ extension ConsoleModel {
                 .warning
             )
             return
+        }
+        guard !snapshot.hasRealReplicas else {
+            return toast("the replicas run for real: their time is the wall's", .warning)
         }
         layer = .training(TrainingBar(clock: snapshot.clock))
     }

@@ -17,6 +17,8 @@ package struct ClusterFinding: Hashable, Sendable {
         case rollout
         /// A safe drain was left half done.
         case drain
+        /// A rebalance of a service was left half done.
+        case rebalance
         /// What to be wary of with the engine attached to.
         case caution
     }
@@ -44,7 +46,9 @@ package struct ClusterFinding: Hashable, Sendable {
     /// What people call the object.
     package var name = ""
     /// `1/3 running, 2 missing`.
-    package let words: String
+    package var words: String { text.english }
+    /// The same in the user's language.
+    package let text: LocalizedText
     /// Why, as far as the cluster tells; may be empty.
     package var reason = ""
 
@@ -53,14 +57,28 @@ package struct ClusterFinding: Hashable, Sendable {
         _ severity: Severity,
         id: String = "",
         name: String = "",
-        words: String,
+        words: LocalizedText,
         reason: String = ""
     ) {
         self.kind = kind
         self.severity = severity
         self.id = id
         self.name = name
-        self.words = words
+        text = words
         self.reason = reason.withoutKeys
+    }
+
+    /// A finding in words that somebody else has chosen.
+    @_disfavoredOverload
+    package init(
+        _ kind: Kind,
+        _ severity: Severity,
+        id: String = "",
+        name: String = "",
+        words: String,
+        reason: String = ""
+    ) {
+        let text = LocalizedText(named: words)
+        self.init(kind, severity, id: id, name: name, words: text, reason: reason)
     }
 }

@@ -17,7 +17,11 @@ package struct ClusterFindings: Sendable {
     ///   - snapshot: the cluster.
     ///   - now: the wall time.
     package init(_ snapshot: ClusterSnapshot, at now: WallTime) {
-        let cluster = ClusterState(snapshot, receivedAt: now)
+        self.init(ClusterState(snapshot, receivedAt: now))
+    }
+
+    init(_ cluster: ClusterState) {
+        let snapshot = cluster.snapshot
         self.cluster = cluster
         let wanted = cluster.store.taskTally.wanted
         summary = [
@@ -32,6 +36,7 @@ package struct ClusterFindings: Sendable {
         for id in cluster.serviceOrder {
             guard let service = cluster.store.service(id) else { continue }
             readRollout(of: service, rollouts.glance(at: service))
+            readMark(of: service)
             readReplicas(of: service)
         }
         all = all.enumerated()
@@ -71,7 +76,16 @@ extension ClusterFindings {
             )
         }
         let managers = snapshot.managers
-        if !managers.hasQuorum {
+        if cluster.isWithoutSwarm {
+            all.append(
+                ClusterFinding(
+                    .quorum,
+                    .failure,
+                    words: "there is no swarm yet",
+                    reason: "docker swarm init begins one"
+                )
+            )
+        } else if !managers.hasQuorum {
             all.append(
                 ClusterFinding(
                     .quorum,
@@ -102,7 +116,7 @@ extension ClusterFindings {
                     .warning,
                     id: object.reference?.fullID ?? "",
                     name: object.name,
-                    words: "skep cannot read the \(object.kind) and leaves it alone",
+                    words: "skep cannot read the \(word: object.kind) and leaves it alone",
                     reason: object.reason
                 )
             )
@@ -127,10 +141,12 @@ extension ClusterFindings {
         let isMissed = node.spec.availability != .drain || node.manager != nil
         let message = node.status.message
         switch (node.status.state, node.spec.availability) {
-        case (.down, _) where isMissed: add(.node, .failure, node, "down", message)
+        case (.down, _) where isMissed:
+            add(.node, .failure, node, LocalizedText(named: "down"), message)
         case (.down, _): add(.node, .note, node, "down, and drained before", message)
         case (.unknown, _), (.disconnected, _):
-            add(.node, isMissed ? .warning : .note, node, node.status.state.rawValue, message)
+            let word = LocalizedText(named: node.status.state.rawValue)
+            add(.node, isMissed ? .warning : .note, node, word, message)
         case (.ready, _) where node.manager?.reachability == .unreachable:
             add(.node, .failure, node, "unreachable as a manager")
         case (.ready, .pause) where !isDraining:
@@ -144,7 +160,7 @@ extension ClusterFindings {
         _ kind: ClusterFinding.Kind,
         _ severity: ClusterFinding.Severity,
         _ node: Node,
-        _ words: String,
+        _ words: LocalizedText,
         _ reason: String = ""
     ) {
         all.append(
@@ -167,7 +183,7 @@ extension ClusterFindings {
         _ kind: ClusterFinding.Kind,
         _ severity: ClusterFinding.Severity,
         _ service: Service,
-        _ words: String,
+        _ words: LocalizedText,
         _ reason: String
     ) {
         all.append(
@@ -194,7 +210,13 @@ extension ClusterFindings {
             let isByHand = status.message.hasPrefix("manually")
             if glance?.isBlocked == true {
                 let word = status.state.isRollback ? "rollback" : "update"
-                return add(.rollout, .failure, service, "its \(word) stands", waiting(of: service))
+                return add(
+                    .rollout,
+                    .failure,
+                    service,
+                    "its \(word: word) stands",
+                    waiting(of: service)
+                )
             }
             guard status.state == .rollbackStarted, !isByHand else { return }
             add(.rollout, .warning, service, "its update is being rolled back", message)
@@ -205,6 +227,17 @@ extension ClusterFindings {
             add(.rollout, .note, service, "its last update was rolled back", "")
         case .completed: break
         }
+    }
+
+    private mutating func readMark(of service: Service) {
+        guard RebalanceMark.marks(service.spec) else { return }
+        add(
+            .rebalance,
+            .warning,
+            service,
+            "is being rebalanced, or that was left half done",
+            "skep rebalance puts it back"
+        )
     }
 
     private mutating func readReplicas(of service: Service) {

@@ -89,7 +89,7 @@ package struct DrainRisk: Hashable, Sendable {
     /// Named volumes whose data is on the node's own disk.
     ///
     /// An engine lists the volumes of its own node only: of the others, a service's spec tells.
-    private static func localVolumes(
+    static func localVolumes(
         of service: Service,
         on node: NodeID,
         in store: Store

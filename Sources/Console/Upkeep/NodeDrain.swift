@@ -3,7 +3,7 @@ package import SwarmModel
 package import SwarmStore
 
 /// A safe drain for programs without a screen: ``SafeDrain``, and how far it has come.
-package struct NodeDrain: Sendable {
+package struct NodeDrain: GradualWork {
     package enum Standing: String, Hashable, Sendable {
         case moving
         /// Some services could not move: somebody has to decide.
@@ -102,6 +102,7 @@ package struct NodeDrain: Sendable {
         case .pausing: return "pausing the node"
         case .moving:
             let item = drain.items.first { $0.state == .waiting || $0.state == .moving }
+            if let item, item.waitsForUpdate { return "waiting for the update of \(item.name)" }
             let name = item.map { "moving \($0.name)" } ?? "moving"
             let count = Amount.count(drain.total, "task")
             return "\(name): \(drain.moved) of \(count) moved, \(drain.healthy) healthy elsewhere"

@@ -1,7 +1,8 @@
 package import Basics
 import Cells
 package import ClusterSession
-import SwarmModel
+package import SwarmModel
+import SwarmStore
 
 /// Why a task waits or is where it is, or where a service's next one would go.
 package struct WhyQuestion: Sendable {
@@ -41,11 +42,13 @@ package struct WhyQuestion: Sendable {
     ///
     /// - Parameters:
     ///   - answer: what the scheduler says.
+    ///   - postMortem: what is left of ``deceased``.
     ///   - findings: what is wrong with the service: the page begins with it.
     ///   - width: of the page.
     /// - Returns: its lines.
     package func page(
         _ answer: PlacementReport,
+        _ postMortem: PostMortem? = nil,
         findings: [ClusterFinding],
         width: Int
     ) -> [PageLine] {
@@ -55,13 +58,24 @@ package struct WhyQuestion: Sendable {
             let slot: StyleRole = finding.severity == .failure ? .bad : .warn
             text.answer(LocalizedText(named: "\(finding.name): \(finding.words)\(reason)"), slot)
         }
-        let placement = PlacementText(
+        let why = WhyText(
             cluster: cluster,
             question: question,
-            answer: .success(answer),
+            deceased: deceased,
+            postMortem: postMortem,
+            placement: .success(answer),
             width: width
         )
-        return (text.lines(width: width) + placement.lines()).map { PageLine($0) }
+        return (text.lines(width: width) + why.lines()).map { PageLine($0) }
+    }
+
+    /// The task whose end belongs to the answer; `nil` where none does.
+    package var deceased: TaskID? { cluster.deceased(of: question)?.id }
+
+    /// Why that one ended, as data; null where none did.
+    package func end(_ postMortem: PostMortem?) -> JSONValue {
+        guard let task = deceased.flatMap({ cluster.store.task($0) }) else { return .null }
+        return DeathReport(task: task, cluster: cluster, postMortem: postMortem).json
     }
 
     /// What a node is called.

@@ -50,7 +50,7 @@ package struct AskedEngine: Sendable {
     ///
     /// - Throws: what a worker's engine says, or one that knows of no leader.
     func requireManager() throws(EngineError) {
-        guard isManager else { throw .notAManager }
+        guard isManager else { throw store.nodeCount == 0 ? EngineError.inNoSwarm : .notAManager }
         if let refusal { throw refusal }
         if snapshot.managers.leader == nil { throw .noLeader }
     }
@@ -62,4 +62,13 @@ package struct AskedEngine: Sendable {
 
     /// A time as Go prints it.
     func timeText(_ moment: Moment) -> String { GoTime.text(snapshot.wallTime(of: moment)) }
+}
+
+extension EngineError {
+    /// What an engine says before there is a swarm.
+    static let inNoSwarm = EngineError(
+        status: 503,
+        message: "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm "
+            + "join\" to connect this node to swarm and try again."
+    )
 }

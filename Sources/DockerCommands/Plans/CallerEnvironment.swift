@@ -17,6 +17,8 @@ package struct CallerEnvironment: Sendable {
     package var variable: @Sendable (String) -> String?
     /// Networks that the cluster does not list but an engine knows by these names.
     package var unlistedNetworks: [String: NetworkID]
+    /// The machines that were in no swarm at first, by name: the lines of a new swarm are typed there.
+    package var machines: [String] = []
 
     package init(
         store: Store,

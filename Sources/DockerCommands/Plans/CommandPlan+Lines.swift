@@ -107,7 +107,7 @@ extension CommandPlan {
         // The engine that is asked leads the swarm, and so has the key.
         case "unlock": throw CommandFailure("Error: swarm is not locked")
         case "init": return try SwarmPlans.begin(line, caller)
-        case "join": return try SwarmPlans.join(line)
+        case "join": return try SwarmPlans.join(line, caller)
         default: throw unknown(line)
         }
     }

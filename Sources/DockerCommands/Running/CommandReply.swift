@@ -11,6 +11,8 @@ package enum CommandReply: Hashable, Sendable {
     /// That the swarm has new settings; with the unlock key where there is one now.
     case swarmUpdated(showsKey: Bool)
     case swarmBegun(NodeID)
+    /// The same where its first node is made by it.
+    case swarmMade
     /// The new token, and how it is used with the manager that was asked.
     case joinToken(NodeRole, via: NodeID?, isQuiet: Bool)
     case unlockKey(isQuiet: Bool)
@@ -20,7 +22,7 @@ package enum CommandReply: Hashable, Sendable {
         switch self {
         case .swarmUpdated(let showsKey): showsKey
         case .joinToken, .unlockKey: true
-        case .nothing, .line, .created, .swarmBegun: false
+        case .nothing, .line, .created, .swarmBegun, .swarmMade: false
         }
     }
 
@@ -38,6 +40,9 @@ package enum CommandReply: Hashable, Sendable {
         case .created: return "\(outcome.createdID ?? "")\n"
         case .swarmUpdated(let showsKey):
             return "Swarm updated.\n" + (showsKey ? Self.advice(on: cluster.unlockKey) : "")
+        case .swarmMade:
+            return outcome.createdID.flatMap { NodeID($0) }
+                .map { CommandReply.swarmBegun($0).text(of: outcome, in: store) } ?? ""
         case .swarmBegun(let node):
             return "Swarm initialized: current node (\(node)) is now a manager.\n\n"
                 + Self.joining(as: .worker, via: node, store)

@@ -6,6 +6,8 @@ package protocol DockerCaller: Sendable {
     var folder: String { get }
     /// How many columns help may take.
     var width: Int { get }
+    /// The machines that are in no swarm until one begins there, or they join; by name.
+    var machines: [String] { get }
 
     /// Changes that folder.
     ///
@@ -58,4 +60,8 @@ package protocol DockerCaller: Sendable {
     ///
     /// - Throws: why it could not be started.
     func openTerminal(in task: TaskID, command: [String]) async throws(CommandFailure)
+}
+
+extension DockerCaller {
+    package var machines: [String] { [] }
 }

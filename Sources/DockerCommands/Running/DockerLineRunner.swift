@@ -183,7 +183,7 @@ package struct DockerLineRunner: Sendable {
         for name in CommandPlan.unlistedNetworks(of: line, in: store) {
             networks[name] = try? await session.network(called: name)?.id
         }
-        let environment = CallerEnvironment(
+        var environment = CallerEnvironment(
             store: store,
             volumeNode: AskedEngine(snapshot).volumeNode,
             folder: caller.folder,
@@ -194,6 +194,7 @@ package struct DockerLineRunner: Sendable {
             },
             variable: { [caller] in caller.variable($0) }
         )
+        environment.machines = caller.machines
         var plan = try CommandPlan(line, in: environment)
         if !plan.commands.isEmpty {
             let agreed = await caller.agreed(of: plan)
@@ -202,7 +203,7 @@ package struct DockerLineRunner: Sendable {
         }
         var run = CommandRun(plan, for: store)
         while let step = run.next(in: await session.snapshot().store) {
-            await carryOut(step, of: &run) { store in
+            await carryOut(step, of: &run) { [environment] store in
                 var now = environment
                 now.store = store
                 return try? CommandPlan(line, in: now)

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Machines
 package import SwarmModel
 import SwarmStore
 
@@ -34,46 +35,50 @@ package struct ContainerFilter: Sendable {
     /// The containers to be shown, of those given newest first.
     ///
     /// - Throws: 404 where a container is named that there is not.
-    package func kept(of containers: [ContainerView]) throws(EngineError) -> [ContainerView] {
+    package func kept(
+        of containers: [ListedContainer]
+    ) throws(EngineError) -> [ListedContainer] {
         var range = containers
         for name in filters["before"] {
-            let mark = try EngineView.find(name, among: containers)
+            let mark = try Self.find(name, among: containers)
             range = Array(range.drop { $0.id != mark.id }.dropFirst())
         }
         for name in filters["since"] {
-            let mark = try EngineView.find(name, among: containers)
+            let mark = try Self.find(name, among: containers)
             range = Array(range.prefix { $0.id != mark.id })
         }
         let kept = range.filter { (showsAll || $0.isRunning) && keeps($0) }
         return limit.map { Array(kept.prefix($0)) } ?? kept
     }
 
-    private func keeps(_ container: ContainerView) -> Bool {
-        let spec = container.spec
+    private static func find(
+        _ name: String,
+        among containers: [ListedContainer]
+    ) throws(EngineError) -> ListedContainer {
+        let plain = name.drop { $0 == "/" }
+        let found = containers.first { $0.name == plain || $0.id.description.hasPrefix(plain) }
+        guard let found, !plain.isEmpty else { throw .noContainer(name) }
+        return found
+    }
+
+    private func keeps(_ container: ListedContainer) -> Bool {
+        let ports = container.ports
         return fits("id") { container.id.description.hasPrefix($0) }
             && fits("name") {
-                container.task.name.contains($0.drop { "/^".contains($0) }.filter { $0 != "$" })
+                container.name.contains($0.drop { "/^".contains($0) }.filter { $0 != "$" })
             }
             && FilterRules.has(container.labels, all: FilterRules.labels(filters["label"]))
-            && fits("status") { container.state.rawValue == $0 }
-            && fits("exited") { container.state == .exited && "\(container.exitCode)" == $0 }
-            && fits("health") { (container.reading?.health ?? "none") == $0 }
-            && fits("is-task") { ["1", "true"].contains($0) }
-            && fits("ancestor") { Self.isImage(container.task.image, $0) }
+            && fits("status") { container.state == $0 }
+            && fits("exited") { container.state == "exited" && "\(container.exitCode)" == $0 }
+            && fits("health") { container.health == $0 }
+            && fits("is-task") { ["1", "true"].contains($0) == container.isTask }
+            && fits("ancestor") { Self.isImage(container, $0) }
             && fits("network") { wish in
-                container.networks.contains {
-                    $0.network.name == wish || $0.network.id.description.hasPrefix(wish)
-                }
+                container.networks.contains { $0.name == wish || $0.id.hasPrefix(wish) }
             }
-            && fits("volume") { wish in
-                spec.mounts.contains { $0.source == wish || $0.target == wish }
-            }
-            && fits("publish") { wish in
-                container.hostPorts.contains { Self.isPort($0.publishedPort, $0, wish) }
-            }
-            && fits("expose") { wish in
-                container.hostPorts.contains { Self.isPort($0.targetPort, $0, wish) }
-            }
+            && fits("volume") { container.mounts.contains($0) }
+            && fits("publish") { Self.isPort(ports.published, $0) }
+            && fits("expose") { Self.isPort(ports.exposed, $0) }
     }
 
     private func fits(_ key: String, _ test: (String) -> Bool) -> Bool {
@@ -81,13 +86,13 @@ package struct ContainerFilter: Sendable {
         return wishes.isEmpty || wishes.contains(where: test)
     }
 
-    private static func isImage(_ image: String, _ wish: String) -> Bool {
-        let reference = ImageReference(image)
-        return image == wish || reference?.tagged == wish || reference?.repository == wish
-            || ImageID.text(of: image).hasPrefix(wish)
+    private static func isImage(_ container: ListedContainer, _ wish: String) -> Bool {
+        let reference = ImageReference(container.image)
+        return container.image == wish || reference?.tagged == wish || reference?.repository == wish
+            || container.imageID.hasPrefix(wish) || container.imageID.dropFirst(7).hasPrefix(wish)
     }
 
-    private static func isPort(_ number: UInt32, _ port: PortConfig, _ wish: String) -> Bool {
-        wish == "\(number)" || wish == "\(number)/\(port.transport.rawValue)"
+    private static func isPort(_ ports: [String], _ wish: String) -> Bool {
+        ports.contains { $0 == wish || $0.prefix { $0 != "/" } == wish }
     }
 }

@@ -27,48 +27,35 @@ extension ContainerView {
         ]
     }
 
-    /// What commands in the container find there.
+    /// What a command in the container is given.
     package func setting(
         image: ImageInfo?,
-        environment: [String],
-        user: String,
-        directory: String
-    ) -> ContainerShell.Setting {
-        ContainerShell.Setting(
-            task: task.id,
+        environment: [String] = [],
+        user: String = "",
+        directory: String = "",
+        isTerminal: Bool = false
+    ) -> ProcessSetting {
+        ProcessSetting(
             hostname: hostname,
             environment: self.environment(image) + environment,
             directory: directory.isEmpty ? spec.directory : directory,
             user: user.isEmpty ? spec.user : user,
-            command: commandLine,
-            files: files,
             addresses: task.networks.compactMap { $0.addresses.first },
-            now: view.snapshot.wallTime(of: view.snapshot.now)
+            isTerminal: isTerminal,
+            isFirst: false,
+            firstCommand: commandLine
         )
     }
 
-    /// Configs and secrets by the path they are mounted at.
-    private var files: [String: ShellFile] {
-        // What an engine puts into every container; a service may put something else there.
-        let addresses = task.networks.compactMap { $0.addresses.first?.prefix { $0 != "/" } }
-        let own = addresses.map { "\($0)\t\(hostname)\n" }.joined()
-        let others = spec.hosts.map { $0 + "\n" }.joined()
-        var files: [String: ShellFile] = [
-            "/etc/hostname": .config(Array((hostname + "\n").utf8)),
-            "/etc/hosts": .config(Array(("127.0.0.1\tlocalhost\n" + others + own).utf8)),
-            "/etc/resolv.conf": .config(Array("nameserver 127.0.0.11\noptions ndots:0\n".utf8)),
-        ]
-        for reference in spec.configs {
-            guard let file = reference.file, let config = view.store.config(reference.id)
-            else { continue }
-            let path = file.name.hasPrefix("/") ? file.name : "/" + file.name
-            files[path] = .config(config.spec.data)
-        }
-        for reference in spec.secrets {
-            guard let file = reference.file else { continue }
-            let path = file.name.hasPrefix("/") ? file.name : "/run/secrets/" + file.name
-            files[path] = .secret(reference.id)
-        }
-        return files
+    /// The files that the container began with.
+    package var files: FileTree {
+        FileTree.container(
+            of: task.image,
+            spec,
+            hostname: hostname,
+            addresses: task.networks.compactMap { $0.addresses.first },
+            at: view.snapshot.wallTime(of: startedAt ?? createdAt),
+            config: { view.store.config($0)?.spec.data }
+        )
     }
 }

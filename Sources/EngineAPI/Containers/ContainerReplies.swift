@@ -1,5 +1,6 @@
 import Basics
 package import ClusterSession
+import Machines
 package import SwarmModel
 
 extension ContainerView {
@@ -49,7 +50,7 @@ extension ContainerView {
             "Created": .string(wall(createdAt).rfc3339),
             "Path": .string(words.first ?? ""),
             "Args": JSONValue(Array(words.dropFirst())),
-            "State": stateForm,
+            "State": stateForm(image),
             "Image": .string(imageID),
             "ResolvConfPath": "", "HostnamePath": "", "HostsPath": "", "LogPath": "",
             "Name": .string("/" + task.name),
@@ -73,7 +74,7 @@ extension ContainerView {
 
     private func wall(_ moment: Moment) -> WallTime { view.snapshot.wallTime(of: moment) }
 
-    private var stateForm: JSONValue {
+    private func stateForm(_ image: ImageInfo?) -> JSONValue {
         let form: JSONValue = [
             "Status": .string(state.rawValue),
             "Running": .bool(isRunning),
@@ -84,7 +85,9 @@ extension ContainerView {
             "StartedAt": .string(startedAt.map { wall($0).rfc3339 } ?? WallTime.zeroText),
             "FinishedAt": .string(endedAt.map { wall($0).rfc3339 } ?? WallTime.zeroText),
         ]
-        guard let health = reading?.health else { return form }
+        guard let health = reading?.health else {
+            return lastHealth(image).map { form.adding("Health", $0) } ?? form
+        }
         return form.adding(
             "Health",
             [
@@ -93,6 +96,28 @@ extension ContainerView {
                 "Log": [],
             ]
         )
+    }
+
+    /// What the check of a container said that was stopped for it; its state stays with a real one, too.
+    private func lastHealth(_ image: ImageInfo?) -> JSONValue? {
+        guard state == .exited, task.status.error.hasSuffix("unhealthy container") else {
+            return nil
+        }
+        let own = spec.healthCheck
+        let test = own.map(\.test).flatMap { $0.isEmpty ? nil : $0 } ?? image?.healthTest ?? []
+        let time = JSONValue.string(wall(endedAt ?? view.snapshot.now).rfc3339)
+        return [
+            "Status": "unhealthy",
+            "FailingStreak": JSONValue(own.flatMap { $0.retries > 0 ? $0.retries : nil } ?? 3),
+            "Log": [
+                [
+                    "Start": time, "End": time, "ExitCode": 1,
+                    "Output": .string(
+                        "(simulated) failed: \(test.dropFirst().joined(separator: " "))"
+                    ),
+                ]
+            ],
+        ]
     }
 
     private var hostConfig: JSONValue {
@@ -155,12 +180,12 @@ extension ContainerView {
                 // The short id is among the names below since 1.45.
                 "Aliases": view.form.keeps(until: 45) ? [.string(id.short)] : nil,
                 "NetworkID": .string(network.id.description),
-                "EndpointID": .string(LocalNetwork.digits("\(task.id)/\(network.id)")),
+                "EndpointID": .string(StableDigits.text(of: "\(task.id)/\(network.id)")),
                 "Gateway": "",
                 "IPAddress": .string(plain),
                 "IPPrefixLen": JSONValue(parts.count > 1 ? Int(parts[1]) ?? 0 : 0),
                 "IPv6Gateway": "", "GlobalIPv6Address": "", "GlobalIPv6PrefixLen": 0,
-                "MacAddress": .string(MACAddress.text(of: address)),
+                "MacAddress": .string(HardwareAddress.text(of: address)),
                 "DriverOpts": nil,
             ]
             if view.form.has(45) {

@@ -1,59 +1,107 @@
 import Basics
 import ClusterSession
+import Machines
 package import SwarmModel
 import SwarmStore
 
-// What a simulated container would consume. Nothing does: the figures are made up from its id and
-// its age, so that they stay in proportion from call to call, and they say that they are simulated.
-extension ContainerView {
+/// A container whose figures `GET /containers/ID/stats` tells.
+package protocol MeasuredContainer: Sendable {
+    var isRunning: Bool { get }
+    var use: SimulatedUse { get }
+}
+
+/// What a simulated container would consume.
+///
+/// Nothing does: the figures follow from its image, its id, its age and the requests that it has
+/// answered, so that the same moment always has the same ones, and they say that they are simulated.
+package struct SimulatedUse: Sendable {
+    /// Up to when the figures count, and what it had answered by then.
+    package struct Instant: Hashable, Sendable {
+        let moment: Moment
+        let requests: Int
+    }
+
+    /// What the processor's figures are compared with.
+    package enum Earlier: Sendable {
+        case nothing
+        case aSecondAgo
+        case reading(Instant)
+    }
+
+    let view: EngineView
+    let id: ContainerID
+    let name: String
+    let isRunning: Bool
+    let startedAt: Moment?
+    let processorLimit: Int64
+    let memoryLimit: Int64
+    let load: SimulatedLoad
+    /// Requests it has answered.
+    let requests: Int
+
+    package var now: Instant { Instant(moment: view.snapshot.now, requests: requests) }
+
     /// `GET /containers/ID/stats`, one line.
-    package var statistics: JSONValue {
-        let now = view.snapshot.now
-        let earlier = now - .seconds(1)
-        let wall = { (moment: Moment) in
-            JSONValue.string(view.snapshot.wallTime(of: moment).rfc3339)
-        }
-        let figures = SimulatedFigures(seed: id.description)
-        let age = { (moment: Moment) in
-            isRunning ? max(0, (moment - (startedAt ?? moment)).nanoseconds) : 0
-        }
+    package func statistics(after earlier: Earlier) -> JSONValue {
+        let before = instant(earlier)
+        let age = age(at: now.moment)
         let whole: JSONValue = [
             "simulated": true,
-            "read": isRunning ? wall(now) : .string(WallTime.zeroText),
-            "preread": isRunning ? wall(earlier) : .string(WallTime.zeroText),
+            "read": wall(isRunning ? now : nil),
+            "preread": wall(isRunning ? before : nil),
             "pids_stats": isRunning ? ["current": 1] : [:],
-            "blkio_stats": Self.blockStatistics(isRunning ? figures.bytesRead : nil),
+            "blkio_stats": blockStatistics(age),
             "num_procs": 0, "storage_stats": [:],
-            "cpu_stats": processorStatistics(at: now, age(now), figures),
-            "precpu_stats": processorStatistics(at: earlier, age(earlier), figures),
-            "memory_stats": isRunning ? memoryStatistics(age(now), figures) : [:],
-            "name": .string("/" + task.name),
+            "cpu_stats": processorStatistics(isRunning ? now : nil),
+            "precpu_stats": processorStatistics(isRunning ? before : nil),
+            "memory_stats": isRunning ? memoryStatistics(age) : [:],
+            "name": .string("/" + name),
             "id": .string(id.description),
-            "networks": isRunning ? networkStatistics(age(now), figures) : [:],
+            "networks": isRunning ? networkStatistics(age) : [:],
         ]
         return view.form.has(52) ? whole.adding("os_type", "linux") : whole
+    }
+
+    private func instant(_ earlier: Earlier) -> Instant? {
+        switch earlier {
+        case .nothing: return nil
+        case .reading(let instant): return instant
+        case .aSecondAgo:
+            let moment = now.moment - .seconds(1)
+            let (age, before) = (age(at: now.moment), age(at: moment))
+            // Nobody knows when the requests came: as evenly as may be.
+            let share = age > 0 ? Double(before) / Double(age) : 0
+            return Instant(moment: moment, requests: Int(Double(requests) * share))
+        }
+    }
+
+    private func age(at moment: Moment) -> Int64 {
+        isRunning ? max(0, (moment - (startedAt ?? moment)).nanoseconds) : 0
+    }
+
+    private func wall(_ instant: Instant?) -> JSONValue {
+        .string(instant.map { view.snapshot.wallTime(of: $0.moment).rfc3339 } ?? WallTime.zeroText)
     }
 
     private var processors: Int64 {
         max(1, (view.node?.description.resources.nanoCPUs ?? 0) / 1_000_000_000)
     }
 
-    private func processorStatistics(
-        at moment: Moment,
-        _ age: Int64,
-        _ figures: SimulatedFigures
-    ) -> JSONValue {
-        guard isRunning else {
+    private func processorStatistics(_ instant: Instant?) -> JSONValue {
+        guard let instant else {
             return [
                 "cpu_usage": Self.usage(0),
                 "throttling_data": ["periods": 0, "throttled_periods": 0, "throttled_time": 0],
             ]
         }
-        let limit = task.spec.value.resources.limits.nanoCPUs
-        let share = limit > 0 ? min(figures.busyPermille, limit / 1_000_000) : figures.busyPermille
-        let uptime = (moment - Moment.zero).nanoseconds
+        let age = age(at: instant.moment)
+        // A limit may be any number; nobody gets more than there is.
+        let all = processors * 1_000
+        let permille = processorLimit > 0 ? min(processorLimit / 1_000_000, all) : all
+        let most = age / 1_000 * permille
+        let uptime = (instant.moment - Moment.zero).nanoseconds
         return [
-            "cpu_usage": Self.usage(age / 1_000 * share),
+            "cpu_usage": Self.usage(min(load.processorTime(age, instant.requests), most)),
             "system_cpu_usage": JSONValue(uptime * processors),
             "online_cpus": JSONValue(processors),
             "throttling_data": ["periods": 0, "throttled_periods": 0, "throttled_time": 0],
@@ -67,59 +115,73 @@ extension ContainerView {
         ]
     }
 
-    private func memoryStatistics(_ age: Int64, _ figures: SimulatedFigures) -> JSONValue {
-        let limit = task.spec.value.resources.limits.memoryBytes
-        let room = limit > 0 ? limit : view.node?.description.resources.memoryBytes ?? 0
-        let wish = figures.memory(atSecond: age / 1_000_000_000)
+    private func memoryStatistics(_ age: Int64) -> JSONValue {
+        let room = memoryLimit > 0 ? memoryLimit : view.node?.description.resources.memoryBytes ?? 0
+        let wish = load.memory(age, requests)
         return [
             "usage": JSONValue(room > 0 ? min(wish, room / 10 * 9) : wish),
             "stats": ["inactive_file": 0], "limit": JSONValue(room),
         ]
     }
 
-    private func networkStatistics(_ age: Int64, _ figures: SimulatedFigures) -> JSONValue {
-        let seconds = age / 1_000_000_000
+    private func networkStatistics(_ age: Int64) -> JSONValue {
+        let received = load.bytesReceived(age, requests)
+        let sent = load.bytesSent(age, requests)
         return [
             "eth0": [
-                "rx_bytes": JSONValue(seconds * figures.bytesPerSecond),
-                "rx_packets": JSONValue(seconds * figures.bytesPerSecond / 500),
+                "rx_bytes": JSONValue(received), "rx_packets": JSONValue(received / 500),
                 "rx_errors": 0, "rx_dropped": 0,
-                "tx_bytes": JSONValue(seconds * figures.bytesPerSecond * 3),
-                "tx_packets": JSONValue(seconds * figures.bytesPerSecond * 3 / 500),
+                "tx_bytes": JSONValue(sent), "tx_packets": JSONValue(sent / 900),
                 "tx_errors": 0, "tx_dropped": 0,
             ]
         ]
     }
 
-    private static func blockStatistics(_ read: Int64?) -> JSONValue {
-        guard let read else { return ["io_service_bytes_recursive": nil] }
+    private func blockStatistics(_ age: Int64) -> JSONValue {
+        guard isRunning else { return ["io_service_bytes_recursive": nil] }
         return [
             "io_service_bytes_recursive": [
-                ["major": 8, "minor": 0, "op": "Read", "value": JSONValue(read)],
-                ["major": 8, "minor": 0, "op": "Write", "value": 0],
+                ["major": 8, "minor": 0, "op": "Read", "value": JSONValue(load.bytesRead)],
+                [
+                    "major": 8, "minor": 0, "op": "Write",
+                    "value": JSONValue(load.bytesWritten(age, requests)),
+                ],
             ]
         ]
     }
 }
 
-/// Figures of a modest server process, a little different for each container.
-private struct SimulatedFigures {
-    /// Thousandths of one processor.
-    let busyPermille: Int64
-    let bytesPerSecond: Int64
-    let bytesRead: Int64
-    private let memoryBytes: Int64
-
-    init(seed: String) {
-        var sum: UInt64 = 0xcbf2_9ce4_8422_2325
-        for byte in seed.utf8 { sum = (sum ^ UInt64(byte)) &* 0x100_0000_01b3 }
-        var generator = SeededGenerator(seed: sum)
-        busyPermille = Int64(generator.next() % 25) + 1
-        bytesPerSecond = Int64(generator.next() % 400) + 20
-        bytesRead = Int64(generator.next() % 4_096) * 4_096
-        memoryBytes = Int64(generator.next() % 56 + 8) * 1_048_576
+extension ContainerView: MeasuredContainer {
+    package var use: SimulatedUse {
+        let limits = task.spec.value.resources.limits
+        return SimulatedUse(
+            view: view,
+            id: id,
+            name: task.name,
+            isRunning: isRunning,
+            startedAt: startedAt,
+            processorLimit: limits.nanoCPUs,
+            memoryLimit: limits.memoryBytes,
+            load: SimulatedLoad(seed: id.description, imageBytes: reading?.imageBytes ?? 0),
+            requests: reading?.requestsServed ?? 0
+        )
     }
+}
 
-    /// It breathes a little: a sawtooth of a minute, a sixteenth high.
-    func memory(atSecond second: Int64) -> Int64 { memoryBytes + memoryBytes / 960 * (second % 60) }
+extension SingleContainerView: MeasuredContainer {
+    package var isRunning: Bool { container.isRunning }
+
+    package var use: SimulatedUse {
+        SimulatedUse(
+            view: view,
+            id: container.id,
+            name: container.name,
+            isRunning: container.isRunning,
+            startedAt: container.run.startedAt.map { .zero + ($0 - view.epoch) },
+            processorLimit: container.host.number("NanoCpus"),
+            memoryLimit: container.host.number("Memory"),
+            load: SimulatedLoad(seed: container.id.description, imageBytes: 0),
+            requests: 0
+        )
+    }
 }

@@ -1,5 +1,6 @@
 import Basics
 package import ClusterSession
+import Machines
 package import SwarmModel
 import SwarmStore
 
@@ -105,16 +106,6 @@ package struct ContainerView: Sendable {
     }
 }
 
-/// The id of a simulated image: made of its name, as there is nothing else to it.
-enum ImageID {
-    static func text(of reference: String) -> String {
-        "sha256:"
-            + LocalNetwork.digits(
-                "image " + FamiliarName.text(of: ImageReference(reference)?.tagged ?? reference)
-            )
-    }
-}
-
 extension EngineView {
     /// The containers of this machine, newest first.
     ///
@@ -128,6 +119,8 @@ extension EngineView {
     ) -> [ContainerView] {
         guard let node, reading.isPoweredOn else { return [] }
         return store.tasks(on: node.id)
+            // Places on networks for containers that are the machine's own are no containers.
+            .filter { !$0.isServiceless }
             .compactMap { ContainerView($0, reading.containers[$0.id], self) }
             .filter { !removed.contains($0.id) }
             .sorted { ($0.createdAt, $0.task.id) > ($1.createdAt, $1.task.id) }

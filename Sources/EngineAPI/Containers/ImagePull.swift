@@ -1,10 +1,13 @@
 package import ClusterSession
+import Machines
 package import SwarmModel
 
 /// How a client sees an image pulled: words and bars for layers that nobody has.
 package struct ImagePull: Hashable, Sendable {
     /// What is pulled, with its tag.
     package let reference: String
+    /// What it is pulled by instead of a tag; empty = a tag.
+    package let digest: String
     private let repository: String
     private let tag: String
 
@@ -16,15 +19,9 @@ package struct ImagePull: Hashable, Sendable {
 
     /// Reads the query of `POST /images/create`.
     ///
-    /// - Throws: 400 for what is no name of an image, 501 for an import.
+    /// - Throws: 400 for what is no name of an image.
     package init(_ query: QueryItems) throws(EngineError) {
         let name = query["fromImage"] ?? ""
-        if name.isEmpty, query["fromSrc"] != nil {
-            throw EngineError(
-                status: 501,
-                message: "skep does not import images: they come from its catalogue"
-            )
-        }
         let tag = query["tag"] ?? ""
         let separator = tag.contains(":") ? "@" : ":"
         let whole = tag.isEmpty ? name : name + separator + tag
@@ -32,6 +29,7 @@ package struct ImagePull: Hashable, Sendable {
             throw EngineError(status: 400, message: "invalid reference format")
         }
         reference = FamiliarName.text(of: parsed.tagged)
+        digest = parsed.digest ?? ""
         repository =
             parsed.repository.split(separator: "/").count > 1
             ? String(parsed.repository.trimmingPrefix("docker.io/"))
@@ -79,16 +77,5 @@ package struct ImagePull: Hashable, Sendable {
                 "progress": .string("\(current / 1_000) kB/\(total / 1_000) kB (simulated)"),
             ]
         )
-    }
-}
-
-/// Names of images without what goes without saying, as the engine shows them.
-package enum FamiliarName {
-    package static func text(of reference: String) -> String {
-        var name = reference[...]
-        for prefix in ["docker.io/", "index.docker.io/"] where name.hasPrefix(prefix) {
-            name = name.dropFirst(prefix.count)
-        }
-        return String(name.hasPrefix("library/") ? name.dropFirst("library/".count) : name)
     }
 }

@@ -1,75 +1,106 @@
 import Basics
-package import ClusterSession
+import ClusterSession
+package import Machines
 package import SwarmModel
 import SwarmStore
 
-// Images: those of the catalogue, and those that containers of this machine were made from.
+// Images of a machine: those of the catalogue that it has, and those that were made there.
 extension EngineView {
     /// `GET /images/json`.
     package func imageList(
         _ query: QueryItems,
-        _ images: [ImageInfo],
-        _ containers: [ContainerView]
+        _ containers: [ListedContainer]
     ) throws(EngineError) -> APIReply {
         let filters = try query.filters()
         try filters.check(
             accepted: ["reference", "label", "dangling", "before", "since", "until"]
         )
-        let kept = images.filter { image in
-            (filters["reference"].isEmpty
-                || filters["reference"].contains { Self.matches(image.reference, $0) })
-                && filters["label"].isEmpty
-                && !filters["dangling"].contains { ["1", "true"].contains($0) }
+        var images = own.images.all
+        for name in filters["before"] {
+            let mark = try own.images.find(name)
+            images = images.filter { $0.createdAt < mark.createdAt }
+        }
+        for name in filters["since"] {
+            let mark = try own.images.find(name)
+            images = images.filter { $0.createdAt > mark.createdAt }
+        }
+        // Older clients name a repository so.
+        let wishes = filters["reference"] + [query["filter"] ?? ""].filter { !$0.isEmpty }
+        let showsAll = query.flag("all")
+        let kept = images.compactMap { image -> EngineImage? in
+            // Steps on the way to another image are shown to who asks for all.
+            if image.isDangling, image.digests.isEmpty, !showsAll, own.images.hasChildren(image.id)
+            {
+                return nil
+            }
+            guard FilterRules.has(image.labels, all: FilterRules.labels(filters["label"])),
+                filters["dangling"].isEmpty
+                    || filters["dangling"].contains(where: {
+                        ["1", "true"].contains($0) == image.isDangling
+                    })
+            else { return nil }
+            return wishes.isEmpty ? image : Self.image(image, namedLike: wishes)
         }
         return try .json(kept.map { summary(of: $0, usedBy: containers) })
     }
 
-    /// Whether an image is the one called so, by name, by pattern, or by id.
-    package static func matches(_ reference: String, _ wish: String) -> Bool {
+    /// The image with those of its names that are wished for; `nil` if none is.
+    private static func image(_ image: EngineImage, namedLike wishes: [String]) -> EngineImage? {
+        let tags = image.tags.filter { tag in wishes.contains { isMeant(tag, by: $0) } }
+        let digests = image.digests.filter { digest in
+            wishes.contains { isMeant(String(digest.prefix { $0 != "@" }), by: $0) }
+        }
+        guard !tags.isEmpty || !digests.isEmpty else { return nil }
+        return image.showing(tags, digests)
+    }
+
+    /// Whether a name of an image is one that a user means, by a pattern or without the tag.
+    private static func isMeant(_ name: String, by wish: String) -> Bool {
         let wish = FamiliarName.text(of: wish)
-        if ImageID.text(of: reference).hasPrefix(wish) && wish.count > 3 { return true }
-        if ImageID.text(of: reference).dropFirst(7).hasPrefix(wish) && wish.count > 3 {
-            return true
-        }
-        let parsed = ImageReference(reference)
-        if wish.contains("*") {
-            return Glob.matches(parsed?.repository ?? "", wish)
-                || Glob.matches(parsed?.tagged ?? "", wish)
-        }
-        return ImageReference(wish)?.tagged == parsed?.tagged || parsed?.repository == wish
+        let repository = ImageReference(name)?.repository ?? name
+        return Glob.matches(name, wish) || Glob.matches(repository, wish)
     }
 
     /// A line of `GET /images/json`; how many containers use the image is told since 1.51.
-    func summary(of image: ImageInfo, usedBy containers: [ContainerView]) -> JSONValue {
-        let users = containers.count { Self.matches(image.reference, $0.task.image) }
-        return [
+    func summary(of image: EngineImage, usedBy containers: [ListedContainer]) -> JSONValue {
+        let users = containers.count { $0.imageID == image.id }
+        let hasOldNames = form.keeps(until: 43)
+        let names = image.tags.isEmpty && hasOldNames ? ["<none>:<none>"] : image.tags
+        let digests =
+            image.tags.isEmpty && image.digests.isEmpty && hasOldNames
+            ? ["<none>@<none>"] : image.digests
+        let whole: JSONValue = [
             "Containers": JSONValue(form.has(51) ? users : -1),
-            "Created": JSONValue(epoch.nanoseconds / 1_000_000_000),
-            "Id": .string(ImageID.text(of: image.reference)),
-            "Labels": nil,
-            "ParentId": "",
-            "RepoDigests": [],
-            "RepoTags": [.string(image.reference)],
+            "Created": JSONValue(image.createdAt.nanoseconds / 1_000_000_000),
+            "Id": .string(image.id),
+            "Labels": image.labels.isEmpty ? nil : JSONValue(image.labels),
+            "ParentId": .string(image.parent),
+            "RepoDigests": JSONValue(digests),
+            "RepoTags": JSONValue(names),
             "SharedSize": -1,
-            "Size": JSONValue(image.sizeBytes),
+            "Size": JSONValue(image.size),
         ]
+        return form.keeps(until: 44) ? whole.adding("VirtualSize", JSONValue(image.size)) : whole
     }
 
-    /// `GET /images/NAME/history`: one layer, as nobody built the image.
-    package func imageHistory(_ image: ImageInfo) throws(EngineError) -> APIReply {
-        let layer: JSONValue = [
-            "Comment": "simulated by skep",
-            "Created": JSONValue(epoch.nanoseconds / 1_000_000_000),
-            "CreatedBy": "",
-            "Id": .string(ImageID.text(of: image.reference)),
-            "Size": JSONValue(image.sizeBytes),
-            "Tags": [.string(image.reference)],
-        ]
-        return try .json([layer])
+    /// `GET /images/NAME/history`: a row for each step, the newest first.
+    package func imageHistory(_ image: EngineImage) throws(EngineError) -> APIReply {
+        let rows = image.layers.reversed().map { layer -> JSONValue in
+            let own = own.images[layer.image]
+            return [
+                "Comment": .string(layer.comment),
+                "Created": JSONValue(layer.createdAt.nanoseconds / 1_000_000_000),
+                "CreatedBy": .string(layer.createdBy),
+                "Id": .string(own == nil ? "<missing>" : layer.image),
+                "Size": JSONValue(layer.size),
+                "Tags": (own?.tags ?? []).isEmpty ? nil : JSONValue(own?.tags ?? []),
+            ]
+        }
+        return try .json(rows)
     }
 
     /// `GET /images/NAME/json`.
-    package func imageReply(_ image: ImageInfo) throws(EngineError) -> APIReply {
+    package func imageReply(_ image: EngineImage) throws(EngineError) -> APIReply {
         let reply = inspection(of: image)
         guard !form.keeps(until: 52) else { return try .json(reply) }
         return try .json(
@@ -78,51 +109,24 @@ extension EngineView {
         )
     }
 
-    private func inspection(of image: ImageInfo) -> JSONValue {
-        [
-            "Id": .string(ImageID.text(of: image.reference)),
-            "RepoTags": [.string(image.reference)],
-            "RepoDigests": [],
-            "Parent": "", "Comment": "simulated by skep",
-            "Created": .string(engineStart.wallTime?.rfc3339 ?? WallTime.zeroText),
-            "DockerVersion": "", "Author": "",
-            "Config": [
-                "Env": JSONValue(image.environment),
-                "ExposedPorts": .object(
-                    image.exposedPorts.map { .init(key: $0, value: [:]) }
-                ),
-                "Volumes": image.volumes.isEmpty
-                    ? nil : .object(image.volumes.map { .init(key: $0, value: [:]) }),
-                "Healthcheck": image.healthTest.isEmpty
-                    ? nil : ["Test": JSONValue(image.healthTest)],
-                "Labels": nil,
-            ],
-            "Architecture": "amd64", "Os": "linux",
-            "Size": JSONValue(image.sizeBytes),
-            "GraphDriver": ["Data": nil, "Name": "simulated"],
-            "RootFS": ["Type": "layers", "Layers": []],
-            "Metadata": ["LastTagTime": "0001-01-01T00:00:00Z"],
-        ]
-    }
-}
-
-/// Patterns in which a star stands for any run of characters but a slash.
-enum Glob {
-    static func matches(_ text: String, _ pattern: String) -> Bool {
-        matches(Substring(text), Substring(pattern))
-    }
-
-    private static func matches(_ text: Substring, _ pattern: Substring) -> Bool {
-        guard let first = pattern.first else { return text.isEmpty }
-        if first == "*" {
-            var rest = text
-            while true {
-                if matches(rest, pattern.dropFirst()) { return true }
-                guard let next = rest.first, next != "/" else { return false }
-                rest = rest.dropFirst()
-            }
+    private func inspection(of image: EngineImage) -> JSONValue {
+        let layers = image.layers.filter(\.hasFiles).map {
+            "sha256:" + StableDigits.text(of: "layer " + $0.image)
         }
-        guard let character = text.first, first == "?" || character == first else { return false }
-        return matches(text.dropFirst(), pattern.dropFirst())
+        let whole: JSONValue = [
+            "Id": .string(image.id),
+            "RepoTags": JSONValue(image.tags),
+            "RepoDigests": JSONValue(image.digests),
+            "Parent": .string(image.parent), "Comment": .string(image.comment),
+            "Created": .string(image.createdAt.rfc3339),
+            "DockerVersion": "", "Author": .string(image.author),
+            "Config": image.config.value,
+            "Architecture": "amd64", "Os": "linux",
+            "Size": JSONValue(image.size),
+            "GraphDriver": ["Data": nil, "Name": "simulated"],
+            "RootFS": ["Type": "layers", "Layers": JSONValue(layers)],
+            "Metadata": ["LastTagTime": .string(image.taggedAt?.rfc3339 ?? WallTime.zeroText)],
+        ]
+        return form.keeps(until: 44) ? whole.adding("VirtualSize", JSONValue(image.size)) : whole
     }
 }

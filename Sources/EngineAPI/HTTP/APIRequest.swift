@@ -9,19 +9,23 @@ package struct APIRequest: Hashable, Sendable {
     package var wantsUpgrade: Bool
     /// The kinds of content that the client takes, in its order; none named = any.
     package var accepted: [String]
+    /// The machine whose engine is to answer, instead of the one that the address is for.
+    package var machine: String?
 
     package init(
         method: String,
         target: APITarget,
         body: [UInt8] = [],
         wantsUpgrade: Bool = false,
-        accepted: [String] = []
+        accepted: [String] = [],
+        machine: String? = nil
     ) {
         self.method = method
         self.target = target
         self.body = body
         self.wantsUpgrade = wantsUpgrade
         self.accepted = accepted
+        self.machine = machine
     }
 
     /// The body as JSON.

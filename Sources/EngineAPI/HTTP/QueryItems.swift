@@ -5,6 +5,8 @@ package struct QueryItems: Hashable, Sendable {
     /// The most pieces a query may have.
     private static let countMaximum = 256
     private var items: [String: String] = [:]
+    /// What a key was given for again.
+    private var more: [String: [String]] = [:]
 
     package init() {}
 
@@ -20,13 +22,22 @@ package struct QueryItems: Hashable, Sendable {
             guard let key = PercentCoding.decode(piece[..<mark], plusIsSpace: true),
                 let decoded = PercentCoding.decode(value, plusIsSpace: true)
             else { throw .badRequest }
-            if items[key] == nil { items[key] = decoded }
+            if items[key] == nil {
+                items[key] = decoded
+            } else {
+                more[key, default: []].append(decoded)
+            }
         }
     }
 
     package init(_ items: [String: String]) { self.items = items }
 
     package subscript(key: String) -> String? { items[key] }
+
+    /// All values of a key, in order.
+    package func all(_ key: String) -> [String] {
+        [items[key]].compactMap(\.self) + (more[key] ?? [])
+    }
 
     /// A flag as the engine reads most of them: anything but a few words for no.
     package func flag(_ key: String) -> Bool {

@@ -1,5 +1,6 @@
 import Basics
-package import ClusterSession
+import ClusterSession
+import Machines
 package import SwarmModel
 import SwarmStore
 
@@ -8,30 +9,28 @@ extension EngineView {
     /// Since 1.52 there is a summary of each kind of thing, and the things themselves if all is asked
     /// for; the older lists are there unless it is.
     package func usageReply(
-        _ containers: [ContainerView],
-        _ images: [ImageInfo],
+        _ containers: [ListedContainer],
         _ query: QueryItems
     ) throws(EngineError) -> APIReply {
-        let volumes = try volumeUsage(of: containers)
+        let volumes = volumeUsage(of: containers)
+        let images = own.images.all
         let all = images.map { summary(of: $0, usedBy: containers) }
-        let size = images.reduce(0) { $0 + $1.sizeBytes }
+        let size = images.reduce(0) { $0 + $1.size }
         let isVerbose = form.has(52) && query.flag("verbose")
         var reply: JSONValue = [:]
         if !isVerbose {
             reply = [
                 "LayersSize": JSONValue(size),
                 "Images": .array(all),
-                "Containers": .array(containers.map { $0.summary(image: nil) }),
+                "Containers": .array(containers.map(\.usage)),
                 "Volumes": .array(volumes),
                 "BuildCache": [],
                 "BuilderSize": 0,
             ]
         }
         guard form.has(52) else { return try .json(reply) }
-        let used = Set(containers.map(\.task.image))
-        let idle = images.filter { image in
-            !used.contains { Self.matches(image.reference, $0) }
-        }
+        let used = Set(containers.map(\.imageID))
+        let idle = images.filter { !used.contains($0.id) }
         let inUse = volumes.filter { $0["UsageData"]?["RefCount"]?.integer != 0 }
         return try .json(
             reply.adding(
@@ -40,14 +39,14 @@ extension EngineView {
                     all,
                     active: images.count - idle.count,
                     size: size,
-                    reclaimable: idle.reduce(0) { $0 + $1.sizeBytes },
+                    reclaimable: idle.reduce(0) { $0 + $1.size },
                     isVerbose
                 )
             )
             .adding(
                 "ContainerUsage",
                 Self.usage(
-                    containers.map { $0.summary(image: nil) },
+                    containers.map(\.usage),
                     active: containers.count(where: \.isRunning),
                     isVerbose
                 )
@@ -76,17 +75,22 @@ extension EngineView {
         return .object(members)
     }
 
-    private func volumeUsage(of containers: [ContainerView]) throws(EngineError) -> [JSONValue] {
-        var volumes: [JSONValue] = []
-        for volume in store.volumes where volume.node == node?.id {
-            let users = containers.count { container in
-                container.spec.mounts.contains { $0.source == volume.name }
-            }
-            volumes.append(
-                try JSONValue(encoding: EngineVolume(volume, epoch: epoch))
-                    .adding("UsageData", ["Size": 0, "RefCount": JSONValue(users)])
+    private func volumeUsage(of containers: [ListedContainer]) -> [JSONValue] {
+        volumes.map { volume in
+            let users = containers.count { $0.mounts.contains(volume.name) }
+            return volume.form.adding(
+                "UsageData",
+                ["Size": JSONValue(own.size(ofVolume: volume.name)), "RefCount": JSONValue(users)]
             )
         }
-        return volumes
+    }
+}
+
+extension ListedContainer {
+    fileprivate var usage: JSONValue {
+        switch self {
+        case .task(let container): container.summary(image: nil)
+        case .single(let single): single.summary(withSize: true)
+        }
     }
 }

@@ -1,3 +1,4 @@
+import Machines
 package import SwarmModel
 
 extension EngineView {
@@ -27,9 +28,9 @@ extension EngineView {
         case .network(let name): return try networkReply(name, query)
         case .volumes: return try volumeList(query)
         case .volume(let name): return try volumeReply(name)
-        case .plugins: return try .json([JSONValue]())
-        case .plugin(let name):
-            throw EngineError(status: 404, message: "plugin \"\(name)\" not found")
+        case .plugins:
+            return try .json(own.plugins.values.sorted { $0.name < $1.name }.map(\.wireForm))
+        case .plugin(let name): return try .json(try own.plugin(name).wireForm)
         case .distribution:
             // Quickly, so that nobody waits for a registry that is not asked (API-10).
             throw EngineError(

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Machines
 import SwarmModel
 import SwarmStore
 
@@ -24,7 +25,8 @@ struct NetworkDetails {
 
     /// This machine's containers on the network, then its load balancer there.
     private var ownEndpoints: [JSONValue.Member] {
-        var members = view.store.tasks(on: node.id).filter { $0.state == .running }
+        var members = view.store.tasks(on: node.id)
+            .filter { $0.state == .running && !$0.isServiceless }
             .compactMap { task -> JSONValue.Member? in
                 guard let container = task.status.container, let address = address(of: task)
                 else { return nil }
@@ -34,6 +36,8 @@ struct NetworkDetails {
                 )
             }
             .sorted { $0.key < $1.key }
+        members += (view.engine?.members(of: network.id.description) ?? [])
+            .map { MachineNetwork.member($0.container, $0.endpoint) }
         if let address = view.snapshot.loadBalancers[node.id, network.id] {
             members.append(
                 .init(
@@ -52,8 +56,8 @@ struct NetworkDetails {
     private func endpoint(_ name: String, _ seed: String, _ address: String) -> JSONValue {
         [
             "Name": .string(name),
-            "EndpointID": .string(LocalNetwork.digits(seed)),
-            "MacAddress": .string(MACAddress.text(of: address)),
+            "EndpointID": .string(StableDigits.text(of: seed)),
+            "MacAddress": .string(HardwareAddress.text(of: address)),
             "IPv4Address": .string(address),
             "IPv6Address": "",
         ]
@@ -67,7 +71,7 @@ struct NetworkDetails {
         return .array(
             nodes.map { node in
                 [
-                    "Name": .string(String(LocalNetwork.digits("\(node.id)").prefix(12))),
+                    "Name": .string(String(StableDigits.text(of: "\(node.id)").prefix(12))),
                     "IP": .string(node.status.address),
                 ]
             }
@@ -100,7 +104,7 @@ struct NetworkDetails {
         let host = task.nodeID.flatMap { view.store.node($0)?.status.address } ?? ""
         return [
             "Name": .string(task.name),
-            "EndpointID": .string(LocalNetwork.digits("\(task.id)/\(network.id)")),
+            "EndpointID": .string(StableDigits.text(of: "\(task.id)/\(network.id)")),
             "EndpointIP": .string(Self.plain(address(of: task) ?? "")),
             "Info": ["Host IP": .string(host)],
         ]

@@ -1,4 +1,5 @@
 import Basics
+import Machines
 package import SwarmModel
 import SwarmStore
 
@@ -13,10 +14,12 @@ extension EngineView {
             throw EngineError(status: 400, message: "invalid filter: 'type'='\(type)'")
         }
         let swarms = visibleNetworks.filter { keeps($0, filters) }
-        let locals = LocalNetwork.all(on: machine).filter { keeps($0, filters) }
+        let own = own
+        let locals = own.networks.filter { keeps($0, own, filters) }
         var list: [JSONValue] = []
         for network in swarms { list.append(try wireForm(of: network)) }
-        list += locals.map { $0.wireForm(created: engineStart, form) }
+        // Who is on them is told for each alone.
+        list += locals.map { $0.wireForm([], form) }
         return try .json(list)
     }
 
@@ -25,11 +28,17 @@ extension EngineView {
         _ query: QueryItems
     ) throws(EngineError) -> APIReply {
         let scope = query["scope"] ?? ""
-        if scope != "swarm", let local = LocalNetwork.find(reference, on: machine) {
-            let reply = local.wireForm(created: engineStart, form)
-            return try .json(form.has(52) ? reply.adding("Status", local.status) : reply)
+        let own = own
+        if ["", "local"].contains(scope), let local = own.network(reference) {
+            let members = own.members(of: local.id)
+            let reply = local.wireForm(members, form)
+            return try .json(
+                form.has(52) ? reply.adding("Status", local.status(members.count)) : reply
+            )
         }
-        guard scope != "local", node != nil else { throw .notFound("network", reference) }
+        guard ["", "swarm"].contains(scope), node != nil else {
+            throw .notFound("network", reference)
+        }
         if isManager { try requireManager() }
         let network = try network(reference)
         guard isManager || visibleNetworks.contains(network) else {
@@ -70,19 +79,22 @@ extension EngineView {
             && FilterRules.has(network.spec.labels, all: FilterRules.labels(filters["label"]))
     }
 
-    private func keeps(_ network: LocalNetwork, _ filters: EngineFilters) -> Bool {
-        let driver = network.name == "host" ? "host" : network.name == "none" ? "null" : "bridge"
+    private func keeps(
+        _ network: MachineNetwork,
+        _ own: MachineEngine,
+        _ filters: EngineFilters
+    ) -> Bool {
+        let isBuiltIn = network.isPredefined && !network.name.hasPrefix("docker_")
         return matches(filters["name"]) { network.name.contains($0) }
             && matches(filters["id"]) { network.id.hasPrefix($0) }
-            && matches(filters["driver"]) { driver == $0 }
+            && matches(filters["driver"]) { network.driver == $0 }
             && matches(filters["scope"]) { $0 == "local" }
-            && matches(filters["type"]) {
-                $0 == (network.name.hasPrefix("docker_") ? "custom" : "builtin")
-            }
+            && matches(filters["type"]) { $0 == (isBuiltIn ? "builtin" : "custom") }
             && matches(filters["dangling"]) {
-                ["1", "true"].contains($0) && network.name.hasPrefix("docker_")
+                let isIdle = !isBuiltIn && own.members(of: network.id).isEmpty
+                return ["1", "true"].contains($0) == isIdle
             }
-            && filters["label"].isEmpty
+            && FilterRules.has(network.labels, all: FilterRules.labels(filters["label"]))
     }
 
     private func matches(_ wishes: [String], _ fits: (String) -> Bool) -> Bool {
@@ -112,19 +124,6 @@ extension JSONValue {
                 $0.key == "EnableIPv6" ? [Member(key: "EnableIPv4", value: true), $0] : [$0]
             }
         )
-    }
-}
-
-/// The address that an overlay network gives an interface: made of its IP address.
-enum MACAddress {
-    /// `02:42:0a:00:01:05` for `10.0.1.5/24`; empty for anything else.
-    static func text(of address: String) -> String {
-        let numbers = address.prefix { $0 != "/" }.split(separator: ".").compactMap { UInt8($0) }
-        guard numbers.count == 4 else { return "" }
-        return ([0x02, 0x42] + numbers).map { byte in
-            let digits = String(byte, radix: 16)
-            return byte < 16 ? "0" + digits : digits
-        }.joined(separator: ":")
     }
 }
 

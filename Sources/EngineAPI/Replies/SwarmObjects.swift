@@ -62,7 +62,9 @@ extension EngineView {
         var nodes: [NodeID] = []
         for name in filters["node"] { nodes.append(try node(name).id) }
         let wishes = try TaskFilters(engine: filters, services: services, nodes: nodes)
-        let json = try lists.tasks.list(store.tasks(keptBy: wishes), in: timeLine) {
+        // Places of containers that no swarm started are none to clients.
+        let tasks = store.tasks(keptBy: wishes).filter { !$0.isServiceless }
+        let json = try lists.tasks.list(tasks, in: timeLine) {
             $0.id
         } stamp: { task in
             .init(

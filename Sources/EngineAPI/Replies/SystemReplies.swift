@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Machines
 package import SwarmModel
 import SwarmStore
 
@@ -47,10 +48,9 @@ extension EngineView {
         )
     }
 
-    /// `GET /info` of a machine with so many images.
+    /// `GET /info`.
     package func infoReply(
-        _ identity: EngineIdentity,
-        images: Int
+        _ identity: EngineIdentity
     ) throws(EngineError) -> APIReply {
         let counts = containerCounts
         let resources =
@@ -61,14 +61,18 @@ extension EngineView {
             )
         let now = snapshot.wallTime(of: snapshot.now).rfc3339
         var info: JSONValue = [
-            "ID": .string(LocalNetwork.digits(machine + "/engine")),
+            "ID": .string(StableDigits.text(of: machine + "/engine")),
             "Containers": JSONValue(counts.all),
             "ContainersRunning": JSONValue(counts.running),
-            "ContainersPaused": 0,
-            "ContainersStopped": JSONValue(counts.all - counts.running),
-            "Images": JSONValue(images),
+            "ContainersPaused": JSONValue(counts.paused),
+            "ContainersStopped": JSONValue(counts.all - counts.running - counts.paused),
+            "Images": JSONValue(own.images.all.count),
             "Driver": "simulated",
-            "DriverStatus": [["Simulated by", .string("skep \(identity.version)")]],
+            "DriverStatus": [
+                ["Simulated by", .string("skep \(identity.version)")],
+                ["Data Space Total", .string("\(Self.diskSize)")],
+                ["Data Space Available", .string("\(max(0, Self.diskSize - usedSpace))")],
+            ],
             "Plugins": [
                 "Volume": ["local"],
                 "Network": ["bridge", "host", "ipvlan", "macvlan", "null", "overlay"],
@@ -94,6 +98,15 @@ extension EngineView {
         }
         let swarm = try swarmInfo()
         return try .json(fitted(info).adding("Swarm", swarm))
+    }
+
+    /// The disk of a simulated machine, as its node's description has none.
+    package static let diskSize: Int64 = 64_000_000_000
+
+    private var usedSpace: Int64 {
+        own.images.all.reduce(0) { $0 + $1.size }
+            + own.listed.reduce(0) { $0 + Int64($1.writtenSize) }
+            + volumes.reduce(0) { $0 + Int64(own.size(ofVolume: $1.name)) }
     }
 
     /// What an engine says of itself in the form of the client's version.
@@ -189,11 +202,16 @@ extension EngineView {
             .adding("Cluster", cluster)
     }
 
-    /// How many containers the machine has, and how many of them run.
-    var containerCounts: (all: Int, running: Int) {
-        guard let node else { return (0, 0) }
-        let tasks = store.tasks(on: node.id).filter { $0.status.container != nil }
-        return (tasks.count, tasks.count { $0.state == .running })
+    /// How many containers the machine has, and how many of them run or are paused.
+    var containerCounts: (all: Int, running: Int, paused: Int) {
+        let single = engine?.listed ?? []
+        let tasks = (node.map { store.tasks(on: $0.id) } ?? [])
+            .filter { $0.status.container != nil && !$0.isServiceless }
+        return (
+            tasks.count + single.count,
+            tasks.count { $0.state == .running } + single.count { $0.run.phase == .running },
+            single.count { $0.run.phase == .paused }
+        )
     }
 
     /// The words of the `Swarm` header of a ping.

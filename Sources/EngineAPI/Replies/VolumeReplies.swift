@@ -1,22 +1,56 @@
-import Basics
+package import Basics
+import Machines
 package import SwarmModel
 import SwarmStore
 
 // Named volumes; each node has its own.
 extension EngineView {
-    private var volumes: [Volume] {
-        guard let node else { return [] }
-        return store.volumes.filter { $0.node == node.id }
+    /// A volume of the machine, whether the swarm's store knows of it or its engine alone.
+    struct ListedVolume {
+        let name: String
+        let driver: String
+        let labels: [String: String]
+        /// Where the swarm's store has it; `nil` = the engine alone has it.
+        let node: NodeID?
+        let form: JSONValue
+    }
+
+    var volumes: [ListedVolume] {
+        let swarms = store.volumes.filter { $0.node == node?.id }
+        let names = Set(swarms.map(\.name))
+        let others = (engine?.volumes.values.map { $0 } ?? []).filter { !names.contains($0.name) }
+        return
+            (swarms.map { volume in
+                ListedVolume(
+                    name: volume.name,
+                    driver: volume.driver,
+                    labels: volume.labels,
+                    node: volume.node,
+                    form: (try? JSONValue(encoding: EngineVolume(volume, epoch: epoch))) ?? .null
+                )
+            }
+            + others.map { volume in
+                ListedVolume(
+                    name: volume.name,
+                    driver: "local",
+                    labels: volume.labels,
+                    node: nil,
+                    form: volume.wireForm
+                )
+            })
+            .sorted { $0.name < $1.name }
     }
 
     /// The volumes that a container of this machine has mounted, running or not.
     private var mountedVolumes: Set<String> {
-        guard let node else { return [] }
-        return Set(
-            store.tasks(on: node.id).flatMap { task in
+        var names = Set((engine?.listed ?? []).flatMap { $0.mounts.map(\.name) })
+        guard let node else { return names }
+        for task in store.tasks(on: node.id) {
+            names.formUnion(
                 task.spec.value.container.mounts.filter { $0.kind == .volume }.map(\.source)
-            }
-        )
+            )
+        }
+        return names
     }
 
     package func volumeList(_ query: QueryItems) throws(EngineError) -> APIReply {
@@ -31,7 +65,7 @@ extension EngineView {
                     ["1", "true"].contains($0) != mounted.contains(volume.name)
                 }
         }
-        return try .json(VolumeList(kept.map { EngineVolume($0, epoch: epoch) }))
+        return try .json(["Volumes": .array(kept.map(\.form)), "Warnings": nil] as JSONValue)
     }
 
     private func fits(_ wishes: [String], _ test: (String) -> Bool) -> Bool {
@@ -42,91 +76,41 @@ extension EngineView {
         guard let volume = volumes.first(where: { $0.name == name }) else {
             throw EngineError(status: 404, message: "get \(name): no such volume")
         }
-        return try .json(EngineVolume(volume, epoch: epoch))
+        return try .json(volume.form)
     }
 
-    package func removeVolume(
-        _ name: String,
-        _ query: QueryItems
-    ) throws(EngineError) -> ClusterCommand? {
-        let isForced = query.flag("force")
-        guard let volume = volumes.first(where: { $0.name == name }) else {
-            if isForced { return nil }
-            throw EngineError(status: 404, message: "get \(name): no such volume")
-        }
-        return .removeVolume(name: name, node: volume.node, force: isForced)
-    }
-
-    /// Makes a volume on this machine; `name` is for one that the client gave none.
+    /// What a client wants a new volume to be; `name` is for one that it gave none.
     ///
     /// - Throws: 400 for names that no folder may have, 404 for drivers that there are not.
-    package func createVolume(
+    package func newVolume(
         _ request: APIRequest,
         name other: String
-    ) throws(EngineError) -> ClusterCommand {
+    ) throws(EngineError) -> (name: String, labels: [String: String], options: [String: String]) {
         let body = try request.jsonIfAny()
         var name = body["Name"]?.text ?? ""
-        let driver = body["Driver"]?.text ?? ""
         var labels = try Self.strings(body["Labels"])
         if name.isEmpty {
             name = other
-            labels[Self.anonymousLabel] = ""
+            labels[MachineVolume.anonymousLabel] = ""
         }
-        guard ["", "local"].contains(driver) else {
-            throw EngineError(
-                status: 404,
-                message: "create \(name): error looking up volume plugin \(driver): plugin "
-                    + "\"\(driver)\" not found"
-            )
-        }
-        try Self.check(volumeName: name)
-        guard let node else {
-            throw EngineError(
-                status: 501,
-                message: "skep keeps volumes for the nodes of its swarm: this machine is in none"
-            )
-        }
-        return .createVolume(
-            NewVolume(
-                name: name,
-                node: node.id,
-                labels: labels,
-                options: try Self.strings(body["DriverOpts"])
-            )
-        )
+        try VolumeRules.check(driver: body["Driver"]?.text ?? "", of: name)
+        try VolumeRules.check(name: name)
+        return (name, labels, try Self.strings(body["DriverOpts"]))
     }
-
-    /// Marks volumes that were given no name; the engine's own word.
-    private static let anonymousLabel = "com.docker.volume.anonymous"
 
     private static func strings(_ value: JSONValue?) throws(EngineError) -> [String: String] {
         guard let value, value != .null else { return [:] }
         return try APIRequest.decode([String: String].self, from: value)
     }
 
-    private static func check(volumeName name: String) throws(EngineError) {
-        if name.utf8.count < 2 {
-            throw EngineError(
-                status: 400,
-                message: "create \(name): volume name is too short, names should be at least two "
-                    + "alphanumeric characters"
-            )
+    /// Where a volume is kept: in the swarm's store, or by the engine alone.
+    ///
+    /// - Throws: 404 for one that there is not.
+    package func keeper(ofVolume name: String) throws(EngineError) -> NodeID? {
+        guard let volume = volumes.first(where: { $0.name == name }) else {
+            throw EngineError(status: 404, message: "get \(name): no such volume")
         }
-        let isPlain: (UInt8) -> Bool = { byte in
-            byte < 0x80 && Character(Unicode.Scalar(byte)).isLetter
-                || (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
-        }
-        let bytes = Array(name.utf8)
-        let isFine =
-            isPlain(bytes[0])
-            && bytes.allSatisfy { isPlain($0) || "_.-".utf8.contains($0) }
-        if isFine, bytes.count <= 255 { return }
-        throw EngineError(
-            status: 400,
-            message: "create \(name): \"\(name)\" includes invalid characters for a local volume "
-                + "name, only \"[a-zA-Z0-9][a-zA-Z0-9_.-]\" are allowed. If you intended to pass a "
-                + "host directory, use absolute path"
-        )
+        return volume.node
     }
 
     /// The volumes that a prune takes away.
@@ -135,34 +119,32 @@ extension EngineView {
     package func unusedVolumes(
         _ query: QueryItems,
         version: APIVersion
-    ) throws(EngineError) -> [Volume] {
+    ) throws(EngineError) -> [String] {
         let filters = try query.filters()
         try filters.check(accepted: ["label", "label!", "all"])
         let takesAll =
             version < APIVersion(1, 42)
             || filters["all"].contains { ["1", "true"].contains($0) }
+        let wish = try PruneFilter(filters, at: epoch)
         let mounted = mountedVolumes
         return volumes.filter {
             !mounted.contains($0.name)
-                && (takesAll || $0.labels[Self.anonymousLabel] != nil)
-                && FilterRules.has($0.labels, all: FilterRules.labels(filters["label"]))
-        }
+                && (takesAll || $0.labels[MachineVolume.anonymousLabel] != nil)
+                && wish.takes($0.labels)
+        }.map(\.name)
     }
 }
 
-private struct VolumeList: Encodable {
-    let volumes: [EngineVolume]
-
-    private enum CodingKeys: String, CodingKey {
-        case volumes = "Volumes"
-        case warnings = "Warnings"
-    }
-
-    init(_ volumes: [EngineVolume]) { self.volumes = volumes }
-
-    func encode(to encoder: any Encoder) throws {
-        var fields = encoder.container(keyedBy: CodingKeys.self)
-        try fields.encode(volumes, forKey: .volumes)
-        try fields.encodeNil(forKey: .warnings)
+extension MachineVolume {
+    fileprivate var wireForm: JSONValue {
+        [
+            "CreatedAt": .string(createdAt.rfc3339),
+            "Driver": "local",
+            "Labels": labels.isEmpty ? nil : JSONValue(labels),
+            "Mountpoint": .string(Self.folder(of: name)),
+            "Name": .string(name),
+            "Options": options.isEmpty ? nil : JSONValue(options),
+            "Scope": "local",
+        ]
     }
 }

@@ -1,3 +1,4 @@
+import Machines
 package import SwarmModel
 
 /// What a client wants to run in a container.
@@ -27,6 +28,6 @@ package struct ExecRequest: Hashable, Sendable {
 
     /// Sixty-four digits for the so-many-th command, in that container.
     package static func id(_ container: ContainerID, _ number: UInt64) -> String {
-        LocalNetwork.digits("exec \(container) \(number)")
+        StableDigits.text(of: "exec \(container) \(number)")
     }
 }

@@ -1,4 +1,6 @@
 import Basics
+import ClusterSession
+import Machines
 package import SwarmModel
 import SwarmStore
 
@@ -115,20 +117,17 @@ extension EngineView {
 
     // MARK: - Networks
 
+    /// Whether a network is to be the swarm's, and not one machine's.
+    package static func isSwarms(_ body: JSONValue) -> Bool {
+        body["Driver"]?.text == "overlay" || body["Scope"]?.text == "swarm"
+    }
+
     package func createNetwork(_ request: APIRequest) throws(EngineError) -> ClusterCommand {
         let body = try request.json()
         let name = body["Name"]?.text ?? ""
         if name.isEmpty { throw EngineError(status: 500, message: "invalid name: ") }
         let driver = body["Driver"]?.text ?? ""
-        let isSwarms = driver == "overlay" || body["Scope"]?.text == "swarm"
-        guard isSwarms else {
-            if ["", "bridge", "macvlan", "ipvlan"].contains(driver) {
-                throw EngineError(
-                    status: 501,
-                    message: "skep simulates networks of the swarm only: "
-                        + "create the network with --driver overlay"
-                )
-            }
+        guard Self.isSwarms(body) else {
             throw EngineError(status: 404, message: "plugin \"\(driver)\" not found")
         }
         if node != nil, !isManager, !isLocked {
@@ -144,7 +143,7 @@ extension EngineView {
         } catch {
             throw EngineError(status: 500, message: error.message)
         }
-        if LocalNetwork.names.contains(name) {
+        if MachineNetwork.predefinedNames.contains(name) {
             throw EngineError(status: 409, message: "network with name \(name) already exists")
         }
         let spec = try APIRequest.decode(NetworkSpec.self, from: body)
@@ -159,12 +158,6 @@ extension EngineView {
     }
 
     package func removeNetwork(_ reference: String) throws(EngineError) -> ClusterCommand {
-        if let local = LocalNetwork.find(reference, on: machine) {
-            throw EngineError(
-                status: 403,
-                message: "\(local.name) is a pre-defined network and cannot be removed"
-            )
-        }
         guard isManager else { throw .notFound("network", reference) }
         try requireManager()
         return .removeNetwork(try network(reference).id)
@@ -174,15 +167,16 @@ extension EngineView {
     package func unusedNetworks(_ query: QueryItems) throws(EngineError) -> [Network] {
         let filters = try query.filters()
         try filters.check(accepted: ["label", "label!", "until"])
+        let wish = try PruneFilter(filters, at: snapshot.wallTime(of: snapshot.now))
         guard isManager else { return [] }
         try requireManager()
         let used = Set(store.services.flatMap { $0.spec.task.networks.map(\.target) })
             .union(store.allTasks.filter(\.isLive).flatMap { $0.networks.map(\.network) })
         return store.networks.filter { network in
             !network.spec.ingress && !network.isPredefined && !used.contains(network.id)
-                && FilterRules.has(
+                && wish.takes(
                     network.spec.labels,
-                    all: FilterRules.labels(filters["label"])
+                    from: snapshot.wallTime(of: network.meta.createdAt)
                 )
         }
     }

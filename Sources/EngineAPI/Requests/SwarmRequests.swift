@@ -11,11 +11,44 @@ extension EngineView {
         try Self.checkAddress(body["AdvertiseAddr"]?.text ?? "")
         if isLocked { throw .swarmLocked }
         if node != nil { throw .alreadyInSwarm }
+        try Self.checkNetworks(body)
         return NewNode(
             hostname: machine,
             role: .manager,
             availability: try Self.availability(body)
         )
+    }
+
+    /// - Throws: what an engine says of pools, sizes and ports that cannot be.
+    private static func checkNetworks(_ body: JSONValue) throws(EngineError) {
+        let size = body["SubnetSize"]?.integer ?? 0
+        for pool in body["DefaultAddrPool"]?.elements.compactMap(\.text) ?? [] {
+            let parts = pool.split(separator: "/", omittingEmptySubsequences: false)
+            let numbers = parts[0].split(separator: ".", omittingEmptySubsequences: false)
+            guard parts.count == 2, let length = Int(parts[1]), (0...32).contains(length),
+                numbers.count == 4, numbers.allSatisfy({ UInt8($0) != nil })
+            else {
+                throw EngineError(status: 400, message: "invalid CIDR address: \(pool)")
+            }
+            let wanted = size == 0 ? 24 : size
+            guard wanted <= 29 else {
+                throw EngineError(status: 500, message: "subnet size is out of range: \(size)")
+            }
+            guard wanted >= length else {
+                throw EngineError(
+                    status: 500,
+                    message:
+                        "invalid CIDR: \"\(pool)\". Subnet size is too small for pool: \(wanted)"
+                )
+            }
+        }
+        let port = body["DataPathPort"]?.integer ?? 0
+        guard port == 0 || (1_024...49_151).contains(port) else {
+            throw EngineError(
+                status: 500,
+                message: "Datapath port number is not in valid range (1024-49151) : \(port)"
+            )
+        }
     }
 
     /// The settings that a swarm begins with: what is zero or absent keeps its default.
@@ -35,6 +68,9 @@ extension EngineView {
         if let expiry = wanted?["CAConfig"]?["NodeCertExpiry"]?.integer, expiry > 0 {
             spec.certificateExpiry = Moment(nanoseconds: expiry)
         }
+        if let rotations = wanted?["CAConfig"]?["ForceRotate"]?.integer, rotations > 0 {
+            spec.certificateRotations = UInt64(rotations)
+        }
         let raft = wanted?["Raft"]
         let interval = raft?["SnapshotInterval"]?.integer ?? 0
         if interval > 0 { spec.raft.snapshotInterval = UInt64(interval) }
@@ -42,11 +78,17 @@ extension EngineView {
         if kept > 0 { spec.raft.keepOldSnapshots = UInt64(kept) }
         let slow = raft?["LogEntriesForSlowFollowers"]?.integer ?? 0
         if slow > 0 { spec.raft.slowFollowerEntries = UInt64(slow) }
-        let pool = body["DefaultAddrPool"]?.elements.compactMap(\.text) ?? []
-        if !pool.isEmpty { spec.defaultAddressPool = pool }
-        if let size = body["SubnetSize"]?.integer, (1...30).contains(size) {
+        // An empty pool is another thing than none: managers name their own only for the second,
+        // and mind a size only beside a pool.
+        let pool = body["DefaultAddrPool"] ?? .null
+        let subnets = pool.elements.compactMap(\.text)
+        if !subnets.isEmpty { spec.defaultAddressPool = subnets }
+        spec.tellsAddressPool = !subnets.isEmpty || pool == .null
+        if pool != .null, let size = body["SubnetSize"]?.integer, size > 0 {
             spec.subnetSize = Int(size)
         }
+        let port = body["DataPathPort"]?.integer ?? 0
+        if port > 0 { spec.dataPathPort = UInt32(port) }
         spec.locksManagers =
             body["AutoLockManagers"]?.flag ?? false
             || wanted?["EncryptionConfig"]?["AutoLockManagers"]?.flag ?? false
@@ -69,7 +111,11 @@ extension EngineView {
             )
         }
         let hosts = remote.map { Self.host(of: $0) }
-        let manager = store.nodes.first { hosts.contains($0.status.address) && $0.manager != nil }
+        // Machines of one network know each other by name, too.
+        let manager = store.nodes.first {
+            $0.manager != nil
+                && (hosts.contains($0.status.address) || hosts.contains($0.description.hostname))
+        }
         guard let manager else {
             throw EngineError(
                 status: 500,

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import EngineAPI
+import Machines
 import SwarmModel
 import SwarmStore
 
@@ -126,17 +127,33 @@ extension EngineEndpoint {
         }
     }
 
-    func prunedContainers(_ view: EngineView) async throws(EngineError) -> APIReply {
+    /// Removes what does not run: the swarm's containers that have ended, and the machine's own.
+    func prunedContainers(
+        _ query: QueryItems,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply {
+        let filters = try query.filters()
+        try filters.check(accepted: ["label", "label!", "until"])
+        let wish = try PruneFilter(filters, at: view.snapshot.wallTime(of: view.snapshot.now))
+        let (own, size) = try await engine(view).change { engine, now throws(EngineError) in
+            engine.pruneContainers({ wish.takes($0.labels, from: $0.createdAt) }, at: now)
+        }
+        if !filters.values.isEmpty {
+            return try Self.pruned(own.map(\.description), size)
+        }
         let ended = await containers(view).filter { $0.state == .exited }
         for container in ended {
             await ledger.remove(container.id)
             await feed.publish(container.event("destroy", at: view.snapshot))
         }
-        return try .json(
+        return try Self.pruned(own.map(\.description) + ended.map { $0.id.description }, size)
+    }
+
+    private static func pruned(_ ids: [String], _ size: Int) throws(EngineError) -> APIReply {
+        try .json(
             [
-                "ContainersDeleted": ended.isEmpty
-                    ? nil : JSONValue(ended.map { $0.id.description }),
-                "SpaceReclaimed": 0,
+                "ContainersDeleted": ids.isEmpty ? nil : JSONValue(ids),
+                "SpaceReclaimed": JSONValue(size),
             ] as JSONValue
         )
     }

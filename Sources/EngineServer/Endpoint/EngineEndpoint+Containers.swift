@@ -33,13 +33,17 @@ extension EngineEndpoint {
         _ request: APIRequest,
         _ view: EngineView
     ) async throws(EngineError) -> APIReply {
+        if let reply = try await singleReply(call, request, view) { return reply }
         let query = request.target.query
         switch call {
         case .list:
             let filter = try ContainerFilter(query)
             var list: [JSONValue] = []
-            for container in try filter.kept(of: await containers(view)) {
-                list.append(container.summary(image: await image(container.task.image)))
+            for container in try filter.kept(of: view.listed(await containers(view))) {
+                switch container {
+                case .task(let task): list.append(task.summary(image: await image(task.task.image)))
+                case .single(let single): list.append(single.summary(withSize: query.flag("size")))
+                }
             }
             return try .json(list)
         case .inspect(let name):
@@ -49,23 +53,22 @@ extension EngineEndpoint {
             return try .json(try await container(name, view).processes())
         case .remove(let name): return try await removed(name, query, view)
         case .act(let act, let name): return try await acted(act, name, query, view)
-        case .create: throw .servicesOnly
-        case .prune: return try await prunedContainers(view)
+        case .create: return try await created(request, view)
+        case .commit: return try await committed(request, view)
+        case .prune: return try await prunedContainers(query, view)
         case .resize(let name):
             _ = try await container(name, view)
             return .empty()
         case .connect, .disconnect:
             let body = try request.json()
             _ = try await container(body["Container"]?.text ?? "", view)
-            throw .servicesOnly
+            throw .cannot("move a task's container: docker service update --network-add does it")
+        case .changes(let name), .export(let name), .files(let name), .fileStatus(let name),
+            .putFiles(let name):
+            _ = try await container(name, view)
+            throw .cannot(
+                "copy files of a task's container: docker exec CONTAINER cat FILE shows one"
+            )
         }
     }
-}
-
-extension EngineError {
-    /// Said to who wants a container of no service.
-    static let servicesOnly = EngineError(
-        status: 501,
-        message: "skep runs containers of services only: use docker service create"
-    )
 }

@@ -1,76 +1,154 @@
 import Basics
 import ClusterSession
 import EngineAPI
+import Machines
 import SwarmModel
 import SwarmStore
 
-// Images: none is real, and none is fetched from anywhere.
+// Images: none is fetched from anywhere, but what is made here is kept.
 extension EngineEndpoint {
-    /// The images of this machine: the catalogue's, pulled ones, and those of its containers.
-    func images(_ view: EngineView) async -> [ImageInfo] {
-        var images = await machineReading(view).images
-        var known = Set(images.map(\.reference))
-        let used = (view.node.map { view.store.tasks(on: $0.id) } ?? []).map(\.image)
-        for name in await ledger.pulled(on: view.machine) + used {
-            let reference = FamiliarName.text(of: ImageReference(name)?.tagged ?? name)
-            guard !known.contains(reference), let image = await image(reference) else { continue }
-            known.insert(reference)
-            images.append(image)
-        }
-        return images.sorted { $0.reference < $1.reference }
-    }
-
     /// Answers what is asked of images.
     func imageReply(
         _ call: Route.Image,
         _ request: APIRequest,
         _ view: EngineView
     ) async throws(EngineError) -> APIReply {
+        let query = request.target.query
         switch call {
-        case .list:
-            return try view.imageList(
-                request.target.query,
-                await images(view),
-                await containers(view)
-            )
+        case .list: return try view.imageList(query, view.listed(await containers(view)))
         case .inspect(let name):
             do throws(EngineError) {
-                return try view.imageReply(try await presentImage(name, view))
+                return try view.imageReply(try view.own.images.find(name))
             } catch  where error.status == 404 {
                 throw EngineError(status: 404, message: "no such image: \(name): \(error.message)")
             }
-        case .history(let name):
-            return try view.imageHistory(try await presentImage(name, view))
-        case .remove(let name), .tag(let name):
-            _ = try await presentImage(name, view)
-            throw .cannot("remove or tag images: they are simulated and come from its catalogue")
-        case .prune:
-            return try .json(["ImagesDeleted": nil, "SpaceReclaimed": 0] as JSONValue)
-        case .usage:
-            return try view.usageReply(
-                await containers(view),
-                await images(view),
-                request.target.query
+        case .history(let name): return try view.imageHistory(try view.own.images.find(name))
+        case .remove(let name): return try await removedImage(name, query, view)
+        case .tag(let name):
+            guard let tag = FamiliarName.joined(query["repo"] ?? "", query["tag"] ?? "") else {
+                throw EngineError(status: 400, message: "invalid reference format")
+            }
+            try await engine(view).change { engine, now throws(EngineError) in
+                try engine.tag(name, as: tag, at: now)
+            }
+            return .empty(201)
+        case .prune: return try await prunedImages(query, view)
+        case .usage: return try view.usageReply(view.listed(await containers(view)), query)
+        case .save: return try await saved(query.all("names"), view)
+        case .saveOne(let name): return try await saved([name], view)
+        case .load: return try await loaded(request, view)
+        }
+    }
+
+    private func removedImage(
+        _ name: String,
+        _ query: QueryItems,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply {
+        let image = try view.own.images.find(name)
+        // The swarm's containers need their images as much as the machine's own.
+        let user = await containers(view).first {
+            $0.isRunning && ImageID.text(of: $0.task.image) == image.id
+        }
+        if let user, image.tags.count <= 1 {
+            throw EngineError(
+                status: 409,
+                message: "conflict: unable to remove repository reference \"\(name)\" (cannot be "
+                    + "forced) - container \(user.id.short) is using its referenced image "
+                    + "\(image.id.dropFirst(7).prefix(12))"
             )
         }
-    }
-
-    private func presentImage(
-        _ name: String,
-        _ view: EngineView
-    ) async throws(EngineError) -> ImageInfo {
-        let found = await images(view).first { EngineView.matches($0.reference, name) }
-        guard let found else {
-            let tagged = ImageReference(name)?.tagged ?? name
-            throw EngineError(status: 404, message: "No such image: \(tagged)")
+        let removals = try await engine(view).change { engine, now throws(EngineError) in
+            try engine.removeImage(
+                name,
+                isForced: query.flag("force"),
+                keepsParents: query.flag("noprune"),
+                at: now
+            )
         }
-        return found
+        return try .json(removals.map(Self.form))
     }
 
-    /// `POST /images/create`: acts out how an image is pulled, or says that there is none.
+    private static func form(of removal: MachineEngine.Removal) -> JSONValue {
+        switch removal {
+        case .untagged(let name): ["Untagged": .string(name)]
+        case .deleted(let id): ["Deleted": .string(id)]
+        }
+    }
+
+    private func prunedImages(
+        _ query: QueryItems,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply {
+        let filters = try query.filters()
+        try filters.check(accepted: ["dangling", "label", "label!", "until"])
+        let dangling = !filters["dangling"].contains { ["0", "false"].contains($0) }
+        let wish = try PruneFilter(filters, at: view.snapshot.wallTime(of: view.snapshot.now))
+        let used = Set(await containers(view).map { ImageID.text(of: $0.task.image) })
+        let (removals, size) = try await engine(view).change { engine, now throws(EngineError) in
+            engine.pruneImages(
+                dangling: dangling,
+                { !used.contains($0.id) && wish.takes($0.labels, from: $0.createdAt) },
+                at: now
+            )
+        }
+        return try .json(
+            [
+                "ImagesDeleted": removals.isEmpty ? nil : .array(removals.map(Self.form)),
+                "SpaceReclaimed": JSONValue(size),
+            ] as JSONValue
+        )
+    }
+
+    // MARK: - Files of images
+
+    private func saved(_ names: [String], _ view: EngineView) async throws(EngineError) -> APIReply
+    {
+        let now = view.snapshot.wallTime(of: view.snapshot.now)
+        return APIReply(
+            status: 200,
+            contentType: "application/x-tar",
+            body: try view.own.save(names, at: now)
+        )
+    }
+
+    /// What is wrong with an archive is told within an answer that has begun.
+    private func loaded(
+        _ request: APIRequest,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply {
+        let body = request.body
+        var lines: [UInt8] = []
+        do throws(EngineError) {
+            let images = try await engine(view).change { engine, now throws(EngineError) in
+                try engine.load(body, at: now)
+            }
+            for image in images {
+                let words = image.isName ? "Loaded image: " : "Loaded image ID: "
+                lines += try APIReply.jsonBytes(
+                    ["stream": .string(words + image.text + "\n")] as JSONValue
+                )
+            }
+        } catch {
+            lines = try APIReply.jsonBytes(BuildNews.failure(error.message, code: nil).wireForm)
+        }
+        return APIReply(status: 200, contentType: APIReply.jsonType, body: lines)
+    }
+
+    /// `POST /images/create`: acts out how an image is pulled, or makes one of files.
     func pulled(_ request: APIRequest, _ view: EngineView) async throws(EngineError) -> APIAnswer {
         let query = request.target.query
+        if query["fromImage"] ?? "" == "", query["fromSrc"] != nil {
+            return .reply(try await imported(request, view))
+        }
         let pull = try ImagePull(query)
+        if let platform = query["platform"], !platform.isEmpty, !platform.hasPrefix("linux") {
+            throw EngineError(
+                status: 400,
+                message:
+                    "\"\(platform)\": unknown operating system or architecture: invalid platform"
+            )
+        }
         guard let image = await image(pull.reference) else {
             throw EngineError(
                 status: 404,
@@ -78,30 +156,74 @@ extension EngineEndpoint {
                     + "catalogue has no such image"
             )
         }
-        let isPresent = await images(view).contains { $0.reference == image.reference }
-        let steps = pull.steps(image, isPresent: isPresent)
-        let (machine, pause) = (view.machine, pause)
-        let (ledger, feed) = (ledger, feed)
-        let event = EngineEvent(
-            type: "image",
-            action: "pull",
-            id: image.reference,
-            attributes: ["name": image.reference],
-            machine: machine,
-            time: view.snapshot.wallTime(of: view.snapshot.now)
-        )
+        let steps = pull.steps(image, isPresent: view.own.images.lookUp(pull.reference) != nil)
+        let engine = try await engine(view)
+        let pause = pause
         let walk = Walk(steps)
         return .stream(
             APIStream(
                 contentType: APIReply.jsonType,
                 pieces: AsyncStream {
-                    guard let step = await walk.next() else {
-                        await ledger.notePull(of: image.reference, on: machine)
-                        await feed.publish(event)
-                        return nil
-                    }
+                    guard let step = await walk.next() else { return nil }
                     guard await pause.wait(step.after) else { return nil }
+                    // Clients look for the image as soon as they have read the last line.
+                    if await walk.isAtEnd {
+                        try? await engine.change { engine, now throws(EngineError) in
+                            engine.adopt(image, digest: pull.digest, isPull: true, at: now)
+                        }
+                    }
                     return try? APIReply.jsonBytes(step.line)
+                }
+            )
+        )
+    }
+
+    /// `docker import`: the files come in the request.
+    private func imported(
+        _ request: APIRequest,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply {
+        let query = request.target.query
+        guard query["fromSrc"] == "-" else {
+            throw .cannot("fetch anything: docker import FILE takes a file")
+        }
+        var wish = MachineEngine.Commit()
+        wish.changes = query.all("changes")
+        wish.comment = query["message"] ?? "Imported from -"
+        wish.name = FamiliarName.joined(query["repo"] ?? "", query["tag"] ?? "")
+        let (body, order) = (request.body, wish)
+        let id = try await engine(view).change { engine, now throws(EngineError) in
+            try engine.importImage(body, order, at: now)
+        }
+        return APIReply(
+            status: 200,
+            contentType: APIReply.jsonType,
+            body: try APIReply.jsonBytes(["status": .string(id)] as JSONValue)
+        )
+    }
+
+    /// `POST /build`.
+    func built(_ request: APIRequest, _ view: EngineView) async throws(EngineError) -> APIAnswer {
+        let order = try BuildOrder(request, at: view.snapshot.wallTime(of: view.snapshot.now))
+        let news = try await engine(view).build(order)
+        return .stream(
+            APIStream(
+                contentType: APIReply.jsonType,
+                pieces: AsyncStream { continuation in
+                    let telling = Task {
+                        for await line in news {
+                            if order.isQuiet, case .text(let text) = line,
+                                !text.hasPrefix("Successfully")
+                            {
+                                continue
+                            }
+                            if let bytes = try? APIReply.jsonBytes(line.wireForm) {
+                                continuation.yield(bytes)
+                            }
+                        }
+                        continuation.finish()
+                    }
+                    continuation.onTermination = { _ in telling.cancel() }
                 }
             )
         )
@@ -115,6 +237,7 @@ private actor Walk {
     init(_ steps: [ImagePull.Step]) { rest = steps[...] }
 
     func next() -> ImagePull.Step? { rest.popFirst() }
+    var isAtEnd: Bool { rest.isEmpty }
 }
 
 extension AsyncStream where Element == [UInt8] {

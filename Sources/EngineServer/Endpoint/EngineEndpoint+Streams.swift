@@ -13,6 +13,7 @@ extension EngineEndpoint {
         _ request: APIRequest,
         _ view: EngineView
     ) async throws(EngineError) -> APIAnswer {
+        if let answer = try await singleStream(call, request, view) { return answer }
         let query = request.target.query
         switch call {
         case .serviceLogs(let name):
@@ -34,6 +35,7 @@ extension EngineEndpoint {
         case .statistics(let name): return try await statistics(of: name, query, view)
         case .wait(let name): return try await waited(for: name, query, view)
         case .pull: return try await pulled(request, view)
+        case .build: return try await built(request, view)
         }
     }
 
@@ -60,34 +62,29 @@ extension EngineEndpoint {
         )
     }
 
-    /// Figures of a container: once, or every second until it has ended.
     private func statistics(
         of name: String,
         _ query: QueryItems,
         _ view: EngineView
     ) async throws(EngineError) -> APIAnswer {
         let container = try await container(name, view)
-        let first = try APIReply.jsonBytes(container.statistics)
-        // It streams unless it is told not to.
-        guard query["stream"] == nil || query.flag("stream") else {
-            return .stream(
-                APIStream(contentType: APIReply.jsonType, pieces: AsyncStream(once: first))
-            )
-        }
         let id = container.id.description
-        return .stream(
-            APIStream(
-                contentType: APIReply.jsonType,
-                pieces: AsyncStream(
-                    unfolding: Repetition(first) {
-                        guard await pause.wait(.seconds(1)),
-                            let view = try? await roster.view(of: machine),
-                            let container = try? await self.container(id, view), container.isRunning
-                        else { return nil }
-                        return try? APIReply.jsonBytes(container.statistics)
-                    }.next
-                )
-            )
+        return try statistics(query, of: container) {
+            guard let view = try? await roster.view(of: machine) else { return nil }
+            return try? await self.container(id, view)
+        }
+    }
+
+    /// A piece that is at hand, then another one every second, until there is none.
+    func repeated(
+        _ first: [UInt8],
+        _ next: @escaping @Sendable () async -> [UInt8]?
+    ) -> AsyncStream<[UInt8]> {
+        AsyncStream(
+            unfolding: Repetition(first) {
+                guard await pause.wait(.seconds(1)) else { return nil }
+                return await next()
+            }.next
         )
     }
 
@@ -139,6 +136,7 @@ extension EngineEndpoint {
         _ request: APIRequest,
         _ view: EngineView
     ) async throws(EngineError) -> APIAnswer {
+        if let answer = try await singleExec(call, request, view) { return answer }
         switch call {
         case .create(let name):
             let container = try await container(name, view)
@@ -155,7 +153,7 @@ extension EngineEndpoint {
         case .resize(let id):
             _ = try await ledger.exec(id)
             return .reply(.empty())
-        case .inspect(let id): return .reply(try .json(Self.form(of: try await ledger.exec(id))))
+        case .inspect(let id): return .reply(try .json(try await ledger.exec(id).inspection))
         }
     }
 
@@ -172,16 +170,21 @@ extension EngineEndpoint {
         }
         let exec = try await ledger.start(id)
         let runner = ExecRunner(
-            session: session,
+            ground: ServiceContainerGround(
+                session: session,
+                ledger: ledger,
+                task: container.task.id,
+                container: container.id,
+                files: container.files
+            ),
             ledger: ledger,
             exec: exec,
-            shell: ContainerShell(
-                container.setting(
-                    image: await image(container.task.image),
-                    environment: exec.environment,
-                    user: exec.user,
-                    directory: exec.directory
-                )
+            setting: container.setting(
+                image: await image(container.task.image),
+                environment: exec.environment,
+                user: exec.user,
+                directory: exec.directory,
+                isTerminal: exec.isTerminal
             )
         )
         await publish("exec_start", exec, container)
@@ -209,25 +212,6 @@ extension EngineEndpoint {
         await feed.publish(
             container.event("\(action): \(words)", ["execID": exec.id], at: snapshot)
         )
-    }
-
-    private static func form(of exec: ExecRegistry.Exec) -> JSONValue {
-        [
-            "ID": .string(exec.id),
-            "Running": .bool(exec.isRunning),
-            "ExitCode": exec.exitCode.map { JSONValue($0) } ?? .null,
-            "ProcessConfig": [
-                "tty": .bool(exec.isTerminal),
-                "entrypoint": .string(exec.words.first ?? ""),
-                "arguments": JSONValue(Array(exec.words.dropFirst())),
-                "privileged": false,
-            ],
-            "OpenStdin": .bool(exec.wantsInput),
-            "OpenStderr": true, "OpenStdout": true, "CanRemove": false,
-            "ContainerID": .string(exec.container.description),
-            "DetachKeys": "",
-            "Pid": JSONValue(exec.isRunning ? 27 : 0),
-        ]
     }
 }
 

@@ -13,7 +13,7 @@ extension EngineEndpoint {
         _ view: EngineView
     ) async throws(EngineError) -> APIReply {
         switch call {
-        case .info: return try view.infoReply(identity, images: await images(view).count)
+        case .info: return try view.infoReply(identity)
         case .initialize: return try await initialized(try request.json(), view)
         case .join: return try await joined(try request.json(), view)
         case .leave: return try await left(request.target.query, view)

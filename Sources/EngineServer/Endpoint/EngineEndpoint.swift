@@ -1,5 +1,7 @@
 import ClusterSession
+import ContainerShell
 import EngineAPI
+import Machines
 import SwarmModel
 
 /// The engine of one machine: answers the Engine API's requests from a cluster session.
@@ -10,7 +12,7 @@ struct EngineEndpoint: Sendable {
     let ledger: ExecRegistry
     let identity: EngineIdentity
     /// The machine's host name; `nil` = a manager's engine that can help.
-    let machine: String?
+    var machine: String?
     var pause = Pause.real
 
     /// How long a call hangs that waits for a leader.
@@ -18,6 +20,16 @@ struct EngineEndpoint: Sendable {
 
     /// Answers one request.
     func answer(_ request: APIRequest) async -> APIAnswer {
+        // Whoever has this socket may ask for any of the machines: another skep does.
+        if let machine = request.machine, machine != self.machine {
+            guard await roster.names().contains(machine) else {
+                return .reply(.failure(.notFound("node", machine)))
+            }
+            var other = self
+            var request = request
+            (other.machine, request.machine) = (machine, nil)
+            return await other.answer(request)
+        }
         guard let route = Route(method: request.method, parts: request.target.parts) else {
             let refusal = Route.refusal(method: request.method, parts: request.target.parts)
             return .reply(.failure(refusal ?? .pageNotFound))
@@ -33,14 +45,19 @@ struct EngineEndpoint: Sendable {
         _ route: Route,
         _ request: APIRequest
     ) async throws(EngineError) -> APIAnswer {
+        if (session as? any ContainerFiles)?.hasRealReplicas == true {
+            try refuseSimulation(of: route)
+        }
         var view = try await roster.view(of: machine)
         view.form = request.target.form
+        if route.concernsMachine { await lookAtMachine(&view, route) }
         do throws(EngineError) {
             return try await answer(route, request, view)
         } catch  where error == .deadlineExceeded && view.readingRefusal == error {
             // Refused by this engine for want of a leader: the call hangs until there is one.
             view = try await viewWithLeader()
             view.form = request.target.form
+            if route.concernsMachine { await lookAtMachine(&view, route) }
             return try await answer(route, request, view)
         }
     }
@@ -125,21 +142,26 @@ struct EngineEndpoint: Sendable {
             return try await done(try view.updateConfig(name, request), 200, view)
         case .removeConfig(let name): return try await done(try view.removeConfig(name), 204, view)
         case .createNetwork:
+            if let reply = try await createdNetwork(request, view) { return reply }
             let outcome = try await perform(try view.createNetwork(request), view)
             return try .json(
                 ["Id": .string(outcome.createdID ?? ""), "Warning": ""] as JSONValue,
                 status: 201
             )
         case .removeNetwork(let name):
+            if let network = view.own.network(name) {
+                try await engine(view).change { engine, now throws(EngineError) in
+                    try engine.removeNetwork(network.id, at: now)
+                }
+                return .empty(204)
+            }
             return try await done(try view.removeNetwork(name), 204, view)
         case .pruneNetworks: return try await prunedNetworks(query, view)
-        case .removeVolume(let name):
-            guard let command = try view.removeVolume(name, query) else { return .empty(204) }
-            // A machine's volumes are its engine's alone, whoever manages the swarm.
-            _ = try await session.perform(command)
-            return .empty(204)
+        case .removeVolume(let name): return try await removedVolume(name, query, view)
         case .createVolume: return try await createdVolume(request, view)
         case .pruneVolumes: return try await prunedVolumes(request, view)
+        case .createPlugin, .enablePlugin, .disablePlugin, .setPlugin, .removePlugin:
+            return try await changedPlugin(call, request, view)
         }
     }
 
@@ -169,52 +191,5 @@ struct EngineEndpoint: Sendable {
         var body: JSONValue = ["ID": .string(outcome.createdID ?? "")]
         body = body.adding("Warnings", JSONValue(outcome.warnings))
         return try .json(body, status: 201)
-    }
-
-    private func prunedNetworks(
-        _ query: QueryItems,
-        _ view: EngineView
-    ) async throws(EngineError) -> APIReply {
-        var names: [String] = []
-        for network in try view.unusedNetworks(query)
-        where (try? await perform(.removeNetwork(network.id), view)) != nil {
-            names.append(network.name)
-        }
-        return try .json(
-            ["NetworksDeleted": names.isEmpty ? nil : JSONValue(names)] as JSONValue
-        )
-    }
-
-    private func createdVolume(
-        _ request: APIRequest,
-        _ view: EngineView
-    ) async throws(EngineError) -> APIReply {
-        let name = (0..<64).map { _ in String(UInt8.random(in: 0..<16), radix: 16) }.joined()
-        let outcome = try await session.perform(try view.createVolume(request, name: name))
-        var reply = try await roster.view(of: machine).volumeReply(outcome.createdID ?? "")
-        reply.status = 201
-        return reply
-    }
-
-    private func prunedVolumes(
-        _ request: APIRequest,
-        _ view: EngineView
-    ) async throws(EngineError) -> APIReply {
-        var names: [String] = []
-        let target = request.target
-        for volume in try view.unusedVolumes(target.query, version: target.version) {
-            let command = ClusterCommand.removeVolume(
-                name: volume.name,
-                node: volume.node,
-                force: false
-            )
-            guard (try? await session.perform(command)) != nil else { continue }
-            names.append(volume.name)
-        }
-        return try .json(
-            [
-                "VolumesDeleted": names.isEmpty ? nil : JSONValue(names), "SpaceReclaimed": 0,
-            ] as JSONValue
-        )
     }
 }

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import EngineAPI
+import Machines
 import SwarmModel
 
 /// Follows the cluster and tells what happens, to as many clients as want to hear it.
@@ -28,6 +29,22 @@ actor EngineEventFeed {
             last = snapshot
         }
         for (_, listener) in listeners { listener.finish() }
+    }
+
+    /// Tells what happens on machines beside the swarm.
+    func follow(_ source: any EngineSource) async {
+        for await (machine, event) in await source.machineEvents() {
+            publish(
+                EngineEvent(
+                    type: event.type,
+                    action: event.action,
+                    id: event.id,
+                    attributes: event.attributes,
+                    machine: machine,
+                    time: event.time
+                )
+            )
+        }
     }
 
     private static func isWanted(_ event: EngineEvent, _ filter: EventFilter) -> Bool {

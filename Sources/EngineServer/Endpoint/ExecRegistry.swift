@@ -1,9 +1,10 @@
 import Basics
+import ContainerShell
 import EngineAPI
 import SwarmModel
 
-/// What users did through this server and the cluster does not keep: commands that were run in
-/// containers, ended ones that were removed, and images that were pulled.
+/// What users did to the swarm's containers through this server and the cluster does not keep:
+/// commands that were run in them, and ended ones that were removed.
 actor ExecRegistry {
     /// A command that is to be run in a container, runs, or has run.
     struct Exec: Sendable {
@@ -28,19 +29,11 @@ actor ExecRegistry {
     private var order: [String] = []
     private var count: UInt64 = 0
 
-    private static let pullMaximum = 1_024
-    private var pulls: [String: [String]] = [:]
+    /// What commands have left in the files of containers, newest last.
+    private var files: [(container: ContainerID, tree: FileTree)] = []
+    private static let treesMaximum = 256
 
     func remove(_ container: ContainerID) { removed.insert(container) }
-
-    /// The images that were pulled onto a machine, oldest first.
-    func pulled(on machine: String) -> [String] { pulls[machine] ?? [] }
-
-    func notePull(of image: String, on machine: String) {
-        var images = pulled(on: machine).filter { $0 != image }
-        images.append(image)
-        pulls[machine] = images.suffix(Self.pullMaximum)
-    }
 
     /// Notes a command; the oldest ones are forgotten.
     func add(_ container: ContainerView, _ request: ExecRequest) -> Exec {
@@ -87,5 +80,31 @@ actor ExecRegistry {
     func end(_ id: String, code: Int32) {
         execs[id]?.isRunning = false
         execs[id]?.exitCode = code
+    }
+
+    // MARK: - Files
+
+    /// The files of a container as commands have left them.
+    func files(of container: ContainerID, _ first: FileTree) -> FileTree {
+        files.last { $0.container == container }?.tree ?? first
+    }
+
+    /// Lets a process go one step on, with the files of its container.
+    func step(
+        _ process: ShellProcess,
+        _ event: ShellProcess.Event,
+        in container: ContainerID,
+        _ first: FileTree,
+        now: WallTime
+    ) -> (process: ShellProcess, step: ShellProcess.Step) {
+        var process = process
+        var tree = first
+        if let index = files.lastIndex(where: { $0.container == container }) {
+            tree = files.remove(at: index).tree
+        }
+        let step = process.step(event, &tree, now: now)
+        files.append((container, tree))
+        if files.count > Self.treesMaximum { files.removeFirst() }
+        return (process, step)
     }
 }

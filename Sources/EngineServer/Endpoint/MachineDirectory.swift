@@ -111,10 +111,10 @@ package actor MachineDirectory {
         _ snapshot: ClusterSnapshot
     ) async -> (id: NodeID?, MachineStanding) {
         switch known[machine] {
-        case .outside: return (nil, .left)
         case .member(let id) where snapshot.store.node(id) != nil:
             return (id, await standing(of: id))
-        case .member, nil:
+        // The console may have let it join meanwhile.
+        case .member, .outside, nil:
             for node in snapshot.store.nodes where node.description.hostname == machine {
                 let standing = await standing(of: node.id)
                 if standing != .left { return (node.id, standing) }

@@ -11,6 +11,8 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
 
     /// A config or a secret is at most a megabyte.
     static let bodyMaximum = 8 * 1_048_576
+    /// Images and files of containers are larger.
+    static let filesMaximum = 128 * 1_048_576
     /// Parts of later requests that are kept while one is answered; then reading rests.
     private static let waitingMaximum = 64
     /// How much of an answer is copied for one client at a time.
@@ -116,8 +118,8 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
     private func take(_ part: HTTPServerRequestPart, _ context: ChannelHandlerContext) {
         switch (part, state) {
         case (.head(let head), .idle): begin(head, context)
-        case (.body(let buffer), .reading):
-            guard body.count + buffer.readableBytes <= Self.bodyMaximum else {
+        case (.body(let buffer), .reading(let head)):
+            guard body.count + buffer.readableBytes <= Self.bodyMaximum(of: head) else {
                 return refuse(.tooLarge, context)
             }
             body.append(contentsOf: buffer.readableBytesView)
@@ -131,7 +133,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
 
     private func begin(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
         let length = head.headers.first(name: "Content-Length").flatMap { Int($0) } ?? 0
-        if length > Self.bodyMaximum { return refuse(.tooLarge, context) }
+        if length > Self.bodyMaximum(of: head) { return refuse(.tooLarge, context) }
         let expected = head.headers.first(name: "Expect")?.lowercased()
         if let expected, expected != "100-continue" { return refuse(.expectsTooMuch, context) }
         state = .reading(head)
@@ -140,6 +142,14 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
             let go = HTTPResponseHead(version: .http1_1, status: .continue)
             context.writeAndFlush(wrapOutboundOut(.head(go)), promise: nil)
         }
+    }
+
+    /// How many bytes a request may have.
+    private static func bodyMaximum(of head: HTTPRequestHead) -> Int {
+        guard let target = try? APITarget(head.uri),
+            Route(method: head.method.rawValue, parts: target.parts)?.takesFiles == true
+        else { return bodyMaximum }
+        return filesMaximum
     }
 
     private func answer(
@@ -155,7 +165,8 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
                 target: try APITarget(head.uri),
                 body: body,
                 wantsUpgrade: head.headers.contains(name: "Upgrade"),
-                accepted: head.headers["Accept"]
+                accepted: head.headers["Accept"],
+                machine: head.headers.first(name: "Skep-Node")
             )
         } catch {
             return send(.reply(.failure(error)), to: head, wantsUpgrade: false, context)

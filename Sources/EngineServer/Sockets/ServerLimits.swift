@@ -21,15 +21,15 @@ package struct ServerLimits: Hashable, Sendable {
 }
 
 /// Counts the connections of a server.
-final class ConnectionCount: Sendable {
+package final class ConnectionCount: Sendable {
     private static let few = 8
     private let maximum: Int
     private let count = Mutex(0)
 
-    init(maximum: Int) { self.maximum = maximum }
+    package init(maximum: Int) { self.maximum = maximum }
 
     /// Takes one more in, unless there are as many as there may be.
-    func enter() -> Bool {
+    package func enter() -> Bool {
         count.withLock { count in
             guard count < maximum else { return false }
             count += 1
@@ -40,5 +40,5 @@ final class ConnectionCount: Sendable {
     /// Whether so few are connected that one may hold the others up for a moment.
     var isFew: Bool { count.withLock { $0 <= Self.few } }
 
-    func leave() { count.withLock { $0 -= 1 } }
+    package func leave() { count.withLock { $0 -= 1 } }
 }

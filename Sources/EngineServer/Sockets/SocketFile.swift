@@ -1,3 +1,7 @@
+package import NIOCore
+package import NIOPosix
+import Synchronization
+
 #if canImport(Glibc)
 import Glibc
 #elseif canImport(Musl)
@@ -10,12 +14,15 @@ import Darwin
 ///
 /// Beside the socket lies a lock file, by which a socket that a dead skep left behind is told from
 /// one of anybody else's.
-final class SocketFile: Sendable {
+package final class SocketFile: Sendable {
+    /// How many are being bound, and the mask for new files from before: the process has only one.
+    private static let binding = Mutex<(count: Int, mask: mode_t)>((0, 0))
+
     let path: String
     private let lock: Int32
 
     /// Takes the place; what stands there must be a socket that skep made.
-    init(_ path: String) throws(ListenError) {
+    package init(_ path: String) throws(ListenError) {
         self.path = path
         try Self.makeFolder(of: path)
         let lockPath = path + ".lock"
@@ -38,8 +45,34 @@ final class SocketFile: Sendable {
 
     deinit { close(lock) }
 
+    /// Listens there; the socket is not open to others even for a moment.
+    package func bind(_ bootstrap: ServerBootstrap) async throws -> any Channel {
+        Self.binding.withLock { binding in
+            // Folders that others make meanwhile must stay usable for their owner.
+            if binding.count == 0 { binding.mask = umask(0o077) }
+            binding.count += 1
+        }
+        defer {
+            Self.binding.withLock { binding in
+                binding.count -= 1
+                if binding.count == 0 { umask(binding.mask) }
+            }
+        }
+        let channel = try await bootstrap.bind(unixDomainSocketPath: path).get()
+        chmod(path, 0o600)
+        return channel
+    }
+
+    /// Whether a skep that is alive has its socket there.
+    package static func isInUse(_ path: String) -> Bool {
+        let lock = open(path + ".lock", O_RDONLY | O_CLOEXEC | O_NOFOLLOW)
+        guard lock >= 0 else { return false }
+        defer { close(lock) }
+        return flock(lock, LOCK_SH | LOCK_NB) != 0
+    }
+
     /// Takes the socket and the lock away.
-    func remove() {
+    package func remove() {
         unlink(path)
         unlink(path + ".lock")
     }

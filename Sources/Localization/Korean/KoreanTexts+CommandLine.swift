@@ -114,5 +114,19 @@ extension KoreanTexts {
             시그널
         z on the service shows how its tasks turn.
             서비스에서 z를 누르면 태스크가 바뀌는 과정이 보입니다.
+        the view of an address, such as services/web/logs or tasks?failed
+            services/web/logs나 tasks?failed 같은 주소의 화면
+        copies this view's address; skep attach --at VIEW opens it
+            이 화면의 주소를 복사, skep attach --at VIEW로 열기
+        this page has no address: only this console has it
+            이 화면은 이 콘솔에만 있어 주소가 없습니다
+        this view is %@; skep attach --at opens it
+            이 화면의 주소는 %@입니다. skep attach --at로 엽니다
+        there is no view %@: %@
+            %@{이라}는 화면은 없습니다: %@
+        %@ have no view %@
+            %@에는 %@ 화면이 없습니다
+        no such object: %@
+            %@{이라}는 객체가 없습니다
         """#
 }

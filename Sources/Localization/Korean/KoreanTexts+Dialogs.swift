@@ -54,7 +54,7 @@ extension KoreanTexts {
             답을 기다리는 질문: %@
         %@ without a node: Swarm tries once more after this, then only a forced update (r) helps
             노드가 없는 %@: 이번 변경 뒤 한 번만 더 배치를 시도하고, 그다음에는 강제 업데이트(r)가 필요합니다
-        %@: its waiting tasks go on waiting, only a forced update (r) places them
+        %@: waiting tasks go on waiting, only a forced update (r) places them
             %@: 대기 중인 태스크는 강제 업데이트(r)로만 배치됩니다
         type the name, then enter; esc cancels
             이름 입력 후 enter · esc 취소

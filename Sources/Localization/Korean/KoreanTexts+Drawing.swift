@@ -1,9 +1,11 @@
 extension KoreanTexts {
     static let drawing = #"""
+        LAST KNOWN:
+            마지막으로 알려진 상태:
         help
             도움말
         deck
-            덱
+            대시보드
         for %@
             (%@ 동안)
         skep
@@ -12,12 +14,16 @@ extension KoreanTexts {
             =
         LIVE
             =
+        LOCAL
+            =
         survives no loss
             장애 여유 없음
         survives %@
             %@까지 허용
         NO QUORUM
             쿼럼 없음
+        in no swarm yet
+            아직 스웜에 속하지 않음
         %@ · %@ reachable
             %@ · 연결 %@
         no leader

@@ -169,11 +169,11 @@ extension KoreanTexts {
         , %@ twice
             , 중복 %@
         Out of the leader's reach: %@
-            리더가 닿지 못하는 노드: %@
+            리더와 통신이 끊긴 노드: %@
         %@ not as they should be
             정상이 아닙니다: %@
         All machines reach each other
-            모든 머신이 서로 닿습니다
+            모든 머신이 서로 통신합니다
         what helps: h mends all links
             해결: h로 모든 링크 복구
         """#

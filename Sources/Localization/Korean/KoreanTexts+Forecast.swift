@@ -73,7 +73,7 @@ extension KoreanTexts {
         No task moves.
             이동하는 태스크가 없습니다.
         … and %@ more, %@ of them running in the end
-            … 외 %@개, 그중 %@개는 결국 실행됨
+            … 그 밖에 %@개, 그중 %@개 실행
         stops, not replaced
             중지, 교체되지 않음
         completes
@@ -99,11 +99,13 @@ extension KoreanTexts {
         ▲ no leader for %@: nothing can be changed
             ▲ %@ 동안 리더가 없어 변경할 수 없습니다
         %@ of %@, %@
-            %2$@ 중 %1$@, %3$@
+            %2$@ 중 %1$@개 연결, %3$@
         ▲ looked ahead %@ only: it is much work
             ▲ 계산이 많아 %@까지만 예측했습니다
         ▲ not at rest after %@
             ▲ %@ 뒤에도 안정되지 않음
+        all is begun after %@; a job ends by itself
+            %@ 뒤 모두 시작됨. 작업은 끝나면 스스로 종료됩니다
         all at rest after %@
             %@ 뒤 모두 안정
         after %@
@@ -132,6 +134,10 @@ extension KoreanTexts {
             노드 (추정)
         %@: %@ of %@ addresses are in use
             %@: 주소 %3$@개 중 %2$@개 사용 중
+        The job is complete: an update runs it anew
+            작업이 완료되었습니다. 업데이트하면 다시 실행합니다
+        %@ waits: %@
+            %@ 대기 중: %@
         %@ would take it: %@
             %@에 배치할 수 있습니다: %@
         filters: ready, CPU and memory, plugins, constraints, platform, ports, max
@@ -209,7 +215,7 @@ extension KoreanTexts {
         It works; fewer replicas run for up to %@: %@
             됩니다. 최대 %@ 동안 레플리카가 줄어듭니다: %@
         %@ on %@
-            %2$@: %1$@
+            %@(%@)
         what helps: make a node active (a in the table of nodes), or add one
             해결: 노드를 활성화(노드 표에서 a)하거나 추가
         what helps: smaller reservations (E on the service), or one more node

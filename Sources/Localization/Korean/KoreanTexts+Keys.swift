@@ -1,5 +1,7 @@
 extension KoreanTexts {
     static let keys = #"""
+        it is no task of the swarm: the docker command on its node is for that
+            스웜의 태스크가 아닙니다. 그 노드의 docker 명령을 쓰세요
         command
             명령
         Command line
@@ -78,18 +80,20 @@ extension KoreanTexts {
             로그
         the cluster does not answer: %@
             클러스터가 응답하지 않습니다: %@
+        there is no swarm yet: :docker swarm init begins one
+            아직 스웜이 없습니다. :docker swarm init 명령으로 시작합니다
         the managers have no quorum: changes cannot be made
             매니저 쿼럼이 없어 변경할 수 없습니다
         deck · services
-            덱 · 서비스
+            대시보드 · 서비스
         deck · nodes
-            덱 · 노드
+            대시보드 · 노드
         deck · replica map
-            덱 · 레플리카 맵
+            대시보드 · 레플리카 맵
         deck · events
-            덱 · 이벤트
+            대시보드 · 이벤트
         deck · logs
-            덱 · 로그
+            대시보드 · 로그
         raw JSON
             원본 JSON
         stack plan

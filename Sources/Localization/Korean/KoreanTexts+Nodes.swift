@@ -26,8 +26,8 @@ extension KoreanTexts {
             노드 %2$@ %1$@
         New tasks may come here again.
             새 태스크가 다시 배치될 수 있습니다.
-        Nothing moves back by itself: a force update spreads a service anew.
-            이동한 태스크는 저절로 돌아오지 않습니다. 강제 업데이트로 다시 고르게 배치합니다.
+        Nothing moves back by itself: rebalance moves the fewest tasks that level the nodes.
+            저절로 되돌아오지 않습니다. rebalance가 최소한의 태스크만 옮겨 노드를 고르게 합니다.
         Running tasks stay; no new ones come here (cordon).
             실행 중인 태스크는 그대로 두고 새 태스크는 받지 않습니다(cordon).
         Safe drain is skep's own: each replacement runs before its task stops.

@@ -16,6 +16,12 @@ extension KoreanTexts {
             새 버전 %@/%@
         , %@ at work
             , 작업 중 %@
+        , %@ without a node
+            , 노드 없음 %@
+        only a forced update (r) places it
+            강제 업데이트(r)로만 배치됨
+        a job has no rollout: these are its tasks
+            작업(job)에는 롤아웃이 없어 태스크를 보여 줍니다
         , batch %@ of %@
             , 묶음 %@/%@
         all are new; Swarm waits for a task that was lost, until the next update
@@ -30,8 +36,6 @@ extension KoreanTexts {
             %@개 실패, 집계 안 됨
         roll back
             롤백
-        the first
-            첫 번째
         the second
             두 번째
         the third
@@ -56,7 +60,7 @@ extension KoreanTexts {
             시작 중, 헬스 체크 전
         in watch
             관찰 중
-        in watch for %@ s more
+        watched %@ s more
             %@초 더 관찰
         kept, nothing to replace
             유지, 교체할 것 없음
@@ -88,6 +92,8 @@ extension KoreanTexts {
             정체
         at least
             최소
+        %@%@ failed, the first makes it %@
+            %@%@개 실패, 첫 번째 실패 시 %@
         %@%@ failed, %@ allowed, %@ makes it %@
             %@%@개 실패, %@개까지 허용, %@ 실패 시 %@
         ▲ %@ of %@ end again and again since: to Swarm that is no failure
@@ -96,6 +102,8 @@ extension KoreanTexts {
             노드 추가
         a rollback
             롤백
+        stop-first
+            stop-first로 변경
         a higher limit with stop-first
             한도를 높이고 stop-first로 변경
         a higher limit

@@ -58,6 +58,10 @@ extension KoreanTexts {
             노드가 사라졌습니다
         its networks give its replacement no address
             네트워크에 대체 태스크가 쓸 주소가 없습니다
+        waits for its own update
+            서비스의 업데이트가 끝나기를 기다리는 중
+        its own update is held
+            서비스의 업데이트가 보류되어 있습니다
         its own update is paused
             서비스의 업데이트가 멈춰 있습니다
         its replacement failed:

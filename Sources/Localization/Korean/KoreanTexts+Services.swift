@@ -30,8 +30,8 @@ extension KoreanTexts {
             이미 %@개입니다.
         %@ more
             %@개 추가
-        %@ are stopped
-            %@개 중지
+        %@ fewer
+            %@개 감소
         %@ → %@ replicas: %@
             레플리카 %@ → %@: %@
         no replica is left: the service answers nobody
@@ -64,6 +64,14 @@ extension KoreanTexts {
             이미 그렇게 설정되어 있습니다.
         Force update of service %@
             서비스 %@ 강제 업데이트
+        what runs of it now is stopped, done or not
+            지금 실행 중인 태스크는 끝나지 않았어도 중지됩니다
+        The job runs anew from the start: %@ in all, %@ at once.
+            작업을 처음부터 다시 실행합니다: 모두 %@번, 동시에 %@개.
+        The job runs anew from the start: once on each node.
+            작업을 처음부터 다시 실행합니다: 노드마다 한 번씩.
+        a job has no rollout; enter shows its tasks
+            작업(job)에는 롤아웃이 없습니다. enter로 태스크를 봅니다
         Every task is replaced, and placed anew; nothing else changes.
             모든 태스크를 교체하고 다시 배치합니다. 다른 것은 바뀌지 않습니다.
         The same spec is sent again: the update goes on with the slots that are left.
@@ -80,8 +88,8 @@ extension KoreanTexts {
             이전 스펙이 지금과 같습니다.
         It returns to:
             롤백할 내용:
-        that spec is a safe drain's own: it keeps tasks off a node, and undoes nothing else
-            그 스펙은 안전 드레인이 만든 것이라, 태스크가 한 노드를 피하게 할 뿐 다른 변경은 되돌리지 않습니다
+        that spec is a safe drain's own, or a rebalance's: going back to it undoes nothing
+            그 스펙은 안전 드레인이나 리밸런스가 남긴 것으로, 되돌려도 취소되는 변경이 없습니다
         One previous spec is kept: a second rollback goes forward again.
             이전 스펙은 하나만 보관하므로, 한 번 더 롤백하면 지금 스펙으로 돌아옵니다.
         Remove service %@
@@ -180,6 +188,8 @@ extension KoreanTexts {
             이전 서비스 스펙
         %@ service
             서비스 %@개
+        its tasks fail, and others take their places
+            태스크가 실패하고 다른 태스크로 교체됩니다
         its tasks end soon after they have begun; no update counts that as a failure
             태스크가 시작 직후 종료되기를 반복합니다. 업데이트는 이를 실패로 세지 않습니다
         resume

@@ -22,6 +22,16 @@ extension KoreanTexts {
             유일한 레플리카라 그때까지 서비스가 중단됩니다
         Remove %@ %@
             %@ %@ 제거
+        Update %@ %@
+            %@ %@ 업데이트
+        Roll back %@ %@
+            %@ %@ 롤백
+        Stop %@ %@
+            %@ %@ 중지
+        Signal %@ %@
+            %@ %@에 시그널 보내기
+        Rotate %@ %@
+            %@ %@ 교체
         it is in use by %@
             %@에서 사용 중입니다
         it is the routing mesh: published ports need it
@@ -76,9 +86,5 @@ extension KoreanTexts {
             쓰는 서비스
         no stack
             스택 없음
-        Elsewhere
-            다른 곳
-        Which nodes have pulled it only their engines can say.
-            이미지를 받은 노드는 각 노드의 엔진만 압니다.
         """#
 }

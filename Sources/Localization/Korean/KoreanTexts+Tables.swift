@@ -262,12 +262,10 @@ extension KoreanTexts {
             일치하는 항목이 없습니다. esc로 필터를 지웁니다
         nothing alive is in trouble; %@ shows finished tasks
             실행 중인 것에는 문제가 없습니다. %@{으로} 끝난 태스크를 봅니다
-        nothing is in trouble; %@ shows all rows
-            문제가 없습니다. %@{으로} 모든 행을 봅니다
+        nothing is in trouble; %@ shows all rows, %@ looks over the whole swarm
+            문제가 없습니다. %@{으로} 모든 행을 보고, %@{으로} 스웜 전체를 점검합니다
         all have finished; %@ shows them
             모두 끝났습니다. %@{으로} 봅니다
-        no nodes; :join worker adds a simulated one
-            노드가 없습니다. :join worker로 시뮬레이션 노드를 추가합니다
         no services; :deploy FILE NAME makes a stack
             서비스가 없습니다. :deploy FILE NAME으로 스택을 배포합니다
         no service refers to it

@@ -18,6 +18,14 @@ extension KoreanTexts {
             재시작 %@/%@회를 썼습니다. 서비스를 업데이트해야 새로 시작합니다
         its restart policy is none: nothing comes until the service is updated
             재시작 정책이 none이라 서비스를 업데이트해야 새로 시작합니다
+        its restarts are used up; the job fills its place when another task of it ends
+            재시작 횟수를 다 썼습니다. 작업의 다른 태스크가 끝나면 그 자리를 다시 채웁니다
+        no task of the swarm
+            스웜의 태스크가 아님
+        no task of the swarm; exit code %@
+            스웜의 태스크가 아님, 종료 코드 %@
+        no task of the swarm: docker run made it on this node
+            스웜의 태스크가 아니라 이 노드에서 docker run으로 만든 컨테이너입니다
         the service was changed since: Swarm places it no more, only a forced update (r) does
             그 뒤 서비스가 변경되어 스웜이 배치하지 않습니다. 강제 업데이트(r)가 필요합니다
         """#

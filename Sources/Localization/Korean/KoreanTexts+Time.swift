@@ -30,6 +30,8 @@ extension KoreanTexts {
             너무 오래전이라 볼 수만 있습니다
         only a simulated cluster has a clock to be set
             시뮬레이션 클러스터의 시계만 바꿀 수 있습니다
+        the replicas run for real: their time is the wall's
+            레플리카가 실제로 실행 중이라 시간을 바꿀 수 없습니다
         clock %@
             시계 %@
         pace

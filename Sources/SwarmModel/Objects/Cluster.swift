@@ -48,6 +48,10 @@ package struct ClusterSpec: Hashable, Sendable {
     package var certificateExpiry = Moment(nanoseconds: 7_776_000_000_000_000)
     package var defaultAddressPool = ["10.0.0.0/8"]
     package var subnetSize = 24
+    /// Whether the pool is told to who asks for the swarm: not if it was left empty when it began.
+    package var tellsAddressPool = false
+    /// The port for the traffic between containers.
+    package var dataPathPort: UInt32 = 4_789
     /// Whether a manager that starts again waits for the unlock key (LCK-1).
     package var locksManagers = false
     /// Where tasks log whose service names no driver; `nil` = as the engines have it (OBJ-21).
@@ -73,7 +77,7 @@ extension ClusterSpec: Codable {
     private enum CodingKeys: CodingKey {
         case name, labels, taskHistoryRetentionLimit, heartbeatPeriod, defaultAddressPool
         case subnetSize, locksManagers, taskLogDriver, certificateExpiry, raft
-        case certificateRotations
+        case certificateRotations, tellsAddressPool, dataPathPort
     }
 
     package init(from decoder: any Decoder) throws {
@@ -92,5 +96,9 @@ extension ClusterSpec: Codable {
         raft = try fields.decodeIfPresent(RaftSettings.self, forKey: .raft) ?? RaftSettings()
         certificateRotations =
             try fields.decodeIfPresent(UInt64.self, forKey: .certificateRotations) ?? 0
+        tellsAddressPool =
+            try fields.decodeIfPresent(Bool.self, forKey: .tellsAddressPool)
+            ?? (defaultAddressPool != ClusterSpec().defaultAddressPool)
+        dataPathPort = try fields.decodeIfPresent(UInt32.self, forKey: .dataPathPort) ?? 4_789
     }
 }

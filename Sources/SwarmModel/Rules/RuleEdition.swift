@@ -10,8 +10,10 @@ package enum RuleEdition: Int, Codable, Comparable, Sendable {
     /// They are compared as managers do, an empty block and none being two things; and branches of a
     /// spread are asked in another order each time.
     case second = 2
+    /// Containers carry their commands out, as far as the shell knows them.
+    case third = 3
 
-    package static let newest = second
+    package static let newest = third
 
     package static func < (lhs: Self, rhs: Self) -> Bool { lhs.rawValue < rhs.rawValue }
 }

@@ -43,8 +43,12 @@ package enum ClusterCommand: Hashable, Codable, Sendable {
     case stopContainer(TaskID, grace: Duration?)
     /// Sends the process of a task's container a signal, by name or number.
     case signalContainer(TaskID, signal: String)
+    /// What a command that was run in a task's container did to its files, as the shell saves it.
+    case changeFiles(TaskID, changes: [UInt8])
     /// A named volume of that node; nothing if it has one of that name.
     case createVolume(NewVolume)
+    /// What became of a replica that runs for real.
+    case reportReplica(ReplicaReport)
 
     /// Only the embedded cluster can do what follows: its nodes are simulated.
     case addNode(NewNode)
@@ -68,7 +72,7 @@ package enum ClusterCommand: Hashable, Codable, Sendable {
     package var isSimulationOnly: Bool {
         switch self {
         case .addNode, .joinSwarm, .leaveSwarm, .unlockSwarm, .forceNewCluster, .fault,
-            .sendRequests, .request:
+            .sendRequests, .request, .changeFiles, .reportReplica:
             true
         default: false
         }

@@ -13,4 +13,6 @@ package enum ObjectReference: Hashable, Comparable, Codable, Sendable {
     case stack(String)
     /// An image by its reference, as services name it.
     case image(String)
+    /// A container of a node that no swarm started.
+    case container(ContainerID, node: NodeID)
 }

@@ -1,7 +1,7 @@
 package import Basics
 
 /// Sixty-four hexadecimal digits that name a container.
-package struct ContainerID: Hashable, Sendable, LosslessStringConvertible {
+package struct ContainerID: Hashable, Comparable, Sendable, LosslessStringConvertible {
     // Four fields, since an array would be one more object for every task.
     private let first: UInt64
     private let second: UInt64
@@ -30,6 +30,11 @@ package struct ContainerID: Hashable, Sendable, LosslessStringConvertible {
             rest = rest.dropFirst(16)
         }
         self.init(words)
+    }
+
+    package static func < (lhs: Self, rhs: Self) -> Bool {
+        (lhs.first, lhs.second, lhs.third, lhs.fourth)
+            < (rhs.first, rhs.second, rhs.third, rhs.fourth)
     }
 
     private var words: [UInt64] { [first, second, third, fourth] }

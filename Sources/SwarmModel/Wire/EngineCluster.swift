@@ -7,6 +7,7 @@ package struct EngineCluster: Codable, Sendable {
     package let spec: EngineClusterSpec
     private let addressPool: [String]?
     private let subnetSize: Int?
+    private let dataPathPort: UInt32?
     private let tls: EngineTLSInfo?
 
     private enum CodingKeys: String, CodingKey {
@@ -24,16 +25,18 @@ package struct EngineCluster: Codable, Sendable {
         id = cluster.id
         meta = EngineMeta(cluster.meta, epoch: epoch)
         spec = EngineClusterSpec(cluster.spec)
-        let pool = cluster.spec.defaultAddressPool
-        addressPool = pool == ClusterSpec().defaultAddressPool ? nil : pool
+        addressPool = cluster.spec.tellsAddressPool ? cluster.spec.defaultAddressPool : nil
         subnetSize = cluster.spec.subnetSize
+        dataPathPort = cluster.spec.dataPathPort
     }
 
     /// The cluster, its times counted from `epoch`.
     package func cluster(epoch: WallTime) -> Cluster {
         var cluster = Cluster(id: id, spec: spec.merged(into: ClusterSpec()))
         cluster.spec.defaultAddressPool = addressPool ?? cluster.spec.defaultAddressPool
+        cluster.spec.tellsAddressPool = addressPool != nil
         cluster.spec.subnetSize = subnetSize ?? cluster.spec.subnetSize
+        cluster.spec.dataPathPort = dataPathPort ?? cluster.spec.dataPathPort
         cluster.meta = meta.meta(epoch: epoch)
         return cluster
     }
@@ -45,6 +48,7 @@ package struct EngineCluster: Codable, Sendable {
         spec = try fields.decode(EngineClusterSpec.self, forKey: .spec)
         addressPool = try fields.decodeIfPresent([String].self, forKey: .addressPool)
         subnetSize = try fields.decodeIfPresent(Int.self, forKey: .subnetSize)
+        dataPathPort = try fields.decodeIfPresent(UInt32.self, forKey: .dataPathPort)
         // Nobody asks whom another cluster's nodes trust.
         tls = nil
     }
@@ -58,7 +62,7 @@ package struct EngineCluster: Codable, Sendable {
         try fields.encode(false, forKey: .rootRotation)
         try fields.encode(addressPool, forKey: .addressPool)
         try fields.encodeIfPresent(subnetSize, forKey: .subnetSize)
-        try fields.encode(4789, forKey: .dataPathPort)
+        try fields.encode(dataPathPort ?? 4_789, forKey: .dataPathPort)
     }
 }
 

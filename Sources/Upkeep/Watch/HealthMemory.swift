@@ -148,7 +148,7 @@ extension HealthMemory.Trouble {
         case .node: "ready again"
         case .replicas: "all replicas run again"
         case .rollout: "its update goes on, or is through"
-        case .managers, .availability, .drain, .caution, nil: "well again"
+        case .managers, .availability, .drain, .rebalance, .caution, nil: "well again"
         }
     }
 
@@ -171,7 +171,7 @@ extension ClusterFinding {
         case .replicas: true
         case .quorum, .node: severity == .failure
         case .rollout: severity >= .warning
-        case .managers, .availability, .drain, .caution: false
+        case .managers, .availability, .drain, .rebalance, .caution: false
         }
     }
 }

@@ -1,3 +1,4 @@
+import Agents
 import Basics
 import ClusterSession
 import FoundationEssentials
@@ -23,7 +24,8 @@ extension ClusterOptions {
     func openHost(
         in folder: StateFolder,
         name: String,
-        age: Duration = .zero
+        age: Duration = .zero,
+        replicas: ReplicaSource = .simulation
     ) async throws -> ClusterHost {
         var configuration = HostConfiguration(
             storage: .folder(folder),
@@ -34,8 +36,14 @@ extension ClusterOptions {
         configuration.preloadsImages = true
         configuration.links = .ordinary
         configuration.clock = ClockState(speed: speed)
+        configuration.replicas = replicas
+        let isReal = replicas == .runtime
+        let system: any HostClock = isReal ? ContinuousHostClock() : SystemHostClock()
         do throws(HostingError) {
-            return try await ClusterHost.open(configuration, clock: ShiftedClock(age: age))
+            return try await ClusterHost.open(
+                configuration,
+                clock: ShiftedClock(system: system, age: age)
+            )
         } catch {
             throw Failure(error)
         }

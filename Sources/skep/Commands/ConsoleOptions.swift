@@ -47,6 +47,19 @@ struct ViewOptions: ParsableArguments {
 
     @Flag(name: .customLong("no-mouse"), help: "Leave the mouse to the terminal.")
     var leavesMouse = false
+
+    @Option(
+        name: .customLong("at"),
+        help: ArgumentHelp(
+            "Begin with a view, such as services/web/logs; :where tells a view's address.",
+            valueName: "view"
+        )
+    )
+    var address: String?
+
+    func validate() throws {
+        if isPlain, address != nil { throw ValidationError("--plain has no view to begin with") }
+    }
 }
 
 /// The options of every command that opens the console on a cluster of its own.
@@ -67,6 +80,9 @@ struct ConsoleOptions: ParsableArguments {
         }
         if serving.listen != nil || serving.folder != nil {
             throw ValidationError("--listen and --listen-all are about clusters of skep's own")
+        }
+        if serving.isPublishing {
+            throw ValidationError("--publish is about clusters of skep's own")
         }
     }
 }

@@ -63,7 +63,9 @@ struct ServeCommand: AsyncParsableCommand {
                 fresh: isEmpty && fresh ? names : []
             )
             served.announce()
+            let publishing = serving.isPublishing ? PublishedPorts(of: session) : nil
             await Termination.wait()
+            await publishing?.close()
             await served.server.stop()
         } catch {
             await session.close()
@@ -87,13 +89,15 @@ struct Serving {
     ///   - addresses: where the engine of `options.node` answers.
     ///   - options: whose engine that is, and where those of all nodes answer.
     ///   - fresh: machines that are in no swarm yet.
+    ///   - onlookers: one more socket; nobody is told of it who could do nothing there.
     /// - Returns: the server and its addresses.
     /// - Throws: a message for the user.
     static func start(
         _ session: any ClusterSession,
         at addresses: [ListenAddress],
         options: ServeOptions,
-        fresh: [String] = []
+        fresh: [String] = [],
+        onlookers: EngineServer.Listener? = nil
     ) async throws -> Serving {
         let roster = MachineDirectory(session: session, fresh: fresh)
         let machines = await roster.names()
@@ -108,6 +112,10 @@ struct Serving {
                 listeners.append(EngineServer.Listener(address, machine: name))
             }
         }
+        if var onlookers {
+            onlookers.machine = machine
+            listeners.append(onlookers)
+        }
         let server = EngineServer(
             session: session,
             roster: roster,
@@ -115,9 +123,10 @@ struct Serving {
             tls: options.tls
         )
         do throws(ListenError) {
+            let addresses = try await server.start(listeners)
             return Serving(
                 server: server,
-                addresses: try await server.start(listeners),
+                addresses: onlookers?.isReadOnly == true ? addresses.dropLast() : addresses,
                 isSecured: options.tls != nil
             )
         } catch {

@@ -35,6 +35,12 @@ struct ServeOptions: ParsableArguments {
     )
     var folder: String?
 
+    @Flag(
+        name: .customLong("publish"),
+        help: "Open the ports that services publish on this machine, too: http://localhost:PORT."
+    )
+    var isPublishing = false
+
     @Flag(help: "Serve TCP to clients only that prove who they are with a certificate.")
     var tlsverify = false
 

@@ -17,7 +17,7 @@ enum DemoFiles {
     /// Reads and merges some of the files.
     static func stack(of paths: [String]) throws(ComposeError) -> ComposeStack {
         let files = paths.map { path in
-            SourceFile(path: path, bytes: Array((texts[path] ?? "").utf8))
+            SourceFile(path: path, bytes: Array((StackTexts.all[path] ?? "").utf8))
         }
         // One of them is laid over another with `!override`.
         let input = ComposeInput(files: files, rules: .compose)
@@ -28,7 +28,7 @@ enum DemoFiles {
             for part in parts {
                 if part == ".." { _ = shortened.popLast() } else { shortened.append(part) }
             }
-            guard let text = texts[shortened.joined(separator: "/")] else {
+            guard let text = StackTexts.all[shortened.joined(separator: "/")] else {
                 throw UnreadableFile(reason: "\(path): not among the demo's files")
             }
             return Array(text.utf8)

@@ -3,6 +3,7 @@ import ClusterSession
 import Compose
 import Console
 import Hosting
+import LessonFile
 import StackDeployment
 import SwarmModel
 import SwarmStore
@@ -91,21 +92,10 @@ struct DemoScript: Sendable {
 struct ClusterSetup: Sendable {
     let session: any ClusterSession
 
-    /// Adds `node1` and so on; the first so many, or three (or fewer), are managers.
-    ///
-    /// The managers stand together in one data centre, the others in two more by turns.
+    /// Adds `node1` and so on, as `NewNode.row` has them.
     func addNodes(_ count: Int, managers: Int? = nil) async throws {
-        let managers = managers ?? (count >= 3 ? 3 : 1)
-        for number in 1...max(1, count) {
-            _ = try await session.perform(
-                .addNode(
-                    NewNode(
-                        hostname: "node\(number)",
-                        role: number <= managers ? .manager : .worker,
-                        zone: number <= managers ? "dc1" : "dc\(2 + (number - managers - 1) % 2)"
-                    )
-                )
-            )
+        for node in NewNode.row(of: count, managers: managers) {
+            _ = try await session.perform(.addNode(node))
         }
     }
 

@@ -35,8 +35,7 @@ struct DeployCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Have the nodes pull new images before any service is touched.",
             discussion: """
-                No manager can be asked for that, so each node on which a service may run gets a \
-                task with the image that ends before anything of it starts.
+                Where a node's engine is out of reach, a task has the node pull, and runs nothing.
                 """
         )
     )

@@ -60,7 +60,7 @@ struct ServiceWork: Sendable {
         _ services: [Service],
         replicas: [ServiceID: UInt64] = [:]
     ) async throws -> RolloutWatch {
-        let snapshot = try await session.snapshot(showing: services.map(\.id))
+        let snapshot = try await session.snapshot(showing: services.map(\.id), telling: progress)
         return RolloutWatch(
             services.compactMap { snapshot.store.service($0.id) }.map { service in
                 ServiceWatch(

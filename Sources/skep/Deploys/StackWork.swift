@@ -42,7 +42,11 @@ struct StackWork: Sendable {
         let before = await session.snapshot().store
         let note = StackRecord(of: request, message, in: before)
         let changed = try await carryOut(request)
-        let now = try await session.snapshot(showing: changed, without: request.pruned(in: before))
+        let now = try await session.snapshot(
+            showing: changed,
+            without: request.pruned(in: before),
+            telling: progress
+        )
         let services = request.serviceNames.compactMap { now.store.service(named: $0) }
         let watches = services.map { service in
             let isChanged = changed.contains(service.id)

@@ -21,6 +21,21 @@ struct SystemClusterOpener: ClusterOpener {
             switch words {
             case "local": return .success(try await openOwnCluster())
             case "demo": return .success(try await openDemo())
+            case _ where words.hasPrefix("lesson:"):
+                let parts = words.split(separator: ":").dropFirst().map(String.init)
+                guard let lesson = parts.first.flatMap({ run.library.lesson($0) }) else {
+                    throw EngineError(status: 404, message: "there is no lesson \(words)")
+                }
+                let step =
+                    parts.dropFirst().first.flatMap { Int($0) }
+                    ?? LessonProgress.nextStep(of: lesson)
+                var next = run
+                if run.door == nil {
+                    // At the addresses that were asked for, the first tab's cluster answers.
+                    next.options.serving.listen = nil
+                    next.options.serving.folder = nil
+                }
+                return .success(try await next.start(lesson, step: step, on: screen))
             case _ where words.hasPrefix("/") && ReplayCommand.isRecording(words):
                 return .success(await run.start(try ReplayCommand.session(at: words), on: screen))
             default:

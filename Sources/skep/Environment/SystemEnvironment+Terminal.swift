@@ -1,14 +1,20 @@
 import Basics
 import Cells
 import ClusterSession
+import Console
 import Curses
 import EngineClient
 import FoundationEssentials
+import Reach
 import SwarmModel
+import Synchronization
 
 // The terminal, handed to an editor or to a command in a container, and taken back.
 extension SystemEnvironment {
     func edit(_ text: String, named name: String) async -> Result<String, EngineError> {
+        guard let screen else {
+            return .failure(EngineError(status: 501, message: "there is no terminal for an editor"))
+        }
         guard let folder = PrivateFolder.make(for: "edit") else {
             return .failure(EngineError(status: 500, message: "no folder for the text"))
         }
@@ -37,19 +43,72 @@ extension SystemEnvironment {
     }
 
     func openTerminal(in task: TaskID, command: [String], end: String?) async -> EngineError? {
+        guard let screen else {
+            return EngineError(status: 501, message: "there is no terminal here")
+        }
+        // A shell that was left there is the one that is meant.
+        if end == nil, let left = shells.take(where: { $0.task == task && $0.command == command }) {
+            await look(at: left, isReturn: true)
+            return nil
+        }
         let size = screen.size
         let extent = TerminalExtent(columns: size.columns, rows: size.rows)
         do throws(EngineError) {
-            let terminal = try await containers.openTerminal(
-                in: task,
+            let container = try await engines.container(of: task)
+            let terminal = try await container.engine.openTerminal(
+                in: container.id,
                 command: command,
                 size: extent
             )
-            await screen.runOutside { TerminalRelay(to: terminal, size: extent).run(end: end) }
-            await terminal.close()
-            return nil
+            let shell = LeftShell(number: shells.number(), task: task, command: command)
+            let start = ContinuousClock.now
+            let kept = KeptTerminal(terminal) { [shells] in shells.forget(shell.number) }
+            await look(at: .init(shell: shell, terminal: kept), end: end)
+            guard end == nil, kept.hasEnded, .now - start < Self.blink else { return nil }
+            let code = try? await terminal.exitCode()
+            return code == 126 || code == 127 ? Self.noShell(command[0]) : nil
         } catch {
             return error
+        }
+    }
+
+    /// In so little time nobody has typed anything.
+    private static let blink = Duration.milliseconds(700)
+
+    private static func noShell(_ name: String) -> EngineError {
+        EngineError(
+            status: 409,
+            message: "there is no \(name) in this container: :exec TASK COMMAND starts what it has"
+        )
+    }
+
+    /// Goes back to a command that was left running.
+    func comeBack(toShell number: Int) async {
+        guard let left = shells.take(where: { $0.number == number }) else { return }
+        await look(at: left, isReturn: true)
+    }
+
+    /// Gives the terminal to a command until it ends, or is left.
+    private func look(
+        at entry: LeftShells.Entry,
+        isReturn: Bool = false,
+        end: String? = nil
+    ) async {
+        guard let screen else { return }
+        let size = screen.size
+        var relay = TerminalRelay(
+            shell: entry.terminal,
+            size: TerminalExtent(columns: size.columns, rows: size.rows)
+        )
+        relay.isReturn = isReturn
+        let outcome = Mutex(TerminalRelay.End.ended)
+        await screen.runOutside { [relay] in
+            let how = relay.run(end: end)
+            outcome.withLock { $0 = how }
+        }
+        switch outcome.withLock({ $0 }) {
+        case .left: shells.keep(entry)
+        case .ended: await entry.terminal.terminal.close()
         }
     }
 }

@@ -4,6 +4,7 @@ import Console
 import ConsoleLoop
 import Curses
 import FoundationEssentials
+import Reach
 import StackDeployment
 import SwarmModel
 import Synchronization
@@ -12,9 +13,16 @@ import Theming
 /// The machine that the console runs on: its themes, its files, and the stacks in them.
 final class SystemEnvironment: ConsoleEnvironment {
     let session: any ClusterSession
-    let screen: CursesScreen
-    /// The way into containers.
-    let containers: ContainerAccess
+    /// `nil` where nobody looks on.
+    let screen: CursesScreen?
+    /// What is done for a lesson.
+    let stage: LessonStage?
+    /// Lessons that are not the program's own.
+    private let library: LessonLibrary?
+    /// The way to nodes and into containers.
+    let engines: NodeEngines
+    /// What goes on in containers without a screen.
+    let shells = LeftShells()
     /// Stacks that were read for a plan and wait for the user's word.
     private let planned = Mutex<[OperationID: StackRequest]>([:])
     /// What deployments had made when they failed.
@@ -23,18 +31,35 @@ final class SystemEnvironment: ConsoleEnvironment {
     /// The theme in place, by the name or the path that it was asked for.
     private let worn: Mutex<String>
 
-    init(session: any ClusterSession, screen: CursesScreen, theme: String) {
+    init(
+        session: any ClusterSession,
+        screen: CursesScreen?,
+        theme: String,
+        stage: LessonStage? = nil,
+        library: LessonLibrary? = nil
+    ) {
+        self.library = library
+        self.stage = stage
         worn = Mutex(theme)
         self.session = session
         self.screen = screen
-        containers = ContainerAccess(session: session)
+        engines = .ofUser(session)
+    }
+
+    func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async {
+        if case .shell(let number) = call { return await comeBack(toShell: number) }
+        await engines.ask(call, report: report)
+    }
+
+    func lessons() async -> [LessonEntry] {
+        LessonProgress.entries(of: (library ?? .own).lessons)
     }
 
     var themeName: String { worn.withLock { $0 } }
 
     func useTheme(_ name: String) -> SafeText? {
         do throws(ThemeFailure) {
-            screen.use(theme: try ThemeLibrary.ofThisProgram.theme(named: name))
+            screen?.use(theme: try ThemeLibrary.ofThisProgram.theme(named: name))
             worn.withLock { $0 = name }
             return nil
         } catch {
@@ -65,7 +90,9 @@ final class SystemEnvironment: ConsoleEnvironment {
         made.withLock { $0.removeValue(forKey: operation) }
     }
 
-    func repaint() { screen.repaint() }
+    func browse(_ address: String) { Browser.show(address) }
+
+    func repaint() { screen?.repaint() }
 
     func endHints() { HintMemory.remember() }
 
@@ -82,7 +109,7 @@ final class SystemEnvironment: ConsoleEnvironment {
             }
         }
         let status = Mutex<Int32>(0)
-        await screen.runOutside { status.withLock { $0 = process.runOnTerminal() } }
+        await screen?.runOutside { status.withLock { $0 = process.runOnTerminal() } }
         return status.withLock { $0 }
     }
 }

@@ -13,13 +13,22 @@ import Hosting
 import ImageCatalogFile
 import Localization
 import RecordingFiles
+import Reach
 import SwarmModel
 import Theming
 
 /// One run of the console: a theme, a terminal, a cluster, and the loop that ties them together.
 struct ConsoleRun {
-    let options: ConsoleOptions
-    private let user = UserConfig.load()
+    var options: ConsoleOptions
+    let user = UserConfig.load()
+    /// Lessons that are not the program's own, which are read when somebody asks for them.
+    var otherLibrary: LessonLibrary?
+    /// The lessons that can be gone on to.
+    var library: LessonLibrary { otherLibrary ?? .own }
+    /// Where docker's commands find the lesson that is open; `nil` in a console without one.
+    var door: LessonDoor?
+    /// The class that this learner takes part in.
+    var seat: ClassSeat?
 
     init(options: ConsoleOptions) { self.options = options }
 
@@ -112,7 +121,7 @@ struct ConsoleRun {
 
     // MARK: - The screen
 
-    private func loadTheme(for context: String) throws -> Theme {
+    func loadTheme(for context: String) throws -> Theme {
         let name = options.view.theme ?? user.configuration.settings(for: context).theme ?? "dark"
         do throws(ThemeFailure) {
             return try ThemeLibrary.ofThisProgram.theme(named: name)
@@ -121,7 +130,7 @@ struct ConsoleRun {
         }
     }
 
-    private func openScreen(theme: Theme) throws -> CursesScreen {
+    func openScreen(theme: Theme) throws -> CursesScreen {
         do throws(ScreenError) {
             let screen = try CursesScreen.open(theme: theme)
             screen.use(mouse: !options.view.leavesMouse && user.configuration.usesMouse ?? true)
@@ -140,7 +149,7 @@ struct ConsoleRun {
             readOnly: options.view.isReadOnly || here.isReadOnly == true,
             themeNames: ThemeLibrary.ofThisProgram.names,
             themeName: options.view.theme ?? here.theme ?? "dark",
-            startScreen: own.start ?? "deck",
+            startScreen: options.view.address.map { "at \($0)" } ?? own.start ?? "deck",
             version: Skep.version
         )
         settings.aliases = own.aliases
@@ -155,7 +164,7 @@ struct ConsoleRun {
     }
 
     /// As the configuration says, else as the environment does.
-    private func language(of user: UserConfig) -> Language {
+    func language(of user: UserConfig) -> Language {
         user.configuration.language.flatMap { Language(rawValue: $0) }
             ?? .preferred(in: ProcessInfo.processInfo.environment)
     }
@@ -216,7 +225,7 @@ struct ConsoleRun {
     }
 
     /// Runs the console until the user leaves.
-    private func run(_ starts: [ConsoleStart], on screen: CursesScreen) async {
+    func run(_ starts: [ConsoleStart], on screen: CursesScreen) async {
         var starts = starts
         if !starts.isEmpty {
             starts[0].notes += user.notes
@@ -255,6 +264,7 @@ struct ConsoleRun {
         actions: [ExternalOperation] = [],
         demo: DemoScript? = nil,
         isForgotten: Bool = false,
+        stage: LessonStage? = nil,
         end: @escaping @Sendable () async -> Void = {}
     ) async -> ConsoleStart {
         let context = (await session.snapshot()).source.name
@@ -275,7 +285,9 @@ struct ConsoleRun {
         let environment = SystemEnvironment(
             session: session,
             screen: screen,
-            theme: first.themeName
+            theme: first.themeName,
+            stage: stage,
+            library: otherLibrary
         )
         let watch = ConfigWatch(environment: environment) {
             settings($0, context: context)
@@ -290,12 +302,28 @@ struct ConsoleRun {
             notes: notes
         ) {
             await end()
-            await environment.containers.stop()
+            await environment.shells.close()
+            await environment.engines.close()
             await session.close()
         }
+        let source = await session.snapshot().source
+        let isPublishing = options.serving.isPublishing && source.isEmbedded
         start.watch = { post in
             await withDiscardingTaskGroup { group in
+                if isPublishing {
+                    group.addTask {
+                        await environment.engines.sites.openAll { _, news in
+                            guard case .refused(let words) = news else { return }
+                            post(.notice(SafeText(sanitizing: words), .failure))
+                        }
+                    }
+                }
                 group.addTask { await watch.run(from: user, post: post) }
+                group.addTask {
+                    for await change in environment.shells.changes {
+                        post(.nodes(NodeCallID(number: 0), change))
+                    }
+                }
                 for action in actions { post(.asked(action)) }
                 guard let demo else { return }
                 group.addTask { for await action in demo.operations { post(.asked(action)) } }
@@ -354,22 +382,31 @@ extension ConsoleRun {
     private func announce(_ host: ClusterHost) async throws {
         let session = HostSession(host)
         let serving = try await serve(session)
+        let publishing = options.serving.isPublishing ? PublishedPorts(of: session) : nil
         let failure = await PlainRun(session: session).run()
+        await publishing?.close()
         await serving?.server.stop()
         await session.close()
         if let failure { throw failure }
     }
 
-    /// Serves the Engine API beside the console, if that was asked for.
-    private func serve(_ session: HostSession) async throws -> Serving? {
-        guard options.serving.listen != nil || options.serving.folder != nil else { return nil }
+    /// Serves the Engine API beside the console, if that was asked for or somebody looks on.
+    func serve(
+        _ session: HostSession,
+        fresh: [String] = [],
+        onlookers: EngineServer.Listener? = nil
+    ) async throws -> Serving? {
+        guard options.serving.listen != nil || options.serving.folder != nil || onlookers != nil
+        else { return nil }
         let address = try options.serving.listen.map {
             try ServeAddress.parse($0, isSecured: options.serving.tlsverify)
         }
         return try await Serving.start(
             session,
             at: address.map { [$0] } ?? [],
-            options: options.serving
+            options: options.serving,
+            fresh: fresh,
+            onlookers: onlookers
         )
     }
 }
@@ -385,7 +422,7 @@ struct Failure: Error, CustomStringConvertible {
 /// A clock on which a new cluster was begun some time ago, so that its first minutes can be
 /// skipped and its time is still the wall's.
 struct ShiftedClock: HostClock {
-    private let system = SystemHostClock()
+    var system: any HostClock = SystemHostClock()
     let age: Duration
 
     var now: Duration { system.now }

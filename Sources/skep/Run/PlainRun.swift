@@ -18,6 +18,10 @@ struct PlainRun {
                 await Termination.wait()
                 return nil
             }
+            group.addTask {
+                await StandardOutput.untilUnread()
+                return nil
+            }
             let failure = await group.next() ?? nil
             group.cancelAll()
             return failure

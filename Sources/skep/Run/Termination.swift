@@ -64,6 +64,18 @@ enum StandardOutput {
         return 0
     }
 
+    /// Waits until nobody reads any more, which who writes rarely would not learn for long.
+    static func untilUnread() async {
+        while !isUnread {
+            guard (try? await Task.sleep(for: .milliseconds(500))) != nil else { return }
+        }
+    }
+
+    private static var isUnread: Bool {
+        var output = pollfd(fd: STDOUT_FILENO, events: 0, revents: 0)
+        return poll(&output, 1, 0) > 0 && Int32(output.revents) & (POLLERR | POLLHUP) != 0
+    }
+
     /// Says on the other output what has gone wrong.
     static func complain(_ words: String) {
         let line = Array("skep: \(words)\n".utf8)

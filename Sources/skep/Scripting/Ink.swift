@@ -16,6 +16,7 @@ struct Ink {
 
 /// What an output leads to.
 struct OutputTerminal {
+    static var standardInput: OutputTerminal { OutputTerminal(STDIN_FILENO) }
     static var standardOutput: OutputTerminal { OutputTerminal(STDOUT_FILENO) }
     static var standardError: OutputTerminal { OutputTerminal(STDERR_FILENO) }
 

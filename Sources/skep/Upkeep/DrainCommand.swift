@@ -86,6 +86,9 @@ struct DrainCommand: AsyncParsableCommand {
             progress.warn("skep: \(node.displayName) is not drained, and everything is as it was:")
             for reason in reasons { progress.warn("  \(reason)") }
             return .failed
+        case .stalled(let words):
+            progress.warn("skep: \(node.displayName) is not drained, and nothing moves: \(words)")
+            return .timedOut
         case .failed(let reason):
             progress.warn("skep: \(node.displayName): \(reason)")
             return .failed

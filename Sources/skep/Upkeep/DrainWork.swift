@@ -11,6 +11,8 @@ struct DrainWork: Sendable {
         case drained
         /// It was put back, since some services could not move; why not.
         case restored([String])
+        /// Nothing has moved for too long; it stands as it is.
+        case stalled(String)
         case failed(String)
     }
 
@@ -19,6 +21,8 @@ struct DrainWork: Sendable {
     var parallelism: UInt64 = 1
     /// What may suffer.
     var accepted: Set<DrainRisk.Kind> = []
+    /// For how long nothing may move before it is given up; `nil` = for ever.
+    var patience: Duration?
 
     // MARK: - Beforehand
 
@@ -45,7 +49,7 @@ struct DrainWork: Sendable {
     func drainSafely(_ node: Node) async throws -> Outcome {
         let store = await nodes.session.snapshot().store
         var drain = NodeDrain(node, parallelism: parallelism, in: store)
-        try await follow(&drain) { drain in
+        let isOver = try await nodes.follow(&drain, patience: patience) { drain in
             guard drain.standing == .held else { return }
             let stuck = drain.services.compactMap(\.obstacle)
             if stuck.allSatisfy({ isAccepted($0) }) {
@@ -54,6 +58,7 @@ struct DrainWork: Sendable {
                 drain.cancel()
             }
         }
+        guard isOver else { return .stalled(drain.words) }
         switch drain.standing {
         case .drained:
             if drain.isLost { nodes.progress.warn("\(drain.name): \(drain.words)") }
@@ -77,52 +82,34 @@ struct DrainWork: Sendable {
         let store = await nodes.session.snapshot().store
         var drain = NodeDrain(node, parallelism: parallelism, in: store)
         drain.cancel()
-        try await follow(&drain) { _ in }
-    }
-
-    private func follow(
-        _ drain: inout NodeDrain,
-        decide: (inout NodeDrain) -> Void
-    ) async throws {
-        var refusal: String?
-        while !drain.isOver {
-            let snapshot = await nodes.session.snapshot()
-            if let lost = snapshot.lostContact {
-                nodes.progress.show("waiting for the cluster to answer: \(lost.reason)")
-                try await nodes.pause()
-                continue
-            }
-            for command in drain.step(snapshot.store, now: snapshot.now) {
-                let answer: Result<CommandOutcome, EngineError>
-                do throws(EngineError) {
-                    answer = .success(try await nodes.session.perform(command))
-                } catch {
-                    answer = .failure(error)
-                }
-                drain.receive(answer, now: await nodes.session.snapshot().now)
-            }
-            decide(&drain)
-            if let words = drain.refusal, words != refusal {
-                refusal = words
-                nodes.progress.note("\(drain.name): tried again, as it was refused: \(words)")
-            }
-            nodes.progress.show("\(drain.name): \(drain.words)")
-            if !drain.isOver { try await nodes.pause() }
-        }
+        try await nodes.follow(&drain)
     }
 
     // MARK: - As docker does
 
     /// Tells the cluster to drain a node: its tasks stop before their replacements run.
-    func drainPlainly(_ node: Node, waits: Bool) async throws {
+    ///
+    /// - Returns: whether it is empty, if that is waited for.
+    @discardableResult
+    func drainPlainly(_ node: Node, waits: Bool) async throws -> Bool {
         try await nodes.update(node.id) { $0.availability = .drain }
-        if waits { try await waitUntilEmpty(node) }
+        return waits ? try await waitUntilEmpty(node) : true
     }
 
     /// Waits until nothing runs any more on a node that was told to drain.
-    func waitUntilEmpty(_ node: Node) async throws {
+    ///
+    /// - Returns: whether it is empty; `false` if no task has stopped for too long.
+    @discardableResult
+    func waitUntilEmpty(_ node: Node) async throws -> Bool {
         var isDraining = false
+        var left = 0
+        var isStalled = false
+        var standstill = Standstill(patience)
         _ = try await nodes.wait { snapshot in
+            if standstill.isTooLong(at: "\(left)") {
+                isStalled = true
+                return true
+            }
             guard snapshot.lostContact == nil else { return false }
             guard let now = snapshot.store.node(node.id) else {
                 throw Failure("\(node.displayName) is gone")
@@ -135,10 +122,13 @@ struct DrainWork: Sendable {
                 return false
             }
             isDraining = true
-            let left = snapshot.runningTasks(on: node.id)
-            nodes.progress.show("\(node.displayName): \(left) tasks left to stop")
+            left = snapshot.runningTasks(on: node.id)
+            nodes.progress.show(
+                "\(node.displayName): \(left) \(left == 1 ? "task" : "tasks") left to stop"
+            )
             // Nobody can stop what a lost node runs.
             return left == 0 || now.status.state == .down
         }
+        return !isStalled
     }
 }

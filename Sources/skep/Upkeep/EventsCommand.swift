@@ -31,14 +31,28 @@ struct EventsCommand: AsyncParsableCommand {
         var run = ScriptRun(target: target, progress: progress, timeout: timeout)
         run.onlyReads = true
         try await run.run { session in
-            var feed = ClusterEventFeed()
-            _ = feed.read(await session.snapshot(), at: .current)
-            for await snapshot in await session.snapshots() {
-                for event in feed.read(snapshot, at: .current) {
-                    guard try print(event, form, progress) else { return .done }
-                }
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                defer { group.cancelAll() }
+                group.addTask { try await tell(session, form, progress) }
+                group.addTask { await StandardOutput.untilUnread() }
+                try await group.next()
             }
             return .done
+        }
+    }
+
+    /// Tells until nobody reads any more, or the cluster ends.
+    private func tell(
+        _ session: any ClusterSession,
+        _ form: AnswerForm,
+        _ progress: ProgressLine
+    ) async throws {
+        var feed = ClusterEventFeed()
+        _ = feed.read(await session.snapshot(), at: .current)
+        for await snapshot in await session.snapshots() {
+            for event in feed.read(snapshot, at: .current) {
+                guard try print(event, form, progress) else { return }
+            }
         }
     }
 

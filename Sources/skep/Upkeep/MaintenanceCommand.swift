@@ -24,7 +24,8 @@ struct MaintenanceCommand: AsyncParsableCommand {
 
               skep maintenance node1 node2 node3 -- ssh {} sudo reboot
 
-            Whatever goes wrong stops it before the next node; --resume goes on.
+            A connection that breaks (exit code 255) is a reboot if the node then restarts. Whatever \
+            goes wrong stops it before the next node; --resume goes on.
             """
     )
 
@@ -53,7 +54,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
     @Option(
         name: .customLong("node-timeout"),
         help: ArgumentHelp(
-            "How long a node may take to come back, and services to be whole (15m).",
+            "How long a node may take to come back, services to be whole, a drain to go on (15m).",
             valueName: "time"
         )
     )
@@ -62,7 +63,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
     @Option(
         name: .customLong("steady"),
         help: ArgumentHelp(
-            "How long a node must stay ready to count as back, unless it was seen to go (20s).",
+            "How long a node must stay ready to count as back, unless it was seen to go (30s).",
             valueName: "time"
         )
     )

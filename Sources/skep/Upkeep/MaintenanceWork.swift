@@ -10,13 +10,15 @@ import Upkeep
 struct MaintenanceWork {
     let nodes: NodeWork
     let record: StateRecord<MaintenancePlan>
-    /// How long a node may take to come back, and services to be whole.
+    /// How long a node may take to come back, services to be whole, and a drain to go on.
     let patience: Duration
     let steadiness: Duration
     private(set) var plan: MaintenancePlan
 
     /// How often in a row, half a second apart, all services must be seen to be whole.
     private static let quietLooks = 6
+    /// What ssh ends with when it cannot connect, and when the connection breaks: as it does at a reboot.
+    private static let brokenConnection: Int32 = 255
 
     init(
         _ plan: MaintenancePlan,
@@ -47,9 +49,10 @@ struct MaintenanceWork {
             let end = try await take(stop, of: node)
             guard end == .done else {
                 progress.warn("skep: \(plan.remainder)")
+                let isBroken = plan.current?.step == .broken
                 progress.warn(
-                    "skep maintenance --resume goes on there; --resume --skip-command takes the "
-                        + "command as done for \(stop.name)"
+                    "skep maintenance --resume goes on there"
+                        + (isBroken ? ", --resume --skip-command takes the command as done" : "")
                 )
                 return end
             }
@@ -72,9 +75,10 @@ struct MaintenanceWork {
         case .waiting, .draining:
             guard try await isReady(for: node) else { return .failed }
             try note(.draining)
-            guard try await drain(node) else { return .failed }
-            return try await runCommand(for: stop)
-        case .running, .broken: return try await runCommand(for: stop)
+            let end = try await drain(node)
+            guard end == .done else { return end }
+            return try await runCommand(for: stop, on: node)
+        case .running, .broken: return try await runCommand(for: stop, on: node)
         case .returning:
             guard try await comesBack(node) else { return .timedOut }
             let availability = stop.availability ?? .active
@@ -104,41 +108,74 @@ struct MaintenanceWork {
         return risks.isEmpty
     }
 
-    private func drain(_ node: Node) async throws -> Bool {
+    private func drain(_ node: Node) async throws -> CommandEnd {
         var work = DrainWork(nodes: nodes)
-        if node.spec.availability == .drain {
-            try await work.waitUntilEmpty(node)
-            return true
-        }
+        work.patience = patience
         work.accepted = Set(plan.manner.accepted.compactMap { DrainRisk.Kind(rawValue: $0) })
-        guard plan.manner.parallelism > 0 else {
-            try await work.drainPlainly(node, waits: true)
-            return true
-        }
         work.parallelism = plan.manner.parallelism
-        return try await DrainCommand.drain(node, work) == .done
+        if node.spec.availability != .drain, plan.manner.parallelism > 0 {
+            return try await DrainCommand.drain(node, work)
+        }
+        if try await work.drainPlainly(node, waits: true) { return .done }
+        progress.warn("skep: \(node.displayName): its last tasks do not stop")
+        return .timedOut
     }
 
-    private mutating func runCommand(for stop: MaintenancePlan.Stop) async throws -> CommandEnd {
+    private mutating func runCommand(
+        for stop: MaintenancePlan.Stop,
+        on node: Node
+    ) async throws -> CommandEnd {
         try note(.running)
         let words = plan.words(for: stop)
         progress.note("\(stop.name): \(words.joined(separator: " "))")
         progress.end()
-        let trouble: String
+        var trouble: String
+        let watch = watch(node)
+        defer { watch.cancel() }
         do {
             let command = ChildCommand(words: words, variables: ["SKEP_NODE": stop.name])
             let status = try await command.run()
-            if status == 0 {
+            watch.cancel()
+            trouble = "the command ended with \(status) for \(stop.name)"
+            var isDone = status == 0
+            if status == Self.brokenConnection {
+                progress.note("\(trouble), as ssh does at a reboot: seeing whether it restarts")
+                isDone = try await restarts(node, after: await watch.value)
+                trouble += ", which has not restarted"
+            }
+            if isDone {
                 try note(.returning)
                 return .done
             }
-            trouble = "the command ended with \(status) for \(stop.name)"
         } catch let failure as ChildCommand.Unstarted {
             trouble = failure.description
         }
         try note(.broken)
         progress.warn("skep: \(trouble)")
         return .failed
+    }
+
+    /// Looks at a node while its command runs: a connection may break long after it has gone.
+    private func watch(_ node: Node) -> Task<NodeReturn, Never> {
+        Task { [nodes, steadiness] in
+            var watch = NodeReturn(node.id, steadiness: steadiness)
+            while !Task.isCancelled {
+                let snapshot = await nodes.session.snapshot()
+                _ = watch.read(snapshot, at: snapshot.wallTime(of: snapshot.now))
+                try? await nodes.pause()
+            }
+            return watch
+        }
+    }
+
+    /// Whether a node goes, or has gone already: a machine ends its programs before it goes down.
+    private func restarts(_ node: Node, after watch: NodeReturn) async throws -> Bool {
+        var watch = watch
+        return try await nodes.wait(atMost: max(steadiness * 2, NodeReturn.usualSteadiness)) {
+            snapshot in
+            _ = watch.read(snapshot, at: snapshot.wallTime(of: snapshot.now))
+            return watch.hasRestarted
+        }
     }
 
     private func comesBack(_ node: Node) async throws -> Bool {
@@ -163,9 +200,12 @@ struct MaintenanceWork {
         // The managers need a moment to see what is missing on a node that has just come back.
         var looks = 0
         let isWhole = try await nodes.wait(atMost: patience) { snapshot in
-            let findings = ClusterFindings(snapshot, at: .current).all
-            missing = findings.filter { $0.kind == .replicas && !plan.lame.contains($0.id) }
-                .map { "\($0.name) \($0.words)" }
+            // One that takes its time to go down seems to be back until then.
+            let findings = ClusterFindings(snapshot, at: .current).all.filter {
+                $0.kind == .replicas && !plan.lame.contains($0.id)
+                    || $0.kind == .node && $0.id == stop.id
+            }
+            missing = findings.map { "\($0.name) \($0.words)" }
             if !missing.isEmpty {
                 progress.show("waiting for \(missing.joined(separator: "; "))")
             }
@@ -173,7 +213,7 @@ struct MaintenanceWork {
             return looks >= Self.quietLooks
         }
         if !isWhole {
-            progress.warn("skep: still short of replicas: \(missing.joined(separator: "; "))")
+            progress.warn("skep: not whole again: \(missing.joined(separator: "; "))")
         }
         return isWhole
     }

@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
+import EngineClient
 import SwarmModel
 import SwarmStore
 
@@ -122,6 +123,12 @@ struct RoleOptions: ParsableArguments {
         nodes.progress.show("\(name): becoming a \(role.rawValue)")
         _ = try await nodes.wait { snapshot in
             guard let now = snapshot.store.node(node.id) else { throw Failure("\(name) is gone") }
+            // The engine that is asked may be the node's own, which has nothing to tell any more.
+            if role == .worker,
+                snapshot.lostContact?.reason.hasPrefix(EngineSession.demotedWords) ?? false
+            {
+                return true
+            }
             if role == .manager { return now.manager?.reachability == .reachable }
             return now.role == .worker && now.manager == nil
         }

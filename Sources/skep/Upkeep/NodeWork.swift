@@ -63,9 +63,71 @@ struct NodeWork: Sendable {
         return true
     }
 
+    /// Carries out a deed of skep's own, one look at the cluster after the other.
+    ///
+    /// - Parameters:
+    ///   - work: the deed.
+    ///   - patience: for how long nothing may come of it; `nil` = for ever.
+    ///   - decide: what may change it after each look.
+    /// - Returns: whether it came to its end.
+    /// - Throws: that the task was canceled.
+    @discardableResult
+    func follow<Work: GradualWork>(
+        _ work: inout Work,
+        patience: Duration? = nil,
+        decide: (inout Work) -> Void = { _ in }
+    ) async throws -> Bool {
+        var refusal: String?
+        var standstill = Standstill(patience)
+        while !work.isOver {
+            if standstill.isTooLong(at: work.words) { return false }
+            let snapshot = await session.snapshot()
+            if let lost = snapshot.lostContact {
+                progress.show("waiting for the cluster to answer: \(lost.reason)")
+                try await pause()
+                continue
+            }
+            for command in work.step(snapshot.store, now: snapshot.now) {
+                let answer: Result<CommandOutcome, EngineError>
+                do throws(EngineError) {
+                    answer = .success(try await session.perform(command))
+                } catch {
+                    answer = .failure(error)
+                }
+                work.receive(answer, now: await session.snapshot().now)
+            }
+            decide(&work)
+            if let words = work.refusal, words != refusal {
+                refusal = words
+                progress.note("\(work.name): tried again, as it was refused: \(words)")
+            }
+            progress.show("\(work.name): \(work.words)")
+            if !work.isOver { try await pause() }
+        }
+        return true
+    }
+
     /// Half a second of the cluster's time, which may run faster than the wall's.
     func pause() async throws {
         let speed = await session.snapshot().clock.speed
         try await Task.sleep(for: .milliseconds(500) / max(1, min(speed, 50)))
+    }
+}
+
+/// How long something has been as far as it is.
+struct Standstill {
+    private let patience: Duration?
+    private var place = ""
+    private var since = ContinuousClock.now
+
+    /// - Parameter patience: how long it may stay there; `nil` = for ever.
+    init(_ patience: Duration?) { self.patience = patience }
+
+    /// - Parameter place: how far it is now.
+    /// - Returns: whether it has been there for longer than it may.
+    mutating func isTooLong(at place: String) -> Bool {
+        let now = ContinuousClock.now
+        if place != self.place { (self.place, since) = (place, now) }
+        return patience.map { now - since > $0 } ?? false
     }
 }

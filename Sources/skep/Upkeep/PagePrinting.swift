@@ -57,14 +57,6 @@ extension ClusterFinding.Severity {
         case .failure: .bad
         }
     }
-
-    var sign: String {
-        switch self {
-        case .note: "·"
-        case .warning: "▲"
-        case .failure: "✗"
-        }
-    }
 }
 
 extension ClusterFinding {
@@ -73,7 +65,7 @@ extension ClusterFinding {
         switch kind {
         case .contact, .quorum, .managers: "swarm"
         case .node, .availability, .drain: "node \(name)"
-        case .replicas, .rollout: "service \(name)"
+        case .replicas, .rollout, .rebalance: "service \(name)"
         case .caution: name.isEmpty ? "engine" : name
         }
     }

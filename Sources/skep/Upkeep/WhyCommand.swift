@@ -3,14 +3,18 @@ import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
+import Reach
 import SwarmModel
 
 /// `skep why`: what keeps a task waiting, or why it is where it is.
 struct WhyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "why",
-        abstract: "Say why a task waits or is where it is, or what a service lacks.",
+        abstract: "Say why a task died, waits or is where it is, or what a service lacks.",
         discussion: """
+            Of a task that has ended, or whose predecessor died, it tells the exit code and what it means, \
+            memory, health checks and the last lines, as the engine of its node has them.
+
             Of a service it explains the first task that waits, else where its next replica would go: \
             what every node says to it, filter by filter, as Swarm's scheduler asks.
             """
@@ -29,10 +33,16 @@ struct WhyCommand: AsyncParsableCommand {
             let question = try WhyQuestion(name, in: snapshot, at: .current)
             let findings = ClusterFindings(snapshot, at: .current).about(question.service)
             let report = try await session.placement(of: question.question)
+            var postMortem: PostMortem?
+            if let task = question.deceased {
+                let engines = NodeEngines.ofUser(session)
+                postMortem = await engines.postMortem(of: task)
+                await engines.close()
+            }
             let printing = PagePrinting(output: output, progress: progress)
             try printing.print(
-                question.page(report, findings: findings, width: printing.width),
-                or: Self.answer(report, question, findings)
+                question.page(report, postMortem, findings: findings, width: printing.width),
+                or: Self.answer(report, question, findings, end: question.end(postMortem))
             )
             return .done
         }
@@ -41,7 +51,8 @@ struct WhyCommand: AsyncParsableCommand {
     private static func answer(
         _ report: PlacementReport,
         _ question: WhyQuestion,
-        _ findings: [ClusterFinding]
+        _ findings: [ClusterFinding],
+        end: JSONValue
     ) -> Answer {
         var answer = Answer(schema: "skep.why/1", list: "Nodes", titles: [])
         var task = JSONValue.null
@@ -50,6 +61,7 @@ struct WhyCommand: AsyncParsableCommand {
             .init(key: "ServiceID", value: .string(report.service.description)),
             .init(key: "TaskID", value: task),
             .init(key: "Node", value: report.node.map { .string(question.name(of: $0)) } ?? .null),
+            .init(key: "End", value: end),
             .init(key: "Findings", value: .array(findings.map(\.json))),
             .init(key: "IsEstimate", value: .bool(report.isEstimate)),
         ]

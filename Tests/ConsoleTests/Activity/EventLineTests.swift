@@ -35,4 +35,27 @@ struct EventLineTests {
         let again = lines.read(demo.builder.snapshot, at: demo.builder.wall).map(\.string)
         #expect(again.first?.hasSuffix("it answers again") == true)
     }
+
+    @Test func `tasks that end again and again are told once, and so is the end of that`() throws {
+        var live = try LiveCluster()
+        var lines = EventLines()
+        var told: [String] = []
+        func listen(_ live: inout LiveCluster, for seconds: Int) throws {
+            for _ in 0..<seconds {
+                live.run(.seconds(1))
+                let model = live.driver.model
+                let snapshot = try #require(model.cluster?.snapshot)
+                told += lines.read(snapshot, at: model.now).map(\.string)
+            }
+        }
+        try listen(&live, for: 1)
+        try live.create("web", replicas: 2, image: "myapp:crash")
+        try listen(&live, for: 120)
+        #expect(told.count { $0.contains("web: its tasks end again and again") } == 1)
+        #expect(told.count { $0.contains("failed on") } < 6)
+        try live.update("web") { $0.task.container.image = "myapp:v2" }
+        try listen(&live, for: 120)
+        let end = "web: its tasks do not end again and again any more"
+        #expect(told.count { $0.contains(end) } == 1, "\(told)")
+    }
 }

@@ -16,6 +16,7 @@ struct CommandLineTests {
             ("scale shop_web 8", .scale(demo.web)), ("scale shop_web=8", .scale(demo.web)),
             ("image shop_web x:2", .image(demo.web)), ("env shop_web A=1", .environment(demo.web)),
             ("update shop_web", .forceUpdate(demo.web)), ("rollback shop_web", .rollback(demo.web)),
+            ("restart shop_web", .forceUpdate(demo.web)),
             ("resume shop_web", .resumeUpdate(demo.web)),
             ("rm service shop_web", .removeService(demo.web)),
             ("drain node4", .availability(demo.nodes[3], .drain)),
@@ -39,6 +40,29 @@ struct CommandLineTests {
             #expect(driver.dialog?.origin.string == ":" + line)
             #expect(driver.takeEffects() == [], "\(line)")
         }
+    }
+
+    @Test func `after a refused line a colon begins the next one, and all else mends it`() {
+        var driver = ConsoleDriver(demo.builder)
+        driver.type(":scale nobody 4<enter>")
+        #expect(driver.text.contains("service nobody not found"))
+        driver.type(":nodes<enter>")
+        #expect(driver.model.table?.kind == .nodes)
+        driver.type(":scale shop_web 4x<enter><left>:")
+        #expect(driver.text.contains(":scale shop_web 4:x"))
+    }
+
+    @Test(arguments: [
+        ("service", "shop_web"), ("stack", "shop"), ("node", "node4"), ("task", "shop_web.1"),
+    ])
+    func `an object is described by its name alone`(kind: String, name: String) {
+        var long = ConsoleDriver(demo.builder)
+        long.command("describe \(kind) \(name)")
+        var short = ConsoleDriver(demo.builder)
+        short.command("describe \(name)")
+        #expect(short.text == long.text)
+        short.command("describe nobody")
+        #expect(short.text.contains("no such object: nobody"))
     }
 
     @Test func `simulated commands are carried out`() {
@@ -113,7 +137,7 @@ struct CommandLineTests {
     @Test func `errors are localized in place and the line stays`() {
         let cases = [
             ("fly", "there is no command fly; ^a lists all"),
-            ("re", "re may be resume, requests, request, refresh, redraw"),
+            ("re", "re may be resume, requests, request, rebalance, reach, refresh, redraw"),
             ("scale", "usage: scale SERVICE N"), ("scale nope 3", "service nope not found"),
             ("scale shop 3", "service shop is ambiguous (4 matches found)"),
             ("scale shop_web many", "many is no number of replicas"),

@@ -9,6 +9,7 @@ struct CompletionTests {
     @Test(arguments: [
         ("tasks node", "node1"), ("tasks shop_w", "shop_web"), ("logs node", "node1"),
         ("describe node n", "node1"), ("describe config shop", "shop_nginx"),
+        ("describe shop_w", "shop_web"),
         ("edit node n", "node1"), ("edit service w", "worker"),
         ("rm secret s", "shop_password"), ("rotate secret s", "shop_password"),
         ("rotate config s", "shop_nginx"), ("volumes n", "node1"),

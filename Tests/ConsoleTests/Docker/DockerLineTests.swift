@@ -66,6 +66,7 @@ struct DockerLineTests {
         driver.send(.dockerAsks(Self.id, .changes(try Self.plan(line, in: driver))))
         #expect(driver.text.contains("Create service new"))
         #expect(driver.text.contains("replicas: 2"))
+        #expect(driver.koreanGrid().text.contains("서비스 new 생성"))
         _ = driver.takeEffects()
         driver.type("<enter>")
         #expect(driver.takeEffects().contains(.answerDocker(Self.id, agreed: [0])))

@@ -231,6 +231,16 @@ struct ClusterBuilder {
         store.remove(id)
     }
 
+    mutating func removeNode(_ id: NodeID) {
+        write(ago: .zero)
+        store.remove(id)
+    }
+
+    mutating func put(_ network: Network) {
+        write(ago: .zero)
+        store.put(network)
+    }
+
     mutating func pass(_ time: Duration) { now = now + time }
 
     @discardableResult

@@ -10,7 +10,7 @@ import Testing
 
 /// Types keys at a console and collects what it wants done.
 struct ConsoleDriver {
-    private(set) var model: ConsoleModel
+    var model: ConsoleModel
     private(set) var effects: [ConsoleEffect] = []
     /// The same console in Korean: whatever a test walks through has to have Korean words.
     private(set) var twin: ConsoleModel
@@ -64,7 +64,7 @@ struct ConsoleDriver {
         defer { effects = [] }
         return effects.filter {
             switch $0 {
-            case .openLogs, .closeLogs: false
+            case .openLogs, .closeLogs, .askNodes(.storage(.list), _): false
             default: true
             }
         }

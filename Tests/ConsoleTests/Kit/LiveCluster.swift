@@ -13,10 +13,14 @@ import Testing
 /// A cluster that lives, with a console at it: what a screen says is what the rules make of it.
 struct LiveCluster {
     private(set) var world: World
-    private(set) var driver: ConsoleDriver
+    var driver: ConsoleDriver
     private var requests: RequestID = 0
     /// What a user who looks elsewhere was told.
     private(set) var notices: [SafeText] = []
+    /// What a lesson wanted done.
+    private(set) var wishes: [LessonWish] = []
+    /// What was wanted of the tabs.
+    private(set) var tabRequests: [TabRequest] = []
 
     /// A swarm of that many machines, node1 and so on, settled for a minute.
     init(
@@ -100,6 +104,11 @@ struct LiveCluster {
         serve()
     }
 
+    mutating func send(_ message: ConsoleMessage) {
+        driver.send(message)
+        serve()
+    }
+
     mutating func type(_ keys: String) {
         driver.type(keys)
         serve()
@@ -129,6 +138,8 @@ struct LiveCluster {
                     driver.send(.placement(question, .failure(error)))
                 }
             case .notify(let words): notices.append(words)
+            case .lesson(let wish): wishes.append(wish)
+            case .tab(let request): tabRequests.append(request)
             default: break
             }
         }

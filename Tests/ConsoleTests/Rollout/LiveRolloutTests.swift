@@ -71,6 +71,61 @@ struct LiveRolloutTests {
         #expect(live.words.contains("✗ update stands 0/5"))
     }
 
+    @Test(arguments: ["a rollback", "stop-first"])
+    func `a global service's update stands for a port that the old task holds`(
+        way: String
+    ) throws {
+        var live = try LiveCluster()
+        try live.create("web", replicas: nil) {
+            $0.endpoint = EndpointSpec(ports: [
+                PortConfig(targetPort: 80, publishedPort: 9002, publishMode: .host)
+            ])
+            $0.update = UpdateConfig(order: .startFirst)
+        }
+        live.run(.seconds(20))
+        try live.update("web") { $0.task.container.image = "plain:2.0" }
+        live.run(.seconds(20))
+        live.command("services")
+        #expect(live.words.contains("✗ update stands 0/5"))
+        live.command("why web")
+        #expect(live.words.contains("waits: host-mode port already in use"))
+        live.command("rollout web")
+        #expect(live.words.contains("update STANDS"))
+        #expect(live.words.contains("what helps: a rollback, stop-first"))
+        if way == "a rollback" {
+            let service = try live.service("web")
+            try live.perform(.rollbackService(service.id, version: service.meta.version))
+        } else {
+            try live.update("web") { $0.update?.order = .stopFirst }
+        }
+        live.run(.seconds(90))
+        #expect(live.words.contains("5/5 new"))
+    }
+
+    @Test func `a forecast says why an update stops that leaves the old tasks alone`() throws {
+        var live = try LiveCluster()
+        try live.create("web", replicas: 2) { $0.update = UpdateConfig(order: .startFirst) }
+        live.run(.seconds(20))
+        live.command("image web myapp:crash")
+        #expect(live.words.contains("✗ fails again and again: task: non-zero exit"))
+        #expect(!live.words.contains("No task moves"))
+    }
+
+    @Test func `tasks that wait are not at work where no update is`() throws {
+        var live = try LiveCluster()
+        try live.create("a", replicas: 2) {
+            $0.task.placement.constraints = ["node.labels.for==a"]
+        }
+        live.run(.seconds(10))
+        try live.update("a") { $0.mode = .replicated(replicas: 3) }
+        live.run(.seconds(10))
+        live.command("rollout a")
+        #expect(live.words.contains("no update so far"))
+        #expect(live.words.contains("0/3 new, 3 without a node"))
+        #expect(live.words.contains("only a forced update (r)"))
+        #expect(!live.words.contains("at work"))
+    }
+
     @Test(arguments: ["a rollback", "one more node", "a higher limit with stop-first"])
     func `what is said to help does`(way: String) throws {
         var live = try standing()

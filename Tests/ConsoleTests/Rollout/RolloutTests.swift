@@ -197,7 +197,7 @@ struct RolloutTests {
         for slot in 3...4 { run(&demo, slot: slot) }
         driver.show(demo.builder)
         #expect(driver.text.contains("4/6 new"))
-        #expect(driver.text.contains("in watch for 5.0 s more"))
+        #expect(driver.text.contains("watched 5.0 s more"))
         for slot in 5...6 {
             demo.builder.task(
                 demo.web,

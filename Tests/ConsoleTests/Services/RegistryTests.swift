@@ -23,7 +23,9 @@ struct RegistryTests {
 
     /// What an engine is told beside the only command.
     private func options(_ driver: inout ConsoleDriver) -> RequestOptions? {
-        let effects = driver.takeEffects()
+        let effects = driver.takeEffects().filter {
+            if case .stopAsking = $0 { false } else { true }
+        }
         guard effects.count == 1 else { return nil }
         return switch effects[0] {
         case .perform: RequestOptions()

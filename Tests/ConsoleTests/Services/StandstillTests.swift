@@ -40,7 +40,7 @@ struct StandstillTests {
         live.type("<enter>")
         live.run(.seconds(20))
         live.command("activate node5")
-        #expect(live.words.contains("a: its waiting tasks go on waiting"))
+        #expect(live.words.contains("a: waiting tasks go on waiting"))
         live.type("<enter>")
         live.run(.seconds(30))
         live.command("services")
@@ -69,8 +69,49 @@ struct StandstillTests {
         live.command("why app")
         #expect(live.words.contains("3 of 3 restarts used: nothing comes until the service is"))
         #expect(!live.words.contains("would take it"))
-        live.command("rollout app")
+        if mode == nil { live.command("rollout app") }
         #expect(!live.words.contains("waits for its turn"))
+    }
+
+    @Test func `boxes speak of waiting tasks only where the change is about them`() throws {
+        var live = try LiveCluster()
+        for name in ["a", "b"] {
+            try live.create(name, replicas: 2) {
+                $0.task.placement.constraints = ["node.labels.for==\(name)"]
+            }
+            live.run(.seconds(10))
+            // Both are of an earlier spec now.
+            try live.update(name) { $0.mode = .replicated(replicas: 3) }
+        }
+        live.run(.seconds(10))
+        live.command("label node4 for=a")
+        #expect(live.words.contains("▲ a: waiting tasks go on waiting"))
+        live.type("<esc>")
+        live.command("rm service a")
+        #expect(!live.words.contains("go on waiting"))
+        live.type("<esc>")
+        live.command("why a.1")
+        #expect(live.words.contains("No node takes it"))
+        #expect(live.words.contains("only a forced update (r) does"))
+    }
+
+    @Test func `NSN-3 who is sent away by a change is not said to wait after it`() throws {
+        var live = try LiveCluster()
+        try live.create("a", replicas: 4) {
+            $0.task.placement.constraints = ["node.hostname==node5"]
+            $0.task.placement.maxReplicas = 2
+        }
+        live.run(.seconds(20))
+        live.command("scale a 3")
+        #expect(live.words.contains("1 task without a node"))
+        live.type("<esc>")
+        live.command("scale a 2")
+        #expect(live.words.contains("4 → 2 replicas: 2 fewer"))
+        #expect(!live.words.contains("without a node"))
+        live.type("<enter>")
+        live.run(.seconds(20))
+        live.command("services")
+        #expect(live.words.contains("2/2"))
     }
 
     @Test func `a service that has done its work is complete, and in no trouble`() throws {

@@ -178,7 +178,7 @@ struct KoreanTests {
 
     @Test func `no entry is left that nothing says`() throws {
         var used: Set<String> = []
-        for target in ["Console", "ConsoleLoop", "StackDeployment", "skep"] {
+        for target in ["Console", "ConsoleLoop", "Lessons", "Reach", "StackDeployment", "skep"] {
             let folder = Golden.root.appending(path: "Sources/\(target)")
             let walk = FileManager.default.enumerator(at: folder, includingPropertiesForKeys: nil)
             for case let file as URL in try #require(walk) where file.pathExtension == "swift" {

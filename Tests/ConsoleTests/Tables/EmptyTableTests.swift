@@ -14,12 +14,14 @@ struct EmptyTableTests {
     }
 
     @Test(arguments: [
-        ("services", ":deploy FILE NAME"), ("nodes", ":join worker"), ("secrets", ":create secret"),
+        ("services", ":deploy FILE NAME"), ("secrets", ":create secret"),
         ("images", "services name them"), ("volumes", "mounts one"),
         ("tasks", "services make them"),
     ])
     func `an empty table says what to do next`(command: String, words: String) {
-        #expect(driver(command, ClusterBuilder()).text.contains(words))
+        var builder = ClusterBuilder()
+        builder.node("n1", role: .manager, leader: true)
+        #expect(driver(command, builder).text.contains(words))
     }
 
     @Test
@@ -51,6 +53,16 @@ struct EmptyTableTests {
         #expect(driver.model.table?.count == 2, "\(driver.text)")
     }
 
+    @Test func `a machine in no swarm has lost no quorum`() {
+        var driver = ConsoleDriver(ClusterBuilder())
+        driver.command("services")
+        #expect(driver.text.contains("in no swarm yet"))
+        #expect(driver.text.contains(":docker swarm init begins one"))
+        #expect(!driver.text.contains("NO QUORUM"))
+        driver.command("scale web 3")
+        #expect(driver.text.contains("there is no swarm yet"))
+    }
+
     @Test func `a table without trouble says how to see all, by the key there is`() {
         var settings = ConsoleSettings()
         settings.keymap = Keymap(overrides: ["faulty": [.character("T")]])
@@ -59,6 +71,6 @@ struct EmptyTableTests {
         var driver = ConsoleDriver(builder, settings: settings)
         driver.command("nodes")
         driver.type("T")
-        #expect(driver.text.contains("nothing is in trouble; T shows all rows"))
+        #expect(driver.text.contains("nothing is in trouble; T shows all rows, F12 looks over"))
     }
 }

@@ -7,6 +7,9 @@ import Testing
 
 /// Tables that have more columns than there is room for.
 struct WideTableTests {
+    /// All but those of use, which nodes are asked for.
+    private static let usual = TableKind.nodes.columns.filter { !$0.id.isUsage }
+
     /// The words of the heading, and whether a sign on the frame says that there is more.
     func heading(_ driver: ConsoleDriver) -> (words: [String], left: Bool, right: Bool) {
         let rows = driver.text.split(separator: "\n").map(String.init)
@@ -46,19 +49,19 @@ struct WideTableTests {
         var seen = Set(heading(driver).words)
         #expect(!heading(driver).left && heading(driver).right)
         #expect(!seen.contains("ENGINE"))
-        for _ in 0..<TableKind.nodes.columns.count {
+        for _ in 0..<Self.usual.count {
             driver.type("<right>")
             let now = heading(driver)
             #expect(now.words.first == "NAME")
             #expect(now.left)
             seen.formUnion(now.words)
         }
-        #expect(Set(TableKind.nodes.columns.map(\.title.string)).isSubset(of: seen))
+        #expect(Set(Self.usual.map(\.title.string)).isSubset(of: seen))
         #expect(!heading(driver).right)
         let last = heading(driver).words
         driver.type("<right>")
         #expect(heading(driver).words == last)
-        for _ in 0..<TableKind.nodes.columns.count { driver.type("<left>") }
+        for _ in 0..<Self.usual.count { driver.type("<left>") }
         #expect(!heading(driver).left && heading(driver).right)
     }
 
@@ -76,7 +79,7 @@ struct WideTableTests {
         var driver = driver("nodes", columns: 200)
         driver.type("^w")
         #expect(!heading(driver).left && !heading(driver).right)
-        #expect(heading(driver).words.count == TableKind.nodes.columns.count)
+        #expect(heading(driver).words.count == Self.usual.count)
     }
 
     @Test func `the column that is chosen or sorted by is in sight on a narrow screen`() {

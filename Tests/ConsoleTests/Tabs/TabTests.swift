@@ -21,9 +21,13 @@ struct TabTests {
 
         /// Opens a tab on a cluster.
         @discardableResult
-        mutating func open(_ cluster: ClusterBuilder, theme: String = "dark") -> TabID {
+        mutating func open(
+            _ cluster: ClusterBuilder,
+            theme: String = "dark",
+            for asker: TabID? = nil
+        ) -> TabID {
             let settings = ConsoleSettings(themeNames: ["dark", "nord"], themeName: theme)
-            let (id, effects) = tabs.open(settings)
+            let (id, effects) = tabs.open(settings, for: asker)
             self.effects += effects
             ids.append(id)
             show(cluster, in: id)
@@ -33,6 +37,10 @@ struct TabTests {
         mutating func show(_ cluster: ClusterBuilder, in id: TabID) {
             effects += tabs.update(.time(cluster.wall))
             effects += tabs.update(.snapshot(cluster.snapshot), of: id)
+        }
+
+        mutating func ask(_ request: TabRequest, in id: TabID) {
+            effects += tabs.carryOut(request, asker: id)
         }
 
         mutating func type(_ keys: String) {
@@ -131,6 +139,22 @@ struct TabTests {
         #expect(driver.text.contains("updating"))
     }
 
+    @Test func `a tab that nobody sees asks no node for what is used`() {
+        var driver = two()
+        let isAsking = { (tabs: ConsoleTabs) in tabs.tabs[1].model.usageWatch.asked != nil }
+        driver.type(":services<enter>U")
+        #expect(isAsking(driver.tabs))
+        _ = driver.take()
+        driver.type("<alt-1>")
+        #expect(!isAsking(driver.tabs))
+        let isCalledOff = driver.take().contains {
+            if case .console(.stopAsking, _) = $0 { true } else { false }
+        }
+        #expect(isCalledOff)
+        driver.type("<alt-2>")
+        #expect(isAsking(driver.tabs))
+    }
+
     @Test func `the bar says what is wrong in the tabs that nobody sees`() throws {
         var driver = two()
         #expect(!driver.bar.contains("✗"))
@@ -177,6 +201,24 @@ struct TabTests {
         driver.type(":attach tcp://10.0.0.9:2375<enter>")
         #expect(driver.take() == [.open("tcp://10.0.0.9:2375", asker: driver.ids[1])])
         #expect(driver.text.contains("opening tcp://10.0.0.9:2375 …"))
+    }
+
+    @Test func `what takes a tab's place leaves the others where they are`() {
+        var driver = two()
+        let asker = driver.ids[0]
+        driver.type(":tab 1<enter>")
+        _ = driver.take()
+        driver.ask(.exchange("lesson:ports"), in: asker)
+        #expect(driver.take() == [.open("lesson:ports", asker: asker)])
+        #expect(driver.ids.count == 2)
+        driver.open(DemoCluster().builder, for: asker)
+        #expect(driver.take().contains(.end(asker)))
+        #expect(driver.tabs.tabs.map(\.id) == [driver.ids[2], driver.ids[1]])
+        #expect(driver.tabs.focused?.id == driver.ids[2])
+        // Whoever asks for a tab of its own stays.
+        driver.type(":attach other<enter>")
+        driver.open(DemoCluster().builder, for: driver.ids[2])
+        #expect(driver.tabs.tabs.count == 3)
     }
 
     @Test func `the docker contexts that there are complete the command`() {

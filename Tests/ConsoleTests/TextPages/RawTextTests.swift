@@ -79,7 +79,8 @@ struct RawTextTests {
     @Test mutating func `the raw view of an image names its services, tasks and nodes`() throws {
         var driver = driver("images")
         driver.type("/postgres<enter>y")
-        #expect(driver.takeEffects().isEmpty)
+        // Nobody is asked for it.
+        #expect(!driver.takeEffects().contains { if case .stopAsking = $0 { false } else { true } })
         let image = try json(driver)
         #expect(image["Repository"]?.text == "postgres")
         #expect(image["Tag"]?.text == "16")

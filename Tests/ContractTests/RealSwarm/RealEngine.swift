@@ -61,6 +61,11 @@ struct RealEngine {
         return path
     }
 
+    /// Whether a command has left a file where it ran.
+    func hasFile(_ name: String) -> Bool {
+        FileManager.default.fileExists(atPath: "\(files.path)/\(name)")
+    }
+
     /// Deploys as docker does, and waits until docker calls the services converged.
     func deployByDocker(_ file: String, as stack: String) async throws {
         try await docker("stack deploy --detach=false -c \(file) \(stack)")
@@ -99,7 +104,7 @@ struct RealEngine {
     /// Asks for something again and again until it is there.
     ///
     /// Engines do not tell when that is.
-    private func awaited<Value>(
+    func awaited<Value>(
         _ what: String,
         _ look: () async throws -> Value?
     ) async throws -> Value {
@@ -171,6 +176,23 @@ struct RealEngine {
     }
 
     // MARK: - By skep
+
+    /// Runs a line of shell in which `skep` and `docker` speak to the first manager.
+    ///
+    /// What skep keeps for its user is gone with the swarm.
+    func shell(_ line: String) async throws -> Command.Answer {
+        let folder = URL(filePath: Installed.skep).deletingLastPathComponent().path
+        let own = [
+            "PATH": "\(folder):\(Lab.environment["PATH"] ?? "")", "HOME": files.path,
+            "DOCKER_HOST": "unix://\(socket)",
+        ]
+        return try await Command(
+            ["bash", "-c", line],
+            environment: Lab.environment.merging(own) { $1 },
+            directory: files.path,
+            patience: 120
+        ).run()
+    }
 
     /// Attaches as `skep attach` does.
     func withSession<Result>(

@@ -75,9 +75,19 @@ struct CommandHelpTests {
         for command in CommandTable.docker.commands {
             #expect(!command.summary.isEmpty && !command.summary.contains(" : "))
             for flag in command.flags {
-                #expect(!flag.summary.isEmpty && !flag.summary.contains(" : "), "\(flag.name)")
+                #expect(!flag.summary.contains(" : "), "\(flag.name)")
             }
             #expect(Set(command.flags.map(\.name)).count == command.flags.count)
         }
+    }
+
+    @Test func `flags that docker takes without showing them are taken and not shown`() throws {
+        let help = try #require(DockerGrammar.help(for: ["volume", "create"]))
+        #expect(!help.contains("--name"))
+        let line = ["docker", "volume", "create", "--name", "v1"]
+        guard case .call(let call) = try DockerGrammar.read(line) else {
+            return #expect(Bool(false))
+        }
+        #expect(call.value("name") == "v1")
     }
 }

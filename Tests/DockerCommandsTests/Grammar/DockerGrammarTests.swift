@@ -155,6 +155,18 @@ struct DockerGrammarTests {
             """
         ),
         (
+            "stack deploy todo.yml todo", 1,
+            """
+            docker: 'docker stack deploy' requires 1 argument
+
+            Usage:  docker stack deploy [OPTIONS] STACK
+
+            Run 'docker stack deploy --help' for more information
+
+            Did you mean 'docker stack deploy -c todo.yml todo'?
+            """
+        ),
+        (
             "service list x", 1,
             """
             docker: 'docker service ls' accepts no arguments

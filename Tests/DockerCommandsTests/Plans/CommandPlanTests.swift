@@ -102,11 +102,11 @@ import Testing
         #expect(try !plan("docker service rm web").awaitsServices)
     }
 
-    @Test func `lines that only show something have no plan`() {
-        #expect(!CommandPlan.isFor(TypedLine.read("docker swarm join-token worker")))
-        #expect(CommandPlan.isFor(TypedLine.read("docker swarm join-token --rotate worker")))
-        #expect(!CommandPlan.isFor(TypedLine.read("docker service ls")))
-        #expect(CommandPlan.isFor(TypedLine.read("docker service rm web")))
+    @Test func `lines that only show something have no plan`() throws {
+        #expect(try !CommandPlan.isFor(TypedLine.read("docker swarm join-token worker")))
+        #expect(try CommandPlan.isFor(TypedLine.read("docker swarm join-token --rotate worker")))
+        #expect(try !CommandPlan.isFor(TypedLine.read("docker service ls")))
+        #expect(try CommandPlan.isFor(TypedLine.read("docker service rm web")))
     }
 
     // MARK: - What is asked for
@@ -124,7 +124,9 @@ import Testing
     }
 
     @Test func `an engine is asked about networks that the cluster does not list`() throws {
-        let line = TypedLine.read("docker service create --network n1 --network name=host nginx")
+        let line = try TypedLine.read(
+            "docker service create --network n1 --network name=host nginx"
+        )
         let store = try ObjectExampleTests.cluster()
         #expect(CommandPlan.unlistedNetworks(of: line, in: store) == ["host"])
         var caller = CallerEnvironment(store: store)

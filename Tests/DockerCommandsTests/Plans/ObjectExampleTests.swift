@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test func `there are examples of every command`() {
-        let commands = Set(Self.examples.map { TypedLine.read($0.line).command })
+        let commands = Set(Self.examples.compactMap { try? TypedLine.read($0.line).command })
         #expect(commands.count == 29)
     }
 

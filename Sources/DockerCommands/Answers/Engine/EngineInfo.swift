@@ -179,13 +179,13 @@ struct EngineInfo {
             "  ClusterID: \(cluster.id)", "  Managers: \(managers)",
             "  Nodes: \(engine.store.nodeCount)",
         ]
-        if spec.defaultAddressPool != ClusterSpec().defaultAddressPool {
+        if spec.tellsAddressPool {
             let pool = spec.defaultAddressPool.map { $0 + "  " }.joined()
             lines += ["  Default Address Pool: \(pool)", "  SubnetSize: \(spec.subnetSize)"]
         }
         func period(_ moment: Moment) -> String { CommandLineWords.humanDuration(moment - .zero) }
         return lines + [
-            "  Data Path Port: 4789", "  Orchestration:",
+            "  Data Path Port: \(spec.dataPathPort)", "  Orchestration:",
             "   Task History Retention Limit: \(spec.taskHistoryRetentionLimit)", "  Raft:",
             "   Snapshot Interval: \(spec.raft.snapshotInterval)",
             "   Number of Old Snapshots to Retain: \(spec.raft.keepOldSnapshots)",

@@ -120,7 +120,8 @@ private struct CandidateFinder {
     }
 
     private mutating func addFlags(of command: DockerCommand, besides typed: [String: [String]]) {
-        for flag in command.flags where flag.kind.isRepeated || typed[flag.name] == nil {
+        for flag in command.flags
+        where !flag.isHidden && (flag.kind.isRepeated || typed[flag.name] == nil) {
             add("--\(flag.name)", flag.summary)
         }
     }

@@ -24,8 +24,9 @@ struct CommandHelp {
                 let names = command.names.map { "docker " + $0.joined(separator: " ") }
                 parts.append("Aliases:\n  " + names.joined(separator: ", "))
             }
-            if !command.flags.isEmpty {
-                parts.append("Options:\n" + Self.flags(command.flags, width: width - 1))
+            let flags = command.flags.filter { !$0.isHidden }
+            if !flags.isEmpty {
+                parts.append("Options:\n" + Self.flags(flags, width: width - 1))
             }
         }
         text = parts.joined(separator: "\n\n")

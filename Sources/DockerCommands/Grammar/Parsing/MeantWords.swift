@@ -82,6 +82,12 @@ enum MeantWords {
         table: CommandTable
     ) -> String? {
         guard arguments.count > 1, command.arguments.count == 1 else { return nil }
+        // `docker stack deploy todo.yml todo`: the file needs its flag.
+        if command.flag("compose-file") != nil,
+            let file = arguments.first(where: { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") })
+        {
+            return line(command.path, ["-c", file] + rest.filter { $0 != file }, table)
+        }
         let others = Set(arguments.dropFirst())
         let single = line(command.path, rest.filter { !others.contains($0) }, table)
         return "\(single), and so on for each"

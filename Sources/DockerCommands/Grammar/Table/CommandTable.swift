@@ -96,20 +96,18 @@ private struct CommandTextReader {
             letter = first.last
             words.removeFirst()
         }
-        let names = words[0].dropFirst(2).split(separator: "/").map(String.init)
         let choices =
             words.dropFirst(2).first { $0.hasPrefix("{") }?.dropFirst().dropLast()
             .split(separator: "|") ?? []
         let standard = words.dropFirst(2).first { $0.hasPrefix("=") }
         return DockerFlag(
-            name: names[0],
-            formerName: names.dropFirst().first,
+            name: String(words[0].dropFirst(2)),
             letter: letter,
             kind: DockerFlag.Kind(rawValue: String(words[1])) ?? .string,
             words: choices.filter { $0 != "..." }.map { WordChoice($0) },
             isOpen: choices.last == "...",
             standard: standard.map { String($0.dropFirst()) },
-            summary: String(parts[1])
+            summary: parts.count > 1 ? String(parts[1]) : ""
         )
     }
 

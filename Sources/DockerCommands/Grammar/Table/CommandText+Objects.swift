@@ -77,6 +77,7 @@ extension CommandText {
           --group string : Of a cluster volume: the group that it can stand in for
           --label list : A label, as key=value
           --limit-bytes bytes : Of a cluster volume: how large it may be
+          --name string
           -o --opt map {type=|device=|o=} =map[] : A setting of the driver
           --required-bytes bytes : Of a cluster volume: how large it must be
           --scope string {single|multi} =single : Of a cluster volume: one node or several
@@ -141,7 +142,8 @@ extension CommandText {
           -v --volumes switch : Drop the volumes without a name, too
         container stop, stop : [OPTIONS] CONTAINER [CONTAINER...] : Ask containers to end
           -s --signal string {SIGTERM|SIGINT|SIGQUIT|SIGKILL|...} : What asks them to end
-          -t --timeout/time int : Seconds to wait until they are killed
+          -t --timeout int : Seconds to wait until they are killed
+          --time int
         container kill, kill : [OPTIONS] CONTAINER [CONTAINER...] : End containers at once
           -s --signal string {SIGKILL|SIGTERM|SIGINT|SIGQUIT|SIGHUP|SIGUSR1|...} : Send this instead
         image : COMMAND : What containers are made of

@@ -4,7 +4,8 @@
 /// further paths after a comma. The indented lines below are its flags, each
 /// `-l --name kind {words} =default : summary`. A word that ends in `=` has what stands behind it
 /// after it, parted by slashes; `<service>` stands for the names of all services, and `...` for
-/// words that nobody listed. `@tasks` puts the flags in that are described in ``shared``.
+/// words that nobody listed. A flag without a summary is one that docker takes and does not show.
+/// `@tasks` puts the flags in that are described in ``shared``.
 ///
 /// Names, kinds and defaults are docker's; the summaries are not.
 ///

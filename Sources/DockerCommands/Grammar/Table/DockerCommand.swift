@@ -20,7 +20,7 @@ struct DockerCommand: Hashable, Sendable {
 
     func flag(_ name: some StringProtocol) -> DockerFlag? {
         let name = String(name)
-        return flags.first { $0.isCalled(name) }
+        return flags.first { $0.name == name }
     }
 
     func flag(letter: Character) -> DockerFlag? { flags.first { $0.letter == letter } }

@@ -42,8 +42,6 @@ struct DockerFlag: Hashable, Sendable {
     }
 
     let name: String
-    /// What docker called it once, and still takes.
-    let formerName: String?
     let letter: Character?
     let kind: Kind
     let words: [WordChoice]
@@ -51,6 +49,7 @@ struct DockerFlag: Hashable, Sendable {
     let isOpen: Bool
     /// As docker's help shows it.
     let standard: String?
+    /// Empty for a flag that docker takes, but does not show.
     let summary: String
 
     /// Where docker's messages name a flag, they name the letter, too.
@@ -60,7 +59,6 @@ struct DockerFlag: Hashable, Sendable {
     var withoutStandard: DockerFlag {
         DockerFlag(
             name: name,
-            formerName: formerName,
             letter: letter,
             kind: kind,
             words: words,
@@ -70,7 +68,7 @@ struct DockerFlag: Hashable, Sendable {
         )
     }
 
-    func isCalled(_ word: String) -> Bool { name == word || formerName == word }
+    var isHidden: Bool { summary.isEmpty }
 }
 
 /// Words that may stand in one place: one word, or the names of a kind, or what begins with `key=`

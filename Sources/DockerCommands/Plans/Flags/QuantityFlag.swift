@@ -77,3 +77,9 @@ enum QuantityFlag {
         return exponent < 0 ? (1, size) : (size, 1)
     }
 }
+
+/// The same for who has no flag to blame; `nil` for what is no amount.
+package enum DockerQuantity {
+    package static func bytes(_ text: String) -> Int64? { try? QuantityFlag.bytes(text) }
+    package static func nanoCPUs(_ text: String) -> Int64? { try? QuantityFlag.nanoCPUs(text) }
+}

@@ -148,13 +148,26 @@ enum SwarmPlans {
         )
     }
 
-    /// `docker swarm init`, where there is a swarm already.
+    /// `docker swarm init`, on the first machine where there is no swarm yet.
     static func begin(
         _ line: Invocation,
         _ caller: CallerEnvironment
     ) throws(CommandFailure) -> CommandPlan {
-        _ = try settings(LineFlags(line), from: caller.store.cluster.spec)
+        let spec = try settings(LineFlags(line), from: caller.store.cluster.spec)
         try checkAvailability(line)
+        if caller.store.nodeCount == 0 {
+            let name = caller.machines.first ?? "node1"
+            let node = NewNode(
+                hostname: name,
+                role: .manager,
+                availability: availability(line),
+                settings: spec
+            )
+            return CommandPlan(
+                [CommandStep(.addNode(node), reply: .swarmMade)],
+                changes: [PlannedChange(.create, "swarm", name)]
+            )
+        }
         guard line.isOn("force-new-cluster"), let node = caller.engine else { throw alreadyIn }
         // The machine's own addresses stay as they are.
         let known = [
@@ -171,10 +184,52 @@ enum SwarmPlans {
         )
     }
 
-    /// `docker swarm join`, which a node that is in a swarm cannot.
-    static func join(_ line: Invocation) throws(CommandFailure) -> CommandPlan {
+    /// `docker swarm join`, on the first machine that is in no swarm; a node that is in one cannot.
+    static func join(
+        _ line: Invocation,
+        _ caller: CallerEnvironment
+    ) throws(CommandFailure) -> CommandPlan {
         try checkAvailability(line)
-        throw alreadyIn
+        let members = caller.store.nodes.map(\.description.hostname)
+        guard let machine = caller.machines.first(where: { !members.contains($0) }) else {
+            throw alreadyIn
+        }
+        let token = line.value("token") ?? ""
+        guard JoinToken(token) != nil else {
+            throw CommandFailure(
+                fromDaemon: EngineError(status: 500, message: "invalid join token")
+            )
+        }
+        let address = line.arguments.first ?? ""
+        let host = address.prefix { $0 != ":" }
+        // Machines of one network know each other by name, too.
+        let manager = caller.store.nodes.first {
+            $0.manager != nil
+                && ($0.status.address == host || $0.description.hostname == host)
+        }
+        guard let manager else {
+            let words =
+                "rpc error: code = Unavailable desc = connection error: desc = "
+                + "\"transport: Error while dialing: dial tcp \(address): connect: connection refused\""
+            throw CommandFailure(fromDaemon: EngineError(status: 500, message: words))
+        }
+        let isManager = token == caller.store.cluster.joinTokens?[.manager]
+        let node = NewNode(hostname: machine, role: .worker, availability: availability(line))
+        return CommandPlan(
+            [
+                CommandStep(
+                    .joinSwarm(node, token: token, via: manager.id),
+                    reply: .line(
+                        "This node joined a swarm as a \(isManager ? "manager" : "worker")."
+                    )
+                )
+            ],
+            changes: [PlannedChange(.create, "node", machine)]
+        )
+    }
+
+    private static func availability(_ line: Invocation) -> NodeAvailability {
+        NodeAvailability(rawValue: line.value("availability")?.lowercased() ?? "") ?? .active
     }
 
     private static func checkAvailability(_ line: Invocation) throws(CommandFailure) {

@@ -1,14 +1,14 @@
 /// Reads every flag that has a form of its own, before anything else is looked at.
 ///
-/// Docker complains about a value it cannot read before it asks a cluster for anything.
+/// Docker complains about a value it cannot read before it asks a cluster for anything. Numbers and
+/// durations are no matter of a service: the grammar has checked them.
 struct ServiceFlagChecks {
     let flags: LineFlags
     let caller: CallerEnvironment
 
     func run() throws(CommandFailure) {
         try lists()
-        try numbers()
-        try durations()
+        try amounts()
     }
 
     private func lists() throws(CommandFailure) {
@@ -40,36 +40,10 @@ struct ServiceFlagChecks {
         _ = try flags.all("credential-spec", CredentialFlag.read)
     }
 
-    private func numbers() throws(CommandFailure) {
-        for flag in [
-            "replicas", "max-concurrent", "replicas-max-per-node", "restart-max-attempts",
-            "update-parallelism", "rollback-parallelism",
-        ] {
-            _ = try flags.all(flag, NumberFlag.unsigned)
-        }
-        for flag in ["limit-pids", "oom-score-adj", "health-retries"] {
-            _ = try flags.all(flag, NumberFlag.signed)
-        }
-        for flag in ["update-max-failure-ratio", "rollback-max-failure-ratio"] {
-            _ = try flags.all(flag, NumberFlag.float)
-        }
+    private func amounts() throws(CommandFailure) {
         for flag in ["limit-cpu", "reserve-cpu"] { _ = try flags.all(flag, QuantityFlag.nanoCPUs) }
         for flag in ["limit-memory", "reserve-memory"] {
             _ = try flags.all(flag, QuantityFlag.bytes)
-        }
-    }
-
-    private func durations() throws(CommandFailure) {
-        for flag in [
-            "restart-delay", "restart-window", "stop-grace-period", "update-delay",
-            "update-monitor", "rollback-delay", "rollback-monitor",
-        ] {
-            _ = try flags.all(flag, DurationFlag.read)
-        }
-        for flag in [
-            "health-interval", "health-timeout", "health-start-period", "health-start-interval",
-        ] {
-            _ = try flags.all(flag, DurationFlag.positive)
         }
     }
 }

@@ -1,0 +1,71 @@
+import Basics
+import ContainerShell
+import SwarmModel
+
+// Health checks of containers whose command is carried out: commands, too.
+extension Agents {
+    /// Begins a probe, lets it go on, or gives it up.
+    mutating func continueProbe(_ slot: Int32, at moment: Moment) {
+        guard let container = containers[slot], let number = container.run,
+            let probe = runs[number]?.probe, let process = runs[number]?.process
+        else { return }
+        if probe.process == nil {
+            var setting = process.setting
+            setting.isFirst = false
+            setting.isTerminal = false
+            runs[number]?.probe?.process = ShellProcess(words: probe.words, setting: setting)
+            runs[number]?.probe?.deadline = moment + .nanoseconds(probe.timeout)
+            stepProbe(slot, .inputEnded, at: moment)
+            stepProbe(slot, .begin, at: moment)
+        } else if let deadline = probe.deadline, deadline <= moment {
+            finishProbe(slot, isWell: false, at: moment)
+        } else {
+            stepProbe(slot, .woke, at: moment)
+        }
+    }
+
+    mutating func stepProbe(_ slot: Int32, _ event: ShellProcess.Event, at moment: Moment) {
+        guard let number = containers[slot]?.run, var run = runs[number],
+            var process = run.probe?.process
+        else { return }
+        runs[number]?.probe?.process = nil
+        var event = event
+        var code: Int32?
+        var isOver = false
+        while !isOver {
+            isOver = true
+            switch process.step(event, &run.files, now: epoch + (moment - .zero)) {
+            case .notFound where run.successor != nil:
+                // The image brings its own check along, and knows the program.
+                code = 0
+            case .wrote, .notFound:
+                event = .woke
+                isOver = false
+            case .asks(let question):
+                run.probe?.question = question
+                run.probe?.wakeAt = nil
+                asked.append(slot)
+            case .sleeps(let time): run.probe?.wakeAt = moment + time
+            case .reads: run.probe?.wakeAt = nil
+            case .ended(let ending): code = ending
+            }
+        }
+        run.probe?.process = process
+        runs[number] = run
+        if let code { finishProbe(slot, isWell: code == 0, at: moment) }
+    }
+
+    private mutating func finishProbe(_ slot: Int32, isWell: Bool, at moment: Moment) {
+        guard let container = containers[slot], let number = container.run,
+            let startedAt = container.startedAt
+        else { return }
+        runs[number]?.probe?.finish(isWell, at: moment, startedAt: startedAt)
+        switch runs[number]?.probe?.health {
+        case .healthy where container.runningAt == nil:
+            containers[slot]?.runningAt = moment
+            queueReport(slot, at: moment)
+        case .unhealthy: stopUnhealthy(slot, at: moment)
+        default: return
+        }
+    }
+}

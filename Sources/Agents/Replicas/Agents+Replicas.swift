@@ -1,0 +1,199 @@
+package import Basics
+package import SwarmModel
+
+// Containers that a runtime runs: what it reports takes the place of chance. All other rules are
+// the same for them.
+extension Agents {
+    /// How long a replica that was sent a signal by hand may take: for ever, as nobody kills it.
+    private static let noLimit: Int64 = 1 << 60
+    /// What a forecast takes a runtime to need for a step.
+    private static let usualStep = Duration.milliseconds(300)
+
+    /// Has a runtime run the containers; only before there are any.
+    package mutating func useRuntime() {
+        precondition(containers.count == 0, "containers that are simulated stay so")
+        replicas = .runtime
+    }
+
+    /// What a new container begins with; `nil` for one that is simulated.
+    mutating func replicaLife(of task: SwarmTask) -> ReplicaLife? {
+        guard replicas == .runtime, task.spec.value.runtime == .container else { return nil }
+        wakeCount &+= 1
+        let check = task.spec.value.container.effectiveHealthCheck(of: ImageProfile())
+        return ReplicaLife(number: wakeCount, health: check == nil ? .none : .starting)
+    }
+
+    /// Notes that the runtime may have to be told something.
+    mutating func noteOrders() { orderEdition &+= 1 }
+
+    // MARK: - Reports
+
+    /// Takes in what the runtime says of a container.
+    ///
+    /// - Returns: whether it was news; the same may be told again after a new start.
+    package mutating func take(_ report: ReplicaReport, now: Moment) -> Bool {
+        timePassed(now: now)
+        guard let slot = containerSlot(of: report.task), let container = containers[slot],
+            let replica = container.replica, container.phase != .ended, container.ending == nil
+        else { return false }
+        switch report.event {
+        case .ready:
+            guard container.phase == .preparing else { return false }
+            becomeReady(slot, at: now)
+        case .refused(let error): refuse(slot, container, error, at: now)
+        case .started(_, let pid, let endpoints):
+            if container.phase == .preparing { becomeReady(slot, at: now) }
+            let isNews = replica.pid != pid || replica.endpoints != endpoints
+            containers[slot]?.replica?.pid = pid
+            containers[slot]?.replica?.endpoints = endpoints
+            if containers[slot]?.phase == .starting {
+                processStarts(slot, at: now)
+            } else if !isNews {
+                return false
+            }
+            noteOrders()
+        case .health(let isWell, _):
+            let health = isWell ? ContainerHealth.healthy : .unhealthy
+            guard replica.health != health else { return false }
+            containers[slot]?.replica?.health = health
+            healthChanged(slot, at: now)
+        case .ended(let code, let error): processEnded(slot, container, code, error, at: now)
+        }
+        return true
+    }
+
+    private mutating func refuse(
+        _ slot: Int32,
+        _ container: Container,
+        _ error: String,
+        at now: Moment
+    ) {
+        let isMade = container.phase != .preparing
+        var ending = Container.Ending(state: isMade ? .failed : .rejected, moment: now)
+        ending.hadContainer = isMade
+        ending.error = error
+        if container.replica?.stop?.reason == .shutdown { ending.state = .shutdown }
+        finish(slot, ending)
+    }
+
+    private mutating func healthChanged(_ slot: Int32, at now: Moment) {
+        guard let container = containers[slot], container.phase == .started else { return }
+        if container.replica?.health == .unhealthy {
+            // The engine found it unhealthy and stops it (AGT-26).
+            order(slot, .unhealthy, container.stopSignal, grace: container.stopGrace, at: now)
+        } else if container.runningAt == nil {
+            containers[slot]?.runningAt = now
+            queueReport(slot, at: now)
+            noteOrders()
+        }
+    }
+
+    private mutating func processEnded(
+        _ slot: Int32,
+        _ container: Container,
+        _ code: Int32,
+        _ error: String,
+        at now: Moment
+    ) {
+        switch container.replica?.stop?.reason {
+        case .shutdown:
+            var ending = Container.Ending(state: .shutdown, moment: now)
+            ending.exitCode = code
+            finish(slot, ending)
+        case .unhealthy:
+            end(slot, code: code, at: now, suffix: ": dockerexec: unhealthy container")
+        case .byHand: end(slot, code: code, at: now)
+        case nil where container.startedAt == nil && !error.isEmpty:
+            var ending = Container.Ending(state: .failed, moment: now)
+            ending.error = error
+            ending.exitCode = code
+            finish(slot, ending)
+        case nil: end(slot, code: code, at: now, suffix: error.isEmpty ? "" : ": \(error)")
+        }
+    }
+
+    // MARK: - Orders
+
+    /// Has the runtime stop a container, once it has left the load balancers.
+    private mutating func order(
+        _ slot: Int32,
+        _ reason: ReplicaLife.Stop.Reason,
+        _ signal: UInt8?,
+        grace: Int64,
+        after leaving: Duration = .zero,
+        at now: Moment
+    ) {
+        containers[slot]?.phase = .stopping
+        containers[slot]?.replica?.stop = ReplicaLife.Stop(
+            reason: reason,
+            signal: signal,
+            grace: grace,
+            isDue: leaving == .zero
+        )
+        if leaving == .zero { dismissWake(slot) } else { wake(slot, at: now + leaving) }
+        noteOrders()
+    }
+
+    /// The load balancers know: now comes the stop signal (AGT-29).
+    mutating func sendStopSignal(_ slot: Int32) {
+        containers[slot]?.replica?.stop?.isDue = true
+        noteOrders()
+    }
+
+    /// The swarm wants a container gone whose process runs, or is about to; `leaving` is how long it
+    /// needs to be out of the load balancers.
+    mutating func shutDownReplica(_ slot: Int32, after leaving: Duration, at now: Moment) {
+        guard let container = containers[slot] else { return }
+        let grace = container.stopGrace
+        order(slot, .shutdown, container.stopSignal, grace: grace, after: leaving, at: now)
+        queueReport(slot, at: now)
+    }
+
+    /// Whether a container is about to stop, but not since the swarm wants it to.
+    func isStoppedByOthers(_ container: Container) -> Bool {
+        guard container.phase == .stopping, container.ending == nil else { return false }
+        return container.replica?.stop.map { $0.reason != .shutdown } ?? false
+    }
+
+    /// Has the runtime stop a container at once, as somebody asked its engine to.
+    ///
+    /// - Returns: whether a runtime has it.
+    mutating func stopReplica(
+        _ slot: Int32,
+        by signal: UInt8?,
+        grace: Int64? = nil,
+        at now: Moment
+    ) -> Bool {
+        guard let container = containers[slot], container.replica != nil else { return false }
+        let reason = container.replica?.stop?.reason ?? .byHand
+        order(slot, reason, signal, grace: grace ?? Self.noLimit, at: now)
+        return true
+    }
+
+    // MARK: - Looking ahead
+
+    /// Has chance decide from here on what a runtime would report: for copies that look ahead.
+    package mutating func beginForecast(now: Moment) {
+        guard replicas == .runtime else { return }
+        replicas = .forecast
+        for slot in 0..<Int32(containers.slotEnd) {
+            guard let container = containers[slot], let replica = container.replica else {
+                continue
+            }
+            containers[slot]?.replica = nil
+            switch container.phase {
+            case .preparing, .starting: wake(slot, at: now + Self.usualStep)
+            case .started where container.runningAt == nil:
+                containers[slot]?.runningAt = now
+                queueReport(slot, at: now)
+            case .stopping where container.ending == nil:
+                let isWanted = replica.stop?.reason == .shutdown
+                finish(
+                    slot,
+                    .init(state: isWanted ? .shutdown : .failed, moment: now + Self.usualStep)
+                )
+            case .ready, .started, .stopping, .ended: break
+            }
+        }
+    }
+}

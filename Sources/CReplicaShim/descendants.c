@@ -1,0 +1,167 @@
+#define _GNU_SOURCE 1
+
+#include "CReplicaShim.h"
+#include "parts.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+/* The parent of a process and when it began; 0 if there is no such process. */
+static int read_stat(int32_t pid, int32_t *parent, uint64_t *start)
+{
+    char path[64], text[2048];
+    snprintf(path, sizeof path, "/proc/%d/stat", pid);
+    int file = open(path, O_RDONLY | O_CLOEXEC);
+    if (file < 0) return 0;
+    ssize_t count = read(file, text, sizeof text - 1);
+    close(file);
+    if (count <= 0) return 0;
+    text[count] = 0;
+    /* The name, the second field, may hold anything, brackets and spaces, too. */
+    char *rest = strrchr(text, ')');
+    if (rest == NULL) return 0;
+    unsigned long long began = 0;
+    int fields = sscanf(
+        rest + 1,
+        " %*c %d %*d %*d %*d %*d %*u %*u %*u %*u %*u %*u %*u %*d %*d %*d %*d %*d %*d %llu",
+        parent, &began);
+    *start = began;
+    return fields == 2;
+}
+
+uint64_t creplica_start(int32_t pid)
+{
+    int32_t parent = 0;
+    uint64_t start = 0;
+    return read_stat(pid, &parent, &start) ? start : 0;
+}
+
+/* Calls for each process there is; returns for how many the answer was not 0. */
+static int each_process(int (*visit)(int32_t pid, const void *context), const void *context)
+{
+    DIR *processes = opendir("/proc");
+    if (processes == NULL) return 0;
+    int count = 0;
+    for (struct dirent *entry; (entry = readdir(processes));) {
+        int32_t pid = (int32_t)atol(entry->d_name);
+        if (pid > 0) count += visit(pid, context) != 0;
+    }
+    closedir(processes);
+    return count;
+}
+
+static int kill_child(int32_t pid, const void *parent)
+{
+    int32_t of = 0;
+    uint64_t start = 0;
+    /* A child that has ended keeps its number until it is waited for: nobody else is hit. */
+    if (!read_stat(pid, &of, &start) || of != *(const pid_t *)parent) return 0;
+    kill(pid, SIGKILL);
+    return 1;
+}
+
+void creplica_end_group(const char *cgroup)
+{
+    char path[4096];
+    if (snprintf(path, sizeof path, "%s/cgroup.kill", cgroup) >= (int)sizeof path) return;
+    int file = open(path, O_WRONLY | O_CLOEXEC);
+    if (file < 0) return;
+    (void)!write(file, "1", 1);
+    close(file);
+}
+
+void end_descendants(const struct order *order)
+{
+    pid_t self = getpid();
+    /* A probe is a guest in its replica's group. */
+    const char *cgroup = order->folder ? order->cgroup : NULL;
+    /* Who loses a parent is a child of this process before the parent is seen to have ended. */
+    for (;;) {
+        pid_t ended = waitpid(-1, NULL, WNOHANG);
+        if (ended > 0) continue;
+        if (ended < 0 && errno == ECHILD) break;
+        if (cgroup) creplica_end_group(cgroup);
+        each_process(kill_child, &self);
+        waitpid(-1, NULL, 0);
+    }
+    /* What does not come from here may have been put there. */
+    if (cgroup) {
+        creplica_end_group(cgroup);
+        for (int round = 0; round < 100 && rmdir(cgroup) != 0 && errno == EBUSY; round++)
+            nanosleep(&(struct timespec){0, 5000000}, NULL);
+    }
+}
+
+void creplica_remove(const char *path) { remove_tree(AT_FDCWD, path); }
+
+void remove_tree(int place, const char *name)
+{
+    int folder = openat(place, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    DIR *entries = folder < 0 ? NULL : fdopendir(folder);
+    if (entries == NULL) {
+        if (folder >= 0) close(folder);
+        unlinkat(place, name, 0);
+        return;
+    }
+    for (struct dirent *entry; (entry = readdir(entries));) {
+        if (strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0) continue;
+        remove_tree(folder, entry->d_name);
+    }
+    closedir(entries);
+    unlinkat(place, name, AT_REMOVEDIR);
+}
+
+struct wanted {
+    const char *mark;
+    int32_t pid;
+    uint64_t start;
+};
+
+/* Whether a process was started with this in its environment. */
+static int has_mark(int32_t pid, const char *mark)
+{
+    char path[64];
+    snprintf(path, sizeof path, "/proc/%d/environ", pid);
+    FILE *file = fopen(path, "re");
+    if (file == NULL) return 0;
+    char *variable = NULL;
+    size_t size = 0;
+    int is_found = 0;
+    while (!is_found && getdelim(&variable, &size, 0, file) > 0)
+        is_found = strcmp(variable, mark) == 0;
+    free(variable);
+    fclose(file);
+    return is_found;
+}
+
+static int kill_marked(int32_t pid, const void *context)
+{
+    const struct wanted *wanted = context;
+    if (pid == getpid()) return 0;
+    /* Held before it is looked at, so that the one looked at is the one that is killed. */
+    int process = (int)syscall(SYS_pidfd_open, pid, 0);
+    if (process < 0) return 0;
+    int is_main = pid == wanted->pid && wanted->start != 0 && creplica_start(pid) == wanted->start;
+    int is_ours = is_main || has_mark(pid, wanted->mark);
+    int is_hit = is_ours && syscall(SYS_pidfd_send_signal, process, SIGKILL, NULL, 0) == 0;
+    close(process);
+    return is_hit;
+}
+
+void creplica_sweep(const char *mark, int32_t pid, uint64_t start)
+{
+    struct wanted wanted = {mark, pid, start};
+    /* What is dying keeps its number for a moment; the limit is for what hangs in the kernel. */
+    for (int round = 0; round < 1000 && each_process(kill_marked, &wanted) > 0; round++)
+        nanosleep(&(struct timespec){0, 5000000}, NULL);
+}

@@ -1,0 +1,269 @@
+#define _GNU_SOURCE 1
+
+#include "CReplicaShim.h"
+#include "parts.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+/* The process that is looked after. */
+struct replica {
+    struct order order;
+    struct launch launch;
+    int folder;
+    int life;
+    int orders;
+    struct log log;
+    struct stream output;
+    struct stream errors;
+    /* The signal that it was asked to end with, and when that is over; 0 = never. */
+    int asked;
+    int64_t deadline;
+    int is_timed_out;
+    char words[256];
+    size_t word_count;
+};
+
+static struct replica replica = {
+    .folder = -1, .life = -1, .orders = -1, .output = {.kind = 'o'}, .errors = {.kind = 'e'}};
+
+/* Milliseconds on a clock that nobody sets. */
+static int64_t ticks(void)
+{
+    struct timespec time;
+    clock_gettime(CLOCK_MONOTONIC, &time);
+    return (int64_t)time.tv_sec * 1000 + time.tv_nsec / 1000000;
+}
+
+static void close_inherited(void)
+{
+#ifdef SYS_close_range
+    if (syscall(SYS_close_range, 3U, ~0U, 0U) == 0) return;
+#endif
+    for (int file = 3; file < 65536; file++) close(file);
+}
+
+/* Writes a record whole or not at all. */
+static void record(const char *name, const char *text)
+{
+    char draft[32];
+    snprintf(draft, sizeof draft, "%s.new", name);
+    int file = openat(replica.folder, draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    if (file < 0) return;
+    size_t length = strlen(text);
+    int is_written = write(file, text, length) == (ssize_t)length;
+    close(file);
+    if (is_written) renameat(replica.folder, draft, replica.folder, name);
+}
+
+static void record_end(int code, const char *words)
+{
+    char text[1024];
+    snprintf(text, sizeof text, "%d %lld %s\n", code, (long long)wall_time(), words);
+    record("ended", text);
+}
+
+/* Takes the replica for this shim; its pipe is open before: a claim without a reader has died. */
+static int claim(void)
+{
+    replica.folder = open(replica.order.folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (replica.folder < 0) return -1;
+    replica.orders = openat(replica.folder, "orders", O_RDWR | O_NONBLOCK | O_CLOEXEC);
+    if (replica.orders < 0) return -1;
+    int file = openat(replica.folder, "claim", O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (file < 0) return -1;
+    close(file);
+    return 0;
+}
+
+/* Asks the process to end. Asked again it is not disturbed, but its time may get shorter. */
+static void stop(int number, int64_t grace)
+{
+    if (replica.asked != number) kill(replica.launch.pid, number);
+    replica.asked = number;
+    int64_t deadline = ticks() + grace;
+    if (replica.deadline == 0 || deadline < replica.deadline) replica.deadline = deadline;
+}
+
+static void take_orders(void)
+{
+    char *words = replica.words;
+    for (;;) {
+        size_t room = sizeof replica.words - 1 - replica.word_count;
+        ssize_t count = read(replica.orders, words + replica.word_count, room);
+        if (count <= 0) return;
+        replica.word_count += (size_t)count;
+        words[replica.word_count] = 0;
+        for (char *end; (end = strchr(words, '\n'));) {
+            int number = 0;
+            long long grace = 0;
+            if (sscanf(words, "stop %d %lld", &number, &grace) == 2) stop(number, grace);
+            replica.word_count -= (size_t)(end + 1 - words);
+            memmove(words, end + 1, replica.word_count + 1);
+        }
+        if (replica.word_count == sizeof replica.words - 1) replica.word_count = 0;
+    }
+}
+
+/* Waits for those that have ended; whether the process itself is among them. */
+static int has_ended(int *status)
+{
+    for (;;) {
+        int found = 0;
+        pid_t ended = waitpid(-1, &found, WNOHANG);
+        if (ended == replica.launch.pid) {
+            *status = found;
+            return 1;
+        }
+        if (ended <= 0) return 0;
+    }
+}
+
+static void copy(struct stream *stream, int *source)
+{
+    if (log_copy(&replica.log, stream, *source)) return;
+    close(*source);
+    *source = -1;
+}
+
+/* Sleeps until something happens, again and again, until the process has ended. */
+static int look_after(int signals)
+{
+    for (;;) {
+        struct pollfd files[] = {
+            {signals, POLLIN, 0},
+            {replica.orders, POLLIN, 0},
+            {replica.launch.output, POLLIN, 0},
+            {replica.launch.errors, POLLIN, 0},
+        };
+        int64_t left = replica.deadline ? replica.deadline - ticks() : -1;
+        if (replica.deadline && left <= 0) {
+            /* The others go when this one is gone. */
+            replica.is_timed_out = 1;
+            kill(replica.launch.pid, SIGKILL);
+            replica.deadline = 0;
+            left = -1;
+        }
+        poll(files, 4, left > 1000000000 ? 1000000000 : (int)left);
+        if (files[2].revents) copy(&replica.output, &replica.launch.output);
+        if (files[3].revents) copy(&replica.errors, &replica.launch.errors);
+        if (files[1].revents) take_orders();
+        struct signalfd_siginfo signal;
+        while (read(signals, &signal, sizeof signal) > 0) {}
+        int status = 0;
+        if (!has_ended(&status)) continue;
+        return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
+    }
+}
+
+/* Without mounts of its own a replica finds its files where its environment says. */
+static void look_for_places(void)
+{
+    char stage[4096];
+    if (*replica.order.places == NULL) return;
+    if (snprintf(stage, sizeof stage, "%s/root", replica.order.folder) >= (int)sizeof stage) return;
+    if (mkdir(stage, 0700) != 0 && errno != EEXIST) return;
+    if (places_are_possible(stage)) return;
+    *replica.order.places = NULL;
+    log_note(&replica.log, "skep: no mounts of its own here: see $SKEP_FILES and $SKEP_MOUNT_…");
+}
+
+/* Takes what is left in a pipe; who holds it open elsewhere is not waited for. */
+static void drain(struct stream *stream, int *source)
+{
+    int left = 0;
+    while (*source >= 0 && ioctl(*source, FIONREAD, &left) == 0 && left > 0) copy(stream, source);
+    log_finish(&replica.log, stream);
+}
+
+static int probe(int signals)
+{
+    if (replica.launch.pid == 0) {
+        dprintf(STDOUT_FILENO, "%s", replica.launch.words);
+        return replica.launch.code;
+    }
+    int code = look_after(signals);
+    end_descendants(&replica.order);
+    return replica.is_timed_out ? CREPLICA_TIMED_OUT : code;
+}
+
+static void keep(int signals)
+{
+    if (replica.launch.pid == 0) {
+        end_descendants(&replica.order);
+        if (replica.order.files) remove_tree(AT_FDCWD, replica.order.files);
+        record_end(replica.launch.code, replica.launch.words);
+        return;
+    }
+    char boot[40] = "-", text[160];
+    int file = open("/proc/sys/kernel/random/boot_id", O_RDONLY | O_CLOEXEC);
+    if (file >= 0 && read(file, boot, sizeof boot - 1) < 0) boot[0] = '-';
+    close(file);
+    boot[strcspn(boot, "\n")] = 0;
+    snprintf(
+        text, sizeof text, "%d %llu %lld %s\n", replica.launch.pid,
+        (unsigned long long)creplica_start(replica.launch.pid), (long long)wall_time(), boot);
+    record("started", text);
+    (void)!write(replica.life, "s", 1);
+    int code = look_after(signals);
+    end_descendants(&replica.order);
+    drain(&replica.output, &replica.launch.output);
+    drain(&replica.errors, &replica.launch.errors);
+    if (replica.order.files) remove_tree(AT_FDCWD, replica.order.files);
+    record_end(code, "");
+}
+
+static int shim(void)
+{
+    close_inherited();
+    setsid();
+    prctl(PR_SET_NAME, "skep-shim");
+    /* It ends with its process; until then nobody but the system's end ends it. */
+    for (int number = 1; number < NSIG; number++)
+        if (number != SIGCHLD) signal(number, SIG_IGN);
+    signal(SIGCHLD, SIG_DFL);
+    if (order_read(STDIN_FILENO, &replica.order) != 0) return EXIT_FAILURE;
+    int nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
+    dup2(nothing, STDIN_FILENO);
+    if (replica.order.folder) {
+        replica.life = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3);
+        fcntl(replica.life, F_SETFL, O_NONBLOCK);
+        dup2(nothing, STDOUT_FILENO);
+        if (claim() != 0) return EXIT_FAILURE;
+    }
+    (void)!chdir("/");
+    prctl(PR_SET_CHILD_SUBREAPER, 1);
+    sigset_t children;
+    sigemptyset(&children);
+    sigaddset(&children, SIGCHLD);
+    sigprocmask(SIG_SETMASK, &children, NULL);
+    int signals = signalfd(-1, &children, SFD_NONBLOCK | SFD_CLOEXEC);
+    if (replica.order.folder) {
+        log_open(&replica.log, replica.folder, replica.order.log_size);
+        look_for_places();
+    }
+    if (replica.order.timeout > 0) replica.deadline = ticks() + replica.order.timeout;
+    launch(&replica.order, &replica.launch);
+    if (replica.order.folder == NULL) return probe(signals);
+    keep(signals);
+    return EXIT_SUCCESS;
+}
+
+/* Swift's own `main` would cost time and memory that a hundred shims do not have. */
+__attribute__((constructor)) static void begin(int count, char **words)
+{
+    if (count == 2 && strcmp(words[1], CREPLICA_SHIM) == 0) _exit(shim());
+}

@@ -1,0 +1,49 @@
+package import EngineServer
+import FoundationEssentials
+import NIOCore
+
+/// Where a class is on the network, and what lets one in.
+package struct ClassInvitation: Hashable, Sendable {
+    package let host: String
+    package let port: Int
+    package let code: ClassCode
+
+    package init(host: String, port: Int, code: ClassCode) {
+        self.host = host
+        self.port = port
+        self.code = code
+    }
+
+    /// `nil` for an address that is not on a network.
+    package init?(_ address: ListenAddress, code: ClassCode) {
+        guard case .tcp(let host, let port) = address else { return nil }
+        self.init(host: host, port: port, code: code)
+    }
+
+    /// What learners type.
+    package var line: String {
+        "skep learn 1 --join \(ListenAddress.tcp(host: host, port: port)) --code \(code) --as NAME"
+    }
+
+    /// The name or address by which others reach this machine when it listens at `host`.
+    static func reachableHost(_ host: String) -> String {
+        let devices = ((try? System.enumerateDevices()) ?? []).compactMap { device in
+            device.address?.ipAddress.map { (device.name, $0) }
+        }
+        return reachableHost(host, among: devices) ?? ProcessInfo.processInfo.hostName
+    }
+
+    static func reachableHost(
+        _ host: String,
+        among devices: [(name: String, address: String)]
+    ) -> String? {
+        guard ["0.0.0.0", "::"].contains(host) else { return host }
+        // Networks of containers and virtual machines end on this machine.
+        let inner = ["lo", "docker", "br-", "veth", "virbr", "lxc"]
+        return devices.first { device in
+            !inner.contains { device.name.hasPrefix($0) }
+                && device.address.contains(":") == (host == "::")
+                && !device.address.hasPrefix("fe80")
+        }?.address
+    }
+}

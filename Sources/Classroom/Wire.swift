@@ -1,0 +1,150 @@
+import NIOCore
+import Synchronization
+
+/// A connection of a class: lines of words first, and then perhaps bytes of somebody else's.
+///
+/// One piece is read ahead and no more, so that nobody fills this process's memory.
+final class Wire: Sendable {
+    /// No line of ours is as long.
+    static let lineLimit = 1_000
+
+    let channel: any Channel
+    private let pieces: AsyncThrowingStream<ByteBuffer, any Error>
+    private let trouble = Mutex<(any Error)?>(nil)
+    /// What came after the last line.
+    private let rest = Mutex(ByteBuffer())
+
+    /// Takes a channel over that does not read by itself; in its initializer, after TLS.
+    init(on channel: any Channel) throws {
+        let handler = WireHandler()
+        self.channel = channel
+        pieces = handler.pieces
+        try channel.pipeline.syncOperations.addHandler(handler)
+    }
+
+    /// Why it ended, if that was no ordinary end.
+    var failure: (any Error)? { trouble.withLock { $0 } }
+
+    func close() { channel.close(promise: nil) }
+
+    // MARK: - Lines
+
+    /// The next line's words; `nil` at the end, which comes when it takes too long or is too long.
+    func words(within time: TimeAmount) async -> [String]? {
+        let alarm = channel.eventLoop.scheduleTask(in: time) { [channel] in
+            channel.close(promise: nil)
+        }
+        defer { alarm.cancel() }
+        while true {
+            if let line = takeLine() { return line }
+            guard rest.withLock({ $0.readableBytes }) <= Self.lineLimit, var piece = await piece()
+            else {
+                close()
+                return nil
+            }
+            rest.withLock { rest in
+                // A buffer keeps the place of all that was ever read from it.
+                rest.discardReadBytes()
+                _ = rest.writeBuffer(&piece)
+            }
+        }
+    }
+
+    private func takeLine() -> [String]? {
+        rest.withLock { rest in
+            let bytes = rest.readableBytesView
+            guard let end = bytes.prefix(Self.lineLimit).firstIndex(of: UInt8(ascii: "\n")),
+                let line = rest.readString(length: end - bytes.startIndex)
+            else { return nil }
+            rest.moveReaderIndex(forwardBy: 1)
+            return line.split(separator: " ").map(String.init)
+        }
+    }
+
+    /// Sends a line; whether it is taken is seen by what comes back.
+    func say(_ words: [String]) {
+        channel.writeAndFlush(Self.line(words), promise: nil)
+    }
+
+    /// Sends a line and waits until the system has it; `false` when that takes too long.
+    func say(_ words: [String], within time: TimeAmount) async -> Bool {
+        let alarm = channel.eventLoop.scheduleTask(in: time) { [channel] in
+            channel.close(promise: nil)
+        }
+        defer { alarm.cancel() }
+        return (try? await channel.writeAndFlush(Self.line(words)).get()) != nil
+    }
+
+    private static func line(_ words: [String]) -> ByteBuffer {
+        ByteBuffer(string: words.joined(separator: " ") + "\n")
+    }
+
+    // MARK: - Bytes
+
+    private func piece() async -> ByteBuffer? {
+        var iterator = pieces.makeAsyncIterator()
+        do {
+            guard let piece = try await iterator.next() else { return nil }
+            channel.read()
+            return piece
+        } catch {
+            trouble.withLock { $0 = error }
+            return nil
+        }
+    }
+
+    private func copy(to other: Wire) async {
+        var next: ByteBuffer? = rest.withLock { rest in
+            defer { rest = ByteBuffer() }
+            return rest
+        }
+        while let piece = next {
+            guard (try? await other.channel.writeAndFlush(piece).get()) != nil else { return }
+            next = await self.piece()
+        }
+    }
+
+    /// Carries bytes between two connections until one of them ends, and ends the other.
+    static func join(_ one: Wire, _ other: Wire) async {
+        await withTaskCancellationHandler {
+            await withDiscardingTaskGroup { group in
+                for (from, to) in [(one, other), (other, one)] {
+                    group.addTask {
+                        await from.copy(to: to)
+                        one.close()
+                        other.close()
+                    }
+                }
+            }
+        } onCancel: {
+            one.close()
+            other.close()
+        }
+    }
+}
+
+private final class WireHandler: ChannelInboundHandler {
+    typealias InboundIn = ByteBuffer
+
+    let pieces: AsyncThrowingStream<ByteBuffer, any Error>
+    private let sink: AsyncThrowingStream<ByteBuffer, any Error>.Continuation
+
+    init() { (pieces, sink) = AsyncThrowingStream.makeStream() }
+
+    func handlerAdded(context: ChannelHandlerContext) {
+        if context.channel.isActive { context.read() }
+    }
+
+    func channelActive(context: ChannelHandlerContext) { context.read() }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        sink.yield(unwrapInboundIn(data))
+    }
+
+    func channelInactive(context: ChannelHandlerContext) { sink.finish() }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+        sink.finish(throwing: error)
+        context.close(promise: nil)
+    }
+}

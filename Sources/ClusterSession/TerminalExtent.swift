@@ -1,0 +1,10 @@
+/// How large a terminal is, in cells.
+package struct TerminalExtent: Hashable, Sendable {
+    package var columns: Int
+    package var rows: Int
+
+    package init(columns: Int, rows: Int) {
+        self.columns = columns
+        self.rows = rows
+    }
+}

@@ -1,0 +1,55 @@
+import Basics
+import ClusterSession
+import SwarmModel
+import SwarmStore
+
+extension SwarmCheck {
+    static let networks = [fullNetworks, crowdedNetworks]
+
+    static let fullNetworks = SwarmCheck(
+        "full-networks",
+        .failure,
+        "Networks without a free address",
+        reason: "no new task gets onto them: updates, scaling and replacements wait as \"new\"",
+        wayOut:
+            "a subnet never grows: make a larger network, docker network create -d overlay --subnet "
+            + "10.20.0.0/20 NAME, and let the services change over"
+    ) { occupied($0, isFull: true) }
+
+    static let crowdedNetworks = SwarmCheck(
+        "crowded-networks",
+        .warning,
+        "Networks with hardly any free address",
+        reason: "at least 90 % are in use, and an update needs some more while old tasks stop",
+        wayOut:
+            "a subnet never grows: make a larger network, docker network create -d overlay --subnet "
+            + "10.20.0.0/20 NAME, and let the services change over"
+    ) { occupied($0, isFull: false) }
+
+    private static func occupied(_ ground: CheckGround, isFull: Bool) -> [CheckFinding.Subject] {
+        ground.store.networks.compactMap { network in
+            guard !network.spec.isNodeLocal, mayBeCrowded(network, ground),
+                let (used, total) = NetworkMembers(network, in: ground.cluster).occupancy,
+                (used >= total) == isFull, used * 10 >= total * 9
+            else { return nil }
+            return CheckFinding.Subject(
+                .network(network.id),
+                network.name,
+                "\(used) of \(total) addresses are in use"
+            )
+        }
+    }
+
+    /// A look at numbers alone, as most networks are nearly empty.
+    private static func mayBeCrowded(_ network: Network, _ ground: CheckGround) -> Bool {
+        guard let text = network.subnets.first.map({ $0.range.isEmpty ? $0.subnet : $0.range }),
+            let range = InternetSubnet(text), (2...24).contains(range.hostBits)
+        else { return false }
+        let users = ground.cluster.usage.users(of: .network(network.id))
+        // Each service has an address of its own, each task, and each node.
+        let most = users.reduce(users.count + ground.nodes.count) {
+            $0 + ground.store.tally(of: $1).live
+        }
+        return most * 10 >= ((1 << range.hostBits) - 3) * 9
+    }
+}

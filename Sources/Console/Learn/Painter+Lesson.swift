@@ -1,0 +1,224 @@
+import Basics
+import Cells
+import Lessons
+import Localization
+
+/// The words of a lesson's strip, as they fit it.
+struct LessonStripText {
+    /// The title, how the goal stands, and the keys.
+    static let fixedRows = 3
+
+    private let run: LessonRun
+    private let width: Int
+    private let language: String
+    private let keymap: Keymap
+
+    init(_ run: LessonRun, in model: ConsoleModel) {
+        self.run = run
+        width = max(10, model.size.columns - 2)
+        language = model.settings.language.rawValue
+        keymap = model.settings.keymap
+    }
+
+    /// What the learner reads now, the newest first.
+    var lines: [Line] {
+        switch run.phase {
+        case .working:
+            var lines: [Line] = []
+            if let turn = run.wrongTurn { lines += text(run.step.wrongTurns[turn].answer, .warn) }
+            for (index, hint) in run.step.hints.prefix(run.hints).enumerated().reversed() {
+                lines += text(hint, .ok, head: "hint \(index + 1)")
+            }
+            return lines + text(run.step.text)
+        case .reached: return text(run.step.explanation) + deeds
+        case .question:
+            guard let question = run.lesson.question else { return [] }
+            let answers = question.answers.enumerated().flatMap { number, answer in
+                text(answer.text, .text, head: "\(number + 1)")
+            }
+            return text(question.text) + answers
+        case .answered(let number):
+            guard let question = run.lesson.question else { return [] }
+            let answer = question.answers[number]
+            return text(answer.reply, answer.isRight ? .ok : .warn) + text(question.explanation)
+        case .finished:
+            return [
+                Line(
+                    "That was the whole lesson. What you have learned is true of real swarms.",
+                    .ok
+                )
+            ]
+        }
+    }
+
+    /// The lines and the keys that do it.
+    private var deeds: [Line] {
+        let docker = run.step.solution.docker.compactMap { line -> String? in
+            if case .shell(let line) = line { line } else { nil }
+        }
+        let keys = run.step.solution.keys.compactMap { line -> String? in
+            if case .keys(let keys) = line { keys } else { nil }
+        }
+        // The same lines behind a colon, and enter in their boxes, are nothing new.
+        let isSame = keys.allSatisfy { $0.hasPrefix(":docker ") || $0 == "<enter>" }
+        return docker.flatMap { wrapped([Span("docker  ", .dim), Span($0, .accent)]) }
+            + (isSame
+                ? [] : wrapped([Span("keys  ", .dim), Span(keys.joined(separator: " "), .key)]))
+    }
+
+    private func wrapped(_ line: Line) -> [Line] { line.wrapped(toWidth: width, indent: 2) }
+
+    /// Paragraphs, with what stands in backquotes set off.
+    private func text(
+        _ text: LessonText,
+        _ slot: StyleRole = .text,
+        head: LocalizedText? = nil
+    ) -> [Line] {
+        let paragraphs = text.text(in: language).split(separator: "\n\n").map { paragraph in
+            paragraph.split(whereSeparator: \.isNewline)
+                .map { $0.drop { $0 == " " } }.joined(separator: " ")
+        }
+        return paragraphs.enumerated().flatMap { number, paragraph in
+            var line = Line()
+            if number == 0, let head { line += Span(localized(head) + ": ", .key) }
+            let parts = paragraph.split(separator: "`", omittingEmptySubsequences: false)
+            for (index, part) in parts.enumerated() where !part.isEmpty {
+                line += Span(part, index % 2 == 1 ? .accent : slot)
+            }
+            return line.wrapped(toWidth: width, indent: 0)
+        }
+    }
+}
+
+extension ConsoleModel {
+    /// How many rows the lesson's strip takes of a screen.
+    func lessonRows(of size: Size) -> Int {
+        guard let lesson, size.rows >= 12 else { return 0 }
+        let most = max(1, (size.rows - 4) / 2 - LessonStripText.fixedRows)
+        return LessonStripText.fixedRows + (lesson.isSmall ? 0 : min(lesson.lines.count, most))
+    }
+}
+
+extension Painter {
+    mutating func drawLesson(in rect: Rect) {
+        guard let run = model.lesson, rect.rows >= LessonStripText.fixedRows else { return }
+        grid.write(heading(of: run), row: rect.row, column: rect.column, in: rect)
+        let room = rect.rows - LessonStripText.fixedRows
+        for (offset, line) in run.lines.dropFirst(run.top).prefix(room).enumerated() {
+            grid.write(line, row: rect.row + 1 + offset, column: rect.column + 1, in: rect)
+        }
+        let state = state(of: run).truncated(toWidth: rect.columns - 1)
+        grid.write(state, row: rect.endRow - 2, column: rect.column + 1, in: rect)
+        grid.write(
+            keys(of: run, room: room, columns: rect.columns - 1),
+            row: rect.endRow - 1,
+            column: rect.column + 1,
+            in: rect
+        )
+    }
+
+    private func heading(of run: LessonRun) -> Line {
+        let language = model.settings.language.rawValue
+        let title = run.lesson.title.text(in: language)
+        let place: LocalizedText =
+            switch run.phase {
+            case .working, .reached: "step \(run.index + 1) of \(run.lesson.steps.count)"
+            case .question, .answered: "the closing question"
+            case .finished: "done"
+            }
+        let clock = run.clock.isShown ? "  " + Age.clock(run.clock.taken(at: model.now)) : ""
+        return [
+            Span(" " + (run.lesson.number.map { "\($0) " } ?? "") + title + " ", .bannerTraining),
+            Span("  "), Span(place, .dim), Span(clock, .accent),
+        ]
+    }
+
+    /// Live: which parts of the goal hold.
+    private func state(of run: LessonRun) -> Line {
+        switch run.pending {
+        case nil: break
+        case .happen?: return Line("it is happening now: watch …", .progress)
+        default: return Line("the cluster is being made ready …", .progress)
+        }
+        if run.script.isActive {
+            return Line("this is how it is done; a key of yours stops it", .progress)
+        }
+        switch run.phase {
+        case .reached: return Line("✔ reached", .ok, .bold)
+        case .question: return Line("press the number of an answer, and see it happen", .key)
+        case .finished: return Line()
+        case .working, .answered:
+            let language = model.settings.language.rawValue
+            var line = Line()
+            // What is missing comes first: the line may be cut.
+            for finding in run.verdict.findings.sorted(by: { !$0.holds && $1.holds }) {
+                let words = words(of: finding, in: language)
+                line += Span(finding.holds ? "✔ " : "◐ ", finding.holds ? .ok : .progress)
+                line += Span(words + "  ", finding.holds ? .dim : .text)
+            }
+            return line
+        }
+    }
+
+    private func words(of finding: LessonFinding, in language: String) -> SafeText {
+        if let text = finding.text { return text.text(in: language).safe }
+        var values = finding.values
+        if !finding.parts.isEmpty {
+            let parts = finding.parts.map { words(of: $0, in: language).string }
+            values[values.count - 1] = parts.joined(separator: ", ")
+        }
+        return LocalizedText(words: finding.words, word: nil, names: values).safe
+    }
+
+    private func keys(of run: LessonRun, room: Int, columns: Int) -> Line {
+        let keymap = model.settings.keymap
+        func pair(_ key: String, _ words: LocalizedText) -> Line {
+            [Span(key, .key), Span(" " + words.localized + "  ", .keyText)]
+        }
+        var line = Line()
+        if !run.isListening {
+            if run.phase == .working, !run.step.hints.isEmpty {
+                line =
+                    line
+                    + pair(
+                        keymap.words(for: "lesson.hint"),
+                        "hint \(run.hints)/\(run.step.hints.count)"
+                    )
+            }
+            if run.phase != .question {
+                line =
+                    line
+                    + pair(
+                        keymap.words(for: "lesson.next"),
+                        run.phase == .working ? "skip" : "go on"
+                    )
+            }
+            line += Span(keymap.words(for: "lesson.keys") + " ", .key)
+        }
+        var others: [(String, LocalizedText)] = [
+            ("s", "solution"), ("u", "undo"), ("a", "again"), ("t", "text"), ("q", "leave"),
+        ]
+        if run.lesson.kind == .trouble { others.insert(("c", "clock"), at: 3) }
+        if run.lines.count > room, !run.isSmall { others.insert(("F2", "more"), at: 0) }
+        func width(_ others: [(String, LocalizedText)]) -> Int {
+            others.reduce(line.width) { $0 + $1.0.count + $1.1.safe.width + 3 }
+        }
+        // F2 alone lists them all, so the clock can wait for that.
+        if !run.isListening, width(others) - others.count - 1 > columns {
+            others.removeAll { $0.0 == "c" }
+        }
+        var wide = width(others)
+        let then: LocalizedText = "then"
+        if !run.isListening, wide - others.count + then.safe.width <= columns {
+            line += Span(then.localized + " ", .keyText)
+            wide += then.safe.width + 1
+        }
+        // Better a little crowded than without the way out.
+        let gap = wide - 2 > columns ? " " : "  "
+        for (key, words) in others {
+            line += Span(key, run.isListening ? .key : .accent)
+            line += Span(" " + words.localized + gap, .keyText)
+        }
+        return line
+    }
+}

@@ -1,0 +1,37 @@
+import Basics
+import Cells
+import SwarmModel
+
+extension ConsoleModel {
+    /// Does what a box about the nodes' disks has asked.
+    mutating func begin(_ change: StorageChange, origin: SafeText) -> [ConsoleEffect] {
+        switch change {
+        case .pull(let order): beginPull(order, origin: origin)
+        case .prune(let plan): carryOut(plan, origin: origin)
+        }
+    }
+
+    /// The lines of a page about the nodes' disks; `nil` where they are as they were.
+    mutating func storageLines(of view: StorageView, isEmpty: Bool) -> [Line]? {
+        guard let cluster else { return nil }
+        let width = layout.logArea.columns
+        switch view {
+        case .disks(let node):
+            let drawn = DrawnDisks(
+                node: node,
+                edition: storage.held.edition,
+                isAsking: storage.call != nil,
+                nodes: cluster.readyNodes,
+                width: width
+            )
+            guard drawn != storage.drawn || isEmpty else { return nil }
+            storage.drawn = drawn
+            return DisksText(cluster: cluster, storage: storage, node: node, width: width).lines()
+        case .pull: return storage.pull.map { PullText(pull: $0, cluster: cluster).lines() }
+        case .prune:
+            return storage.prune.map {
+                PruneText(prune: $0, storage: storage, cluster: cluster).lines()
+            }
+        }
+    }
+}

@@ -1,0 +1,98 @@
+import Basics
+import Cells
+import SwarmModel
+import SwarmStore
+
+/// A change of what lies on the nodes' disks.
+enum StorageChange: Hashable, Sendable {
+    case pull(PullOrder)
+    case prune(PrunePlan)
+}
+
+extension DialogBuilder {
+    func storageContents(_ change: StorageChange) -> DialogContent {
+        switch change {
+        case .pull(let order): pullContents(order)
+        case .prune(let plan): pruneContents(plan)
+        }
+    }
+
+    private func pullContents(_ order: PullOrder) -> DialogContent {
+        var contents = DialogContent(
+            title: "Pull \(order.image)",
+            docker: "docker pull \(order.image)",
+            verb: "Pull"
+        )
+        guard !order.nodes.isEmpty else {
+            contents.refusal = "no node takes tasks that could need it"
+            return contents
+        }
+        let names = Amount.list(order.nodes.map { cluster.nodeName($0).string })
+        let count = Amount.count(order.nodes.count, "node")
+        contents.say("On \(count), \(order.parallelism) at a time: \(names)")
+        contents.say(
+            "Where an engine is out of reach, a task has the node pull, and runs nothing.",
+            .dim
+        )
+        warnOfDisks(for: order.image, sizedLike: order.image, on: order.nodes, &contents)
+        contents.action = .storage(.pull(order))
+        return contents
+    }
+
+    private func pruneContents(_ plan: PrunePlan) -> DialogContent {
+        var contents = DialogContent(
+            title: "Prune",
+            docker: "docker system prune --all",
+            verb: "Remove"
+        )
+        contents.isDestructive = true
+        for share in plan.shares where !share.items.isEmpty {
+            let kinds: [PrunePlan.Kind] = [.container, .image, .volume, .cache]
+            let counts = kinds.compactMap { kind -> String? in
+                let count = share.items.count { $0.kind == kind }
+                if kind == .cache { return count == 0 ? nil : localized("build cache") }
+                return count == 0 ? nil : Amount.count(count, kind.word)
+            }
+            contents.lines.append([
+                Span(cluster.nodeName(share.node) + "  ", .accent),
+                Span(Amount.bytes(share.size).safe + "  "), Span(Amount.list(counts), .dim),
+            ])
+        }
+        contents.say(
+            "\(Amount.bytes(plan.size)) are freed. What runs stays, and what a rollback needs."
+        )
+        let volumes = plan.volumeNames
+        if !volumes.isEmpty {
+            contents.warn("the data in \(Amount.list(volumes)) is lost for good")
+            contents.confirmName = volumes.joined(separator: " ")
+        }
+        contents.action = .storage(.prune(plan))
+        return contents
+    }
+
+    /// Offers to pull a new image first, so that the gap of an update is the start alone, and warns of
+    /// disks that it would fill.
+    func tellPull(of image: String, for service: Service, _ contents: inout DialogContent) {
+        let order = try? PullOrder(image, for: service, in: store)
+        guard let order, !order.nodes.isEmpty else { return }
+        contents.alternative = .pullFirst(order)
+        let old = service.spec.task.container.image
+        warnOfDisks(for: image, sizedLike: old, on: order.nodes, &contents)
+    }
+
+    private func warnOfDisks(
+        for image: String,
+        sizedLike old: String,
+        on nodes: [NodeID],
+        _ contents: inout DialogContent
+    ) {
+        let shortages = cluster.held.shortages(for: image, sizedLike: old)
+        guard !shortages.isEmpty else { return }
+        let places = Set(nodes)
+        for shortage in shortages where places.contains(shortage.node) {
+            let name = cluster.nodeName(shortage.node)
+            let (free, size) = (Amount.bytes(shortage.free), Amount.bytes(shortage.size))
+            contents.warn("\(name) has \(free) left, and the image takes about \(size)")
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package import Basics
+import SwarmModel
+package import SwarmStore
+
+/// What nobody on the nodes needs any more, and how much it frees.
+///
+/// Images of running services stay, and those that a rollback goes back to; so does the container of
+/// each place's last failure, which tells why. Volumes go only when they are asked for by name.
+package struct PrunePlan: Hashable, Sendable {
+    package enum Kind: String, Hashable, Sendable {
+        case container, image, volume
+        /// The builder's cache.
+        case cache
+    }
+
+    package struct Item: Hashable, Sendable {
+        package var kind: Kind
+        package var id: String
+        package var name: String
+        package var size: Int64
+        /// All names of an image.
+        package var tags: [String] = []
+        /// Those by which it is pinned.
+        package var digests: [String] = []
+
+        /// Why a service needs it by now; `nil` = none does.
+        package func need(_ images: NeededImages, in store: Store) -> LocalizedText? {
+            switch kind {
+            case .image:
+                images.reason(toKeep: NodeHoldings.Image(id: id, tags: tags, digests: digests))
+            case .volume: PrunePlan.need(ofVolume: name, in: store)
+            case .container, .cache: nil
+            }
+        }
+    }
+
+    /// What would go but for that reason.
+    package struct Spared: Hashable, Sendable {
+        package var name: String
+        package var reason: LocalizedText
+    }
+
+    package struct Share: Hashable, Sendable {
+        package var node: NodeID
+        package var items: [Item]
+        package var spared: [Spared]
+
+        package var size: Int64 { items.reduce(0) { $0 + $1.size } }
+    }
+
+    /// By the nodes' names; those with nothing to say are not among them.
+    package private(set) var shares: [Share] = []
+    /// The volumes that were asked for.
+    package let volumes: [String]
+    /// Those of them that no node has.
+    package private(set) var missing: [String] = []
+    /// So many nodes are cleaned at the same time.
+    package var parallelism = PullOrder.standardParallelism
+
+    package var size: Int64 { shares.reduce(0) { $0 + $1.size } }
+    package var count: Int { shares.reduce(0) { $0 + $1.items.count } }
+    package var isEmpty: Bool { count == 0 }
+    /// Nodes on which something goes.
+    package var nodes: [NodeID] { shares.filter { !$0.items.isEmpty }.map(\.node) }
+
+    /// The volumes that go.
+    package var volumeNames: [String] {
+        shares.flatMap(\.items).filter { $0.kind == .volume }.map(\.name).uniqued()
+    }
+
+    /// A size as the console writes it: `1.5G`.
+    package static func words(forSize size: Int64) -> String { Amount.bytes(size) }
+
+    /// - Parameters:
+    ///   - holdings: what the nodes have, as far as they have told.
+    ///   - volumes: the volumes that may go, by name.
+    ///   - store: the cluster.
+    package init(
+        _ holdings: [NodeID: NodeHoldings],
+        volumes: [String] = [],
+        in store: Store
+    ) {
+        self.volumes = volumes.uniqued()
+        let needed = NeededImages(store)
+        let nodes = holdings.keys.sorted {
+            let names = [$0, $1].map { store.node($0)?.displayName ?? $0.description }
+            return names[0] == names[1] ? $0 < $1 : NaturalOrder.isLess(names[0], names[1])
+        }
+        for node in nodes {
+            guard let held = holdings[node] else { continue }
+            let share = Self.share(held, of: node, self.volumes, needed, store)
+            if !share.items.isEmpty || !share.spared.isEmpty { shares.append(share) }
+        }
+        missing = self.volumes.filter { name in
+            !holdings.values.contains { $0.volumes.contains { $0.name == name } }
+        }
+    }
+
+    private static func share(
+        _ held: NodeHoldings,
+        of node: NodeID,
+        _ volumes: [String],
+        _ needed: NeededImages,
+        _ store: Store
+    ) -> Share {
+        var share = Share(node: node, items: [], spared: [])
+        let failures = lastFailures(on: node, store)
+        var staying: [NodeHoldings.Container] = []
+        for container in held.containers {
+            let task = container.task.flatMap { store.task($0) }
+            guard container.isStopped, task?.isLive != true else {
+                staying.append(container)
+                continue
+            }
+            if let task, failures.contains(task.id) {
+                staying.append(container)
+                share.spared.append(
+                    Spared(name: container.name, reason: "it tells why the task failed last")
+                )
+            } else {
+                share.items.append(
+                    Item(
+                        kind: .container,
+                        id: container.id,
+                        name: container.name,
+                        size: container.size
+                    )
+                )
+            }
+        }
+        let used = Set(staying.map(\.image))
+        let mounted = Set(
+            staying.flatMap(\.mountedImages).flatMap { [$0, ImageReference($0)?.listedName ?? $0] }
+        )
+        for image in held.images where !used.contains(image.id) {
+            let names = [image.id] + image.tags + image.digests
+            guard mounted.isDisjoint(with: names) else { continue }
+            if let reason = needed.reason(toKeep: image) {
+                share.spared.append(Spared(name: image.name, reason: reason))
+            } else {
+                share.items.append(
+                    Item(
+                        kind: .image,
+                        id: image.id,
+                        name: image.name,
+                        size: image.ownSize,
+                        tags: image.tags,
+                        digests: image.digests
+                    )
+                )
+            }
+        }
+        if held.cacheSize > 0 {
+            share.items.append(
+                Item(kind: .cache, id: "", name: "build cache", size: held.cacheSize)
+            )
+        }
+        for volume in held.volumes where volumes.contains(volume.name) {
+            if let reason = reason(toKeep: volume.name, staying, store) {
+                share.spared.append(Spared(name: volume.name, reason: reason))
+            } else {
+                share.items.append(
+                    Item(
+                        kind: .volume,
+                        id: volume.name,
+                        name: volume.name,
+                        size: volume.size ?? 0
+                    )
+                )
+            }
+        }
+        return share
+    }
+
+    /// The last task that failed in each place on a node.
+    private static func lastFailures(on node: NodeID, _ store: Store) -> Set<TaskID> {
+        struct Place: Hashable {
+            let service: ServiceID
+            let slot: Int
+        }
+        var last: [Place: SwarmTask] = [:]
+        for task in store.tasks(on: node) where task.state == .failed {
+            let place = Place(service: task.serviceID, slot: Int(task.slot))
+            if let known = last[place], known.status.timestamp > task.status.timestamp { continue }
+            last[place] = task
+        }
+        return Set(last.values.map(\.id))
+    }
+
+    private static func reason(
+        toKeep volume: String,
+        _ staying: [NodeHoldings.Container],
+        _ store: Store
+    ) -> LocalizedText? {
+        if let user = staying.first(where: { $0.volumes.contains(volume) }) {
+            return "\(user.name) has it mounted"
+        }
+        return need(ofVolume: volume, in: store)
+    }
+
+    /// The service that mounts a volume, or does so after a rollback; `nil` = none does.
+    ///
+    /// A task may come back to any node, and to its data. Nor does it matter where that lies: with
+    /// the volume goes the way to it, and some drivers delete it.
+    fileprivate static func need(ofVolume name: String, in store: Store) -> LocalizedText? {
+        if let user = store.services.first(where: { $0.spec.mounts(name) }) {
+            return "service \(user.name) mounts it"
+        }
+        let former = store.services.first { $0.previousSpec?.mounts(name) == true }
+        return former.map { "service \($0.name) goes back to it with a rollback" }
+    }
+}
+
+extension ServiceSpec {
+    /// Whether tasks may mount a volume; of a name with a template only its ends are compared.
+    fileprivate func mounts(_ volume: String) -> Bool {
+        task.container.mounts.contains { mount in
+            guard mount.kind == .volume else { return false }
+            guard mount.source.contains("{") else { return mount.source == volume }
+            let start = mount.source.prefix { $0 != "{" }
+            let end = mount.source.split(separator: "}", omittingEmptySubsequences: false).last
+            return volume.hasPrefix(start) && volume.hasSuffix(end ?? "")
+        }
+    }
+}
+
+/// The images that services run, or go back to with a rollback.
+package struct NeededImages: Sendable {
+    private var reasons: [String: LocalizedText] = [:]
+
+    package init(_ store: Store) {
+        for service in store.services {
+            if let image = service.previousSpec?.task.container.image {
+                note(image, "service \(service.name) goes back to it with a rollback")
+            }
+        }
+        for service in store.services {
+            note(service.spec.task.container.image, "service \(service.name) runs it")
+        }
+    }
+
+    /// A pinned image is kept by its tag, too: it is rather kept in vain than missed.
+    private mutating func note(_ image: String, _ reason: LocalizedText) {
+        guard let reference = ImageReference(image) else { return }
+        reasons[reference.listedName] = reason
+        if let tag = reference.tag { reasons["\(reference.familiarRepository):\(tag)"] = reason }
+    }
+
+    package func reason(toKeep image: NodeHoldings.Image) -> LocalizedText? {
+        (image.tags + image.digests).lazy.compactMap { reasons[$0] }.first
+    }
+}

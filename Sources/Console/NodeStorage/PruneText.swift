@@ -1,0 +1,96 @@
+import Basics
+import Cells
+import SwarmModel
+
+/// What a prune takes away, node by node, and what it came to.
+struct PruneText {
+    let prune: StorageMemory.Prune
+    let storage: StorageMemory
+    let cluster: ClusterState
+
+    /// So many things of one node are named, but for those that the user is asked about.
+    private static let shown = 40
+
+    func lines() -> [Line] {
+        var text = Description()
+        let told = prune.asked.count { storage.held.nodes[$0] != nil }
+        guard let plan = prune.plan else {
+            text.answer(
+                "Asking: \(told) of \(Amount.count(prune.asked.count, "node")) have told",
+                .progress
+            )
+            return text.lines
+        }
+        answer(plan, into: &text)
+        for name in plan.missing {
+            text.line(Line("  no node has a volume \(name)", .warn))
+        }
+        for share in plan.shares { write(share, into: &text) }
+        let silent = prune.asked.filter { storage.held.nodes[$0] == nil }
+        if !silent.isEmpty {
+            text.section("Nodes that did not tell")
+            for node in silent {
+                let reason = storage.refusals[node] ?? ""
+                let name = cluster.nodeName(node)
+                text.line([Span("  " + name + "  ", .accent), Span(reason, .warn)])
+            }
+        }
+        return text.lines
+    }
+
+    private func answer(_ plan: PrunePlan, into text: inout Description) {
+        let size = Amount.bytes(plan.size)
+        let count = Amount.count(plan.nodes.count, "node")
+        switch prune.phase {
+        case .asking: break
+        case .planned where plan.isEmpty: text.answer("Nothing is there that nobody needs", .ok)
+        case .planned: text.answer("\(size) can be freed on \(count)", .text)
+        case .working:
+            text.answer("Removing: \(prune.outcomes.count) of \(count) are done", .progress)
+        case .done:
+            let freed = Amount.bytes(prune.outcomes.values.reduce(0) { $0 + $1.freed })
+            let isWhole = prune.outcomes.values.allSatisfy { $0.failures.isEmpty }
+            text.answer("\(freed) freed on \(count)", isWhole ? .ok : .warn)
+        }
+    }
+
+    private func write(_ share: PrunePlan.Share, into text: inout Description) {
+        text.line(Line())
+        var head: Line = [Span(cluster.nodeName(share.node), .heading)]
+        if !share.items.isEmpty { head += Span("  " + Amount.bytes(share.size), .accent) }
+        if let outcome = prune.outcomes[share.node] {
+            head += Span("  " + localized("\(Amount.bytes(outcome.freed)) freed"), .ok)
+        }
+        text.line(head)
+        for failure in prune.outcomes[share.node]?.failures ?? [] {
+            text.line(Line("  ✗ " + failure, .bad))
+        }
+        let shown = prune.phase == .planned ? share.items.count : Self.shown
+        for item in share.items.prefix(shown) {
+            text.line([
+                Span("  " + Amount.bytes(item.size).safe.padded(toWidth: 6, alignment: .trailing)),
+                Span("  " + item.kind.word.localized.safe.padded(toWidth: 10), .dim),
+                Span(item.name),
+            ])
+        }
+        let more = share.items.count - shown
+        if more > 0 { text.line(Line("  … and \(more) more", .dim)) }
+        for spared in share.spared.prefix(Self.shown) {
+            text.line([
+                Span("  " + localized("stays").safe.padded(toWidth: 18), .dim),
+                Span(spared.name.safe + "  "), Span(spared.reason, .dim),
+            ])
+        }
+    }
+}
+
+extension PrunePlan.Kind {
+    var word: String {
+        switch self {
+        case .container: "container"
+        case .image: "image"
+        case .volume: "volume"
+        case .cache: "cache"
+        }
+    }
+}

@@ -1,0 +1,51 @@
+import Basics
+import Cells
+import SwarmModel
+
+/// How far the nodes are with an image.
+struct PullText {
+    let pull: StorageMemory.Pull
+    let cluster: ClusterState
+
+    private var run: PullRun { pull.run }
+
+    func lines() -> [Line] {
+        var text = Description()
+        let image = run.order.image
+        if run.isComplete {
+            text.answer("All nodes have \(image): an update need not wait for it", .ok)
+        } else {
+            text.answer(
+                "\(run.done) of \(Amount.count(run.total, "node")) have \(image)",
+                run.isOver ? .bad : .progress
+            )
+        }
+        if pull.update != nil { text.line(Line("  The update begins when all have it.", .accent)) }
+        text.section("Nodes")
+        var table = TextColumns(["NODE", "IMAGE"])
+        for node in run.order.nodes {
+            let (words, slot) = words(for: run.steps[node])
+            table.add([Span(cluster.nodeName(node), .accent), Span(words, slot)])
+        }
+        for line in table.lines { text.line(line) }
+        return text.lines
+    }
+
+    private func words(for step: PullStep?) -> (LocalizedText, StyleRole) {
+        switch step {
+        case nil: (run.isOver ? "not pulled" : "waits for its turn", .dim)
+        case .pulling(_, 0)?: ("begins", .progress)
+        case .pulling(let done, let total)?:
+            (
+                "\(done * 100 / total)% of \(Amount.bytes(total))",
+                .progress
+            )
+        case .byTask(let reason)?:
+            ("a task pulls, as the engine is out of reach: \(reason)", .progress)
+        case .there(isNew: true)?: ("pulled", .ok)
+        case .there(isNew: false)?: ("there already", .ok)
+        case .passedOver(let reason)?: ("not needed: \(reason)", .dim)
+        case .failed(let reason)?: (LocalizedText(named: reason), .bad)
+        }
+    }
+}

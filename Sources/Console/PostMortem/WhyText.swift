@@ -1,0 +1,36 @@
+import Basics
+import Cells
+import ClusterSession
+import SwarmModel
+import SwarmStore
+
+/// The whole answer to `why`: how a task ended, then what the scheduler says.
+struct WhyText {
+    let cluster: ClusterState
+    let question: PlacementQuestion
+    /// Whose end belongs to the answer, and what its node tells of it.
+    var deceased: TaskID?
+    var postMortem: PostMortem?
+    var placement: Result<PlacementReport, EngineError>?
+    var whyUnanswered: LocalizedText?
+    let width: Int
+
+    var report: DeathReport? {
+        deceased.flatMap { cluster.store.task($0) }
+            .map { DeathReport(task: $0, cluster: cluster, postMortem: postMortem) }
+    }
+
+    func lines() -> [Line] {
+        var text = PlacementText(
+            cluster: cluster,
+            question: question,
+            answer: placement,
+            whyUnanswered: whyUnanswered,
+            width: width
+        )
+        guard let report else { return text.lines() }
+        text.isSubjectKnown = question == .task(report.task.id)
+        return PostMortemText(report: report, width: width).lines()
+            + [Line(), Line("What the scheduler says", .heading)] + text.lines()
+    }
+}

@@ -1,0 +1,56 @@
+import Basics
+import Cells
+import ClusterSession
+import SwarmModel
+import SwarmStore
+
+extension DialogBuilder {
+    /// What a box has room for.
+    private static let shownMoves = 8
+
+    func rebalanceContents(_ plan: RebalancePlan) -> DialogContent {
+        var contents = DialogContent(
+            title: "Rebalance",
+            docker: plan.moves.first.map { Self.docker(for: $0, in: cluster) } ?? "",
+            verb: "Rebalance"
+        )
+        contents.say(plan.answer)
+        for move in plan.moves.prefix(Self.shownMoves) {
+            contents.lines.append([
+                Span("  " + move.name.safe + "  ", .text),
+                Span(cluster.nodeName(move.from) + " → " + cluster.nodeName(move.to), .accent),
+            ])
+        }
+        if plan.moves.count > Self.shownMoves {
+            contents.say("  … and \(plan.moves.count - Self.shownMoves) more", .dim)
+        }
+        if plan.isCut { contents.say("There are more: another rebalance goes on.", .dim) }
+        if !plan.leftovers.isEmpty {
+            let names = plan.leftovers.compactMap { store.service($0)?.name }
+            contents.say("An earlier rebalance is put back first: \(Amount.list(names))")
+        }
+        for refusal in plan.refusals {
+            contents.warn("\(refusal.name) stays: \(refusal.reason)")
+        }
+        if plan.isEmpty {
+            contents.refusal = plan.refusals.first?.reason ?? "nothing has to move"
+            return contents
+        }
+        contents.say("One after the other; each replacement runs before its task stops.", .dim)
+        contents.action = .rebalance(plan)
+        return contents
+    }
+
+    /// The same as docker commands.
+    static func docker(for move: RebalancePlan.Move, in cluster: ClusterState) -> String {
+        switch move.way {
+        case .exchange:
+            let count = cluster.store.service(move.service)?.spec.mode.replicas ?? 1
+            return "docker service scale \(move.name)=\(count + 1); "
+                + "docker service scale \(move.name)=\(count)"
+        case .departure:
+            return "docker service update --update-order start-first "
+                + "--constraint-add 'node.id != \(move.from)' \(move.name)"
+        }
+    }
+}

@@ -1,0 +1,91 @@
+import Basics
+import Cells
+import SwarmModel
+import SwarmStore
+
+/// How far a rebalance has come, in words.
+struct RebalanceText {
+    let rebalance: Rebalance
+    let cluster: ClusterState
+    let width: Int
+
+    func lines() -> [Line] {
+        var text = Description()
+        text.answer(answer.words, answer.slot)
+        if let refusal = rebalance.lastRefusal, !rebalance.phase.isOver {
+            text.field("Tried again", refusal, .warn)
+        }
+        text.section("Tasks, one after the other")
+        if rebalance.items.isEmpty { text.line(Line("  none has to move", .dim)) }
+        for item in rebalance.items { text.line(line(item)) }
+        if !rebalance.plan.refusals.isEmpty {
+            text.section("Would have to move, and stay")
+            for refusal in rebalance.plan.refusals { text.line(Self.line(refusal)) }
+        }
+        text.line(Line())
+        for words in Self.notes { text.line(Line("  " + words.safe, .dim)) }
+        return text.lines(width: width)
+    }
+
+    private var answer: (words: LocalizedText, slot: StyleRole) {
+        let (moved, total) = (rebalance.moved, rebalance.items.count)
+        let staying = rebalance.staying.count
+        switch rebalance.phase {
+        case .moving: return ("\(moved) of \(total) moved, each replacement runs first", .progress)
+        case .canceling: return ("putting back what is under way", .warn)
+        case .done where staying > 0:
+            return ("\(moved) of \(total) moved; what did not come to run was undone", .warn)
+        case .done: return ("all has moved that had to: \(Amount.count(moved, "task"))", .ok)
+        case .canceled: return ("given up: what has moved stays", .warn)
+        case .left: return (SafeDrain.Failure.otherMoment.words, .bad)
+        }
+    }
+
+    private func line(_ item: Rebalance.Item) -> Line {
+        let (sign, slot): (String, StyleRole) =
+            switch item.state {
+            case .waiting: ("· ", .dim)
+            case .moving: ("… ", .progress)
+            case .moved: ("✓ ", .ok)
+            case .undoing, .staying: ("✗ ", .bad)
+            }
+        var line: Line = [
+            Span("  " + sign, slot), Span(item.move.name.safe.padded(toWidth: 24) + " ", .text),
+            Span(cluster.nodeName(item.from) + " → " + cluster.nodeName(item.to), .accent),
+        ]
+        switch item.state {
+        case .undoing(let reason), .staying(let reason): line += Span("  " + reason, .warn)
+        case .waiting, .moving, .moved: break
+        }
+        return line
+    }
+
+    static func line(_ refusal: RebalancePlan.Refusal) -> Line {
+        [
+            Span("  " + refusal.name.safe.padded(toWidth: 26) + " ", .text),
+            Span(refusal.reason, .warn),
+        ]
+    }
+
+    private static var notes: [LocalizedText] {
+        [
+            "Swarm moves nothing back by itself. Where a service has two tasks more on one node than "
+                + "on another, skep adds a replica and takes one away: Swarm takes it from the fullest "
+                + "node. A task that is alone on its node leaves by a constraint for a while.",
+            "The spec before it, to which a rollback returns, is then one with such a change.",
+        ]
+    }
+}
+
+extension RebalancePlan {
+    /// What it comes to, in one sentence.
+    var answer: LocalizedText {
+        if moves.isEmpty {
+            return refusals.isEmpty
+                ? "Nothing has to move: all is spread as Swarm would spread it anew"
+                : "Nothing can move"
+        }
+        return moves.count == 1
+            ? "One task has to move, no fewer" : "\(moves.count) tasks have to move, no fewer"
+    }
+}

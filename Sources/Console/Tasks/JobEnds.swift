@@ -1,0 +1,64 @@
+import Basics
+import SwarmModel
+import SwarmStore
+
+/// What became of a job's tasks that failed.
+///
+/// Where the restart policy has nothing left for a task, the job itself fills the place as soon as
+/// another task of it ends; only the last one to fail leaves its place empty.
+///
+/// - Source: JOB-2, JOB-5, JOB-8.
+struct JobEnds {
+    /// How many places stay empty until the job is changed.
+    private(set) var failed = 0
+    /// Why nothing comes there.
+    private(set) var reason: RestartEnd?
+    /// Whether tasks go on failing, and none has ended well meanwhile.
+    private(set) var isFailing = false
+
+    /// A task's place: a global job has one on each node, and no numbers.
+    private enum Place: Hashable {
+        case slot(Int)
+        case node(NodeID?)
+    }
+
+    /// One end may be chance.
+    private static let least = 2
+
+    /// O(tasks of the job).
+    init(of service: Service, in store: Store) {
+        let isGlobal = service.spec.mode == .globalJob
+        var last: [Place: SwarmTask] = [:]
+        var failuresInARow = 0
+        var isAlive = false
+        for task in store.tasks(of: service.id)
+            .filter({ $0.jobIteration == service.jobStatus?.iteration })
+            .sorted(by: { $0.meta.createdAt < $1.meta.createdAt })
+        {
+            last[isGlobal ? .node(task.nodeID) : .slot(task.slot)] = task
+            if task.state == .complete { failuresInARow = 0 }
+            if task.hasFailed { failuresInARow += 1 }
+            isAlive = isAlive || task.isLive && task.desiredState <= .complete
+        }
+        if isAlive {
+            isFailing = failuresInARow >= Self.least
+            return
+        }
+        for task in last.values where task.hasFailed {
+            guard let end = RestartEnd(task) else { continue }
+            failed += 1
+            reason = end
+        }
+    }
+
+    /// Whether a job's task was given up, but the job will fill its place.
+    static func fillsAnew(_ task: SwarmTask, in store: Store) -> Bool {
+        guard task.jobIteration != nil else { return false }
+        return store.tasks(of: task.serviceID).contains {
+            $0.jobIteration == task.jobIteration && $0.isLive && $0.desiredState <= .complete
+        }
+    }
+
+    static let fillsAnewWords: LocalizedText =
+        "its restarts are used up; the job fills its place when another task of it ends"
+}

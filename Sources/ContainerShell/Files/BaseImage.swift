@@ -1,0 +1,162 @@
+package import Basics
+
+/// Small images whose files are known well enough to be made.
+package enum BaseImage: String, Codable, Hashable, Sendable {
+    case alpine, busybox
+    /// Any other: the same small programs, and nothing that says what it is.
+    case plain
+    /// No files at all, as in a new volume.
+    case empty
+}
+
+extension FileTree {
+    /// Whether all programs of an image are known, so that one that is not known is missing.
+    package static func isKnown(_ image: String) -> Bool { base(of: image).base != .plain }
+
+    /// The files of a small image such as alpine or busybox; of another one what all have.
+    package static func base(of image: String) -> FileTree {
+        let path = image.split(separator: "@")[...].first ?? ""
+        let name = path.split(separator: "/").last?.split(separator: ":").first ?? ""
+        return base(BaseImage(rawValue: String(name)) ?? .plain)
+    }
+
+    static func base(_ image: BaseImage) -> FileTree {
+        switch image {
+        case .alpine: alpine
+        case .busybox: busybox
+        case .plain: plain
+        case .empty: none
+        }
+    }
+
+    /// A tree with nothing in it.
+    package static let none = FileTree(
+        root: FileNode(Entry(.directory, modified: made)),
+        base: .empty
+    )
+
+    private static let alpine = tree(of: .alpine)
+    private static let busybox = tree(of: .busybox)
+    private static let plain = tree(of: .plain)
+
+    /// When the images' files were made.
+    package static let made = WallTime(nanoseconds: 1_736_294_400_000_000_000)
+
+    private static let directories = [
+        "/bin", "/dev", "/etc", "/home", "/root", "/tmp", "/usr", "/usr/bin", "/usr/sbin", "/var",
+        "/var/spool", "/var/spool/mail", "/var/www",
+    ]
+    private static let moreDirectories = [
+        "/etc/apk", "/lib", "/lib/apk", "/media", "/mnt", "/opt", "/proc", "/run", "/sbin", "/srv",
+        "/sys", "/usr/lib", "/usr/local", "/usr/local/bin", "/usr/share", "/var/cache", "/var/lib",
+        "/var/local", "/var/log", "/var/opt", "/var/tmp",
+    ]
+
+    private static func tree(of image: BaseImage) -> FileTree {
+        let root = FileNode(Entry(.directory, modified: made))
+        var tree = FileTree(root: root, base: image)
+        for path in directories + (image == .busybox ? [] : moreDirectories) {
+            tree.place(Entry(.directory, modified: made), path)
+        }
+        for path in ["/tmp", "/var/tmp"] where tree.entry(at: path) != nil {
+            tree.place(Entry(.directory, mode: 0o1777, modified: made), path)
+        }
+        tree.place(Entry(.directory, mode: 0o700, modified: made), "/root")
+        let note = "The small programs of simulated containers: no machine code is in here.\n"
+        tree.place(file(note, mode: 0o755), "/bin/busybox")
+        for name in ShellProgram.files {
+            tree.place(Entry(.link("/bin/busybox"), modified: made), "/bin/" + name)
+        }
+        for (path, text) in files(image) { tree.place(file(text), path) }
+        tree.place(file("root:*::0:::::\n", mode: 0o640), "/etc/shadow")
+        for (name, minor) in [("null", UInt8(3)), ("zero", 5), ("full", 7), ("urandom", 9)] {
+            tree.place(Entry(.device(major: 1, minor: minor), modified: made), "/dev/" + name)
+        }
+        for (name, number) in [("stdin", 0), ("stdout", 1), ("stderr", 2)] {
+            tree.place(Entry(.link("/proc/self/fd/\(number)"), modified: made), "/dev/" + name)
+        }
+        return tree
+    }
+
+    private static func file(_ text: String, mode: UInt16 = 0o644) -> Entry {
+        Entry(.file(Array(text.utf8)), mode: mode, modified: made)
+    }
+
+    /// What cannot fail in a tree that is being made: each directory comes before what is in it.
+    private mutating func place(_ entry: Entry, _ path: String) { try? put(entry, at: path) }
+
+    private static func files(_ image: BaseImage) -> [(String, String)] {
+        var files = [
+            ("/etc/passwd", image == .busybox ? fewUsers : users),
+            ("/etc/group", image == .busybox ? fewGroups : groups),
+            ("/etc/hosts", "127.0.0.1\tlocalhost\n"),
+        ]
+        switch image {
+        case .alpine:
+            files += [
+                ("/etc/alpine-release", "3.21.2\n"),
+                (
+                    "/etc/os-release",
+                    """
+                    NAME="Alpine Linux"
+                    ID=alpine
+                    VERSION_ID=3.21.2
+                    PRETTY_NAME="Alpine Linux v3.21"
+                    HOME_URL="https://alpinelinux.org/"
+
+                    """
+                ),
+                ("/etc/issue", "Welcome to Alpine Linux 3.21\nKernel \\r on an \\m (\\l)\n\n"),
+                ("/etc/shells", "/bin/sh\n/bin/ash\n"),
+            ]
+        case .busybox, .empty: break
+        case .plain:
+            files.append(("/etc/os-release", "NAME=\"simulated by skep\"\nID=simulated\n"))
+        }
+        return files
+    }
+
+    private static let fewUsers = """
+        root:x:0:0:root:/root:/bin/sh
+        daemon:x:1:1:daemon:/usr/sbin:/bin/false
+        www-data:x:33:33:www-data:/var/www:/bin/false
+        operator:x:37:37:Operator:/var:/bin/false
+        nobody:x:65534:65534:nobody:/home:/bin/false
+
+        """
+
+    private static let users = """
+        root:x:0:0:root:/root:/bin/sh
+        bin:x:1:1:bin:/bin:/sbin/nologin
+        daemon:x:2:2:daemon:/sbin:/sbin/nologin
+        mail:x:8:12:mail:/var/mail:/sbin/nologin
+        operator:x:11:0:operator:/root:/sbin/nologin
+        postgres:x:70:70::/var/lib/postgresql:/bin/sh
+        www-data:x:82:82:Linux User,,,:/home/www-data:/sbin/nologin
+        guest:x:405:100:guest:/dev/null:/sbin/nologin
+        nobody:x:65534:65534:nobody:/:/sbin/nologin
+
+        """
+
+    private static let fewGroups = """
+        root:x:0:
+        daemon:x:1:
+        www-data:x:33:
+        users:x:100:
+        nobody:x:65534:
+
+        """
+
+    private static let groups = """
+        root:x:0:root
+        bin:x:1:root,bin,daemon
+        daemon:x:2:root,bin,daemon
+        tty:x:5:
+        mail:x:12:mail
+        postgres:x:70:
+        www-data:x:82:
+        users:x:100:games
+        nobody:x:65534:
+
+        """
+}

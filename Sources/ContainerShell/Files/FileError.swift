@@ -1,0 +1,26 @@
+/// Why something could not be done with a file, in the words that small images have for it.
+package enum FileError: Error, Hashable, Sendable {
+    case notFound, exists, notDirectory, isDirectory, notEmpty, readOnly, noSpace, tooManyLinks
+    case permissionDenied, notPermitted, invalid, busy, nameTooLong
+    /// An archive that cannot be read, and why.
+    case archive(String)
+
+    package var words: String {
+        switch self {
+        case .notFound: "No such file or directory"
+        case .exists: "File exists"
+        case .notDirectory: "Not a directory"
+        case .isDirectory: "Is a directory"
+        case .notEmpty: "Directory not empty"
+        case .readOnly: "Read-only file system"
+        case .noSpace: "No space left on device"
+        case .tooManyLinks: "Symbolic link loop"
+        case .permissionDenied: "Permission denied"
+        case .notPermitted: "Operation not permitted"
+        case .invalid: "Invalid argument"
+        case .busy: "Resource busy"
+        case .nameTooLong: "File name too long"
+        case .archive(let reason): reason
+        }
+    }
+}

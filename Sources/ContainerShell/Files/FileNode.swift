@@ -1,0 +1,79 @@
+import Basics
+
+/// An entry with what is in it; trees share the nodes that they have in common.
+struct FileNode: Hashable, Sendable {
+    var entry: FileTree.Entry
+    /// In order, each with its node in ``children``.
+    private(set) var names: [String] = []
+    private(set) var children: [FileNode] = []
+
+    /// What a name costs, so that a tree of empty files has an end, too.
+    private static let nameWeight = 64
+
+    init(_ entry: FileTree.Entry) { self.entry = entry }
+
+    /// All bytes in it.
+    var weight: Int {
+        let own = if case .file(let bytes) = entry.kind { bytes.count } else { 0 }
+        return own + Self.nameWeight + children.reduce(0) { $0 + $1.weight }
+    }
+
+    /// The place of a name, or where it would be.
+    private func index(of name: String) -> (index: Int, isThere: Bool) {
+        var (low, high) = (0, names.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if names[middle] < name { low = middle + 1 } else { high = middle }
+        }
+        return (low, low < names.count && names[low] == name)
+    }
+
+    func child(_ name: String) -> FileNode? {
+        let (index, isThere) = index(of: name)
+        return isThere ? children[index] : nil
+    }
+
+    mutating func insert(_ node: FileNode, _ name: String) {
+        let (index, isThere) = index(of: name)
+        if isThere {
+            children[index] = node
+        } else {
+            names.insert(name, at: index)
+            children.insert(node, at: index)
+        }
+    }
+
+    mutating func remove(_ name: String) {
+        let (index, isThere) = index(of: name)
+        guard isThere else { return }
+        names.remove(at: index)
+        children.remove(at: index)
+    }
+
+    /// Changes a node below this one; copies only what is on the way.
+    mutating func change(
+        _ path: ArraySlice<String>,
+        _ change: (inout FileNode) throws(FileError) -> Void
+    ) throws(FileError) {
+        guard let name = path.first else { return try change(&self) }
+        let (index, isThere) = index(of: name)
+        guard isThere else { throw .notFound }
+        try children[index].change(path.dropFirst(), change)
+    }
+
+    /// Appends to a file in place.
+    mutating func append(_ bytes: [UInt8]) {
+        guard case .file(var old) = entry.kind else { return }
+        entry.kind = .file([])
+        old += bytes
+        entry.kind = .file(old)
+    }
+
+    /// Makes it and all in it somebody's.
+    mutating func belong(to actor: FileTree.Actor, at now: WallTime) {
+        entry.user = actor.user
+        entry.group = actor.group
+        entry.modified = now
+        for index in children.indices { children[index].belong(to: actor, at: now) }
+    }
+}

@@ -1,0 +1,145 @@
+extension FileTree {
+    /// What is different at a path.
+    package struct Change: Hashable, Sendable {
+        /// With the numbers of the Engine API.
+        package enum Kind: Int, Sendable {
+            case modified = 0
+            case added, deleted
+        }
+
+        package let path: String
+        package let kind: Kind
+    }
+
+    /// What was added, changed and deleted since another state, as `docker diff` tells it.
+    ///
+    /// The root is never named, nor what was in a deleted directory.
+    package func changes(since base: FileTree) -> [Change] {
+        differences(from: base).compactMap { difference in
+            if difference.path == "/" { return nil }
+            guard difference.entry != nil else {
+                return Change(path: difference.path, kind: .deleted)
+            }
+            return Change(path: difference.path, kind: difference.isNew ? .added : .modified)
+        }
+    }
+
+    /// One entry that is different; `entry` = `nil` for one that is gone.
+    struct Difference: Codable, Sendable {
+        var path: String
+        var entry: Entry?
+        var isNew = false
+    }
+
+    /// In the order of paths, directories before what is in them.
+    func differences(from base: FileTree) -> [Difference] {
+        var found: [Difference] = []
+        Self.compare(base.root, root, "", &found)
+        return found
+    }
+
+    private static func compare(
+        _ old: FileNode,
+        _ new: FileNode,
+        _ path: String,
+        _ found: inout [Difference]
+    ) {
+        // Equal arrays that are shared are known to be equal at once.
+        if old == new { return }
+        if old.entry != new.entry {
+            found.append(Difference(path: path.isEmpty ? "/" : path, entry: new.entry))
+        }
+        var (left, right) = (0, 0)
+        while left < old.names.count || right < new.names.count {
+            let isOld =
+                left < old.names.count
+                && (right == new.names.count || old.names[left] <= new.names[right])
+            let isNew =
+                right < new.names.count
+                && (left == old.names.count || new.names[right] <= old.names[left])
+            let name = path + "/" + (isOld ? old.names[left] : new.names[right])
+            if isOld, isNew {
+                let (was, becomes) = (old.children[left], new.children[right])
+                if was.entry.isDirectory == becomes.entry.isDirectory {
+                    compare(was, becomes, name, &found)
+                } else {
+                    found.append(Difference(path: name))
+                    add(becomes, name, &found)
+                }
+            } else if isOld {
+                found.append(Difference(path: name))
+            } else {
+                add(new.children[right], name, &found)
+            }
+            if isOld { left += 1 }
+            if isNew { right += 1 }
+        }
+    }
+
+    private static func add(_ node: FileNode, _ path: String, _ found: inout [Difference]) {
+        found.append(Difference(path: path, entry: node.entry, isNew: true))
+        for (name, child) in zip(node.names, node.children) {
+            add(child, path + "/" + name, &found)
+        }
+    }
+}
+
+// MARK: - Edits
+
+extension FileTree {
+    /// What was done to files, to be done to another copy of them.
+    package struct Edits: Codable, Sendable {
+        let differences: [Difference]
+
+        package var isEmpty: Bool { differences.isEmpty }
+    }
+
+    package func edits(since before: FileTree) -> Edits {
+        Edits(differences: differences(from: before))
+    }
+
+    /// Does what was done to a copy; what has no place here any more is left out.
+    package mutating func apply(_ edits: Edits) {
+        for difference in edits.differences { try? take(difference) }
+        restore(mounts: mounts)
+    }
+
+    private mutating func take(_ difference: Difference) throws(FileError) {
+        let parts = difference.path.split(separator: "/").map(String.init)
+        guard let entry = difference.entry else {
+            return try root.change(parts.dropLast()) { $0.remove(parts.last ?? "") }
+        }
+        if parts.isEmpty {
+            root.entry = entry
+        } else if difference.isNew {
+            try root.change(parts.dropLast()) { $0.insert(FileNode(entry), parts.last ?? "") }
+        } else {
+            try root.change(parts[...]) { $0.entry = entry }
+        }
+    }
+}
+
+// MARK: - Saving
+
+/// Saved as what is different from the image's own files, which each process makes anew.
+extension FileTree: Codable {
+    private enum CodingKeys: CodingKey {
+        case base, mounts, differences
+    }
+
+    package init(from decoder: any Decoder) throws {
+        let fields = try decoder.container(keyedBy: CodingKeys.self)
+        self = Self.base(try fields.decode(BaseImage.self, forKey: .base))
+        for difference in try fields.decode([Difference].self, forKey: .differences) {
+            try take(difference)
+        }
+        restore(mounts: try fields.decode([String: Bool].self, forKey: .mounts))
+    }
+
+    package func encode(to encoder: any Encoder) throws {
+        var fields = encoder.container(keyedBy: CodingKeys.self)
+        try fields.encode(base, forKey: .base)
+        try fields.encode(mounts, forKey: .mounts)
+        try fields.encode(differences(from: Self.base(base)), forKey: .differences)
+    }
+}

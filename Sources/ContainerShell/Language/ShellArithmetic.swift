@@ -1,0 +1,226 @@
+/// `$((…))`: whole numbers, variables, and C's operators.
+struct ShellArithmetic {
+    private let characters: [UInt8]
+    private var place = 0
+    private var depth = 0
+    private let value: (String) -> String
+    /// What was assigned, in order.
+    private(set) var assigned: [(name: String, value: Int64)] = []
+    /// While it is not zero, nothing is assigned: what is read has no effect.
+    private var idle = 0
+
+    private static let depthMaximum = 60
+
+    private init(_ text: String, _ value: @escaping (String) -> String) {
+        characters = Array(text.utf8)
+        self.value = value
+    }
+
+    /// Works a text out.
+    ///
+    /// - Returns: the number, and the variables that it changes.
+    static func result(
+        of text: String,
+        variable: @escaping (String) -> String
+    ) throws(ShellFailure) -> (number: Int64, assigned: [(name: String, value: Int64)]) {
+        var reader = ShellArithmetic(text, variable)
+        reader.skip()
+        if reader.place == reader.characters.count { return (0, []) }
+        var number = try reader.assignment()
+        while reader.take(",") { number = try reader.assignment() }
+        guard reader.place == reader.characters.count else { throw reader.fault }
+        return (number, reader.assigned)
+    }
+
+    private var fault: ShellFailure {
+        ShellFailure(words: "arithmetic syntax error", code: 2, endsScript: true)
+    }
+
+    private mutating func skip() {
+        while place < characters.count, [0x20, 0x09, 0x0A].contains(characters[place]) {
+            place += 1
+        }
+    }
+
+    private mutating func take(_ text: StaticString, not after: String = "") -> Bool {
+        skip()
+        let wanted = Array(text.description.utf8)
+        let end = place + wanted.count
+        guard end <= characters.count, characters[place..<end].elementsEqual(wanted) else {
+            return false
+        }
+        if end < characters.count, after.utf8.contains(characters[end]) { return false }
+        place = end
+        return true
+    }
+
+    private func read(_ name: String) -> Int64 {
+        if let last = assigned.last(where: { $0.name == name }) { return last.value }
+        return Self.number(value(name)) ?? 0
+    }
+
+    private static func number(_ text: String) -> Int64? {
+        let text = text.filter { $0 != " " }
+        if text.hasPrefix("0x") || text.hasPrefix("0X") {
+            return Int64(text.dropFirst(2), radix: 16)
+        }
+        if text.hasPrefix("0"), text.count > 1 { return Int64(text.dropFirst(), radix: 8) }
+        return Int64(text)
+    }
+
+    private mutating func assign(_ name: String, _ number: Int64) -> Int64 {
+        if idle == 0 { assigned.append((name, number)) }
+        return number
+    }
+
+    private mutating func name() -> String? {
+        skip()
+        var end = place
+        while end < characters.count, ShellReader.isNameByte(characters[end]) { end += 1 }
+        let text = String(decoding: characters[place..<end], as: UTF8.self)
+        guard ShellReader.isName(text) else { return nil }
+        place = end
+        return text
+    }
+
+    private mutating func assignment() throws(ShellFailure) -> Int64 {
+        depth += 1
+        defer { depth -= 1 }
+        guard depth < Self.depthMaximum else { throw fault }
+        let start = place
+        if let name = name() {
+            if take("=", not: "=") { return assign(name, try assignment()) }
+            for sign in ["+", "-", "*", "/", "%", "&", "|", "^", "<<", ">>"] {
+                let mark = place
+                skip()
+                let end = place + sign.utf8.count
+                if end < characters.count, characters[place..<end].elementsEqual(sign.utf8),
+                    characters[end] == UInt8(ascii: "=")
+                {
+                    place = end + 1
+                    let right = try assignment()
+                    return assign(name, try apply(sign, read(name), right))
+                }
+                place = mark
+            }
+        }
+        place = start
+        return try choice()
+    }
+
+    private mutating func choice() throws(ShellFailure) -> Int64 {
+        let condition = try binary(0)
+        guard take("?") else { return condition }
+        if condition == 0 { idle += 1 }
+        let first = try assignment()
+        if condition == 0 { idle -= 1 }
+        guard take(":") else { throw fault }
+        if condition != 0 { idle += 1 }
+        let second = try assignment()
+        if condition != 0 { idle -= 1 }
+        return condition != 0 ? first : second
+    }
+
+    /// From the weakest to the strongest; longer signs before those they begin with.
+    private static let levels: [[String]] = [
+        ["||"], ["&&"], ["|"], ["^"], ["&"], ["==", "!="], ["<=", ">=", "<", ">"], ["<<", ">>"],
+        ["+", "-"], ["*", "/", "%"],
+    ]
+
+    private mutating func sign(of level: Int) -> String? {
+        skip()
+        for sign in Self.levels[level] {
+            let end = place + sign.utf8.count
+            guard end <= characters.count, characters[place..<end].elementsEqual(sign.utf8) else {
+                continue
+            }
+            let next = end < characters.count ? characters[end] : 0
+            if sign.utf8.count == 1, next == sign.utf8.first, "|&<>".contains(sign) { continue }
+            if next == UInt8(ascii: "="), !["==", "!=", "<=", ">="].contains(sign) { continue }
+            place = end
+            return sign
+        }
+        return nil
+    }
+
+    private mutating func binary(_ level: Int) throws(ShellFailure) -> Int64 {
+        guard level < Self.levels.count else { return try unary() }
+        var left = try binary(level + 1)
+        while let sign = sign(of: level) {
+            // What cannot matter any more is read, and nothing is done about it.
+            let isSettled = (sign == "&&" && left == 0) || (sign == "||" && left != 0)
+            if isSettled { idle += 1 }
+            let right = try binary(level + 1)
+            if isSettled { idle -= 1 }
+            left = isSettled ? (sign == "||" ? 1 : 0) : try apply(sign, left, right)
+        }
+        return left
+    }
+
+    private func apply(_ sign: String, _ left: Int64, _ right: Int64) throws(ShellFailure) -> Int64
+    {
+        switch sign {
+        case "+": return left &+ right
+        case "-": return left &- right
+        case "*": return left &* right
+        case "/", "%":
+            guard right != 0 else {
+                if idle > 0 { return 0 }
+                throw ShellFailure(words: "divide by zero", code: 2, endsScript: true)
+            }
+            if right == -1 { return sign == "/" ? 0 &- left : 0 }
+            return sign == "/" ? left / right : left % right
+        case "&": return left & right
+        case "|": return left | right
+        case "^": return left ^ right
+        case "<<": return left << (right & 63)
+        case ">>": return left >> (right & 63)
+        case "==": return left == right ? 1 : 0
+        case "!=": return left != right ? 1 : 0
+        case "<": return left < right ? 1 : 0
+        case ">": return left > right ? 1 : 0
+        case "<=": return left <= right ? 1 : 0
+        case ">=": return left >= right ? 1 : 0
+        case "&&": return left != 0 && right != 0 ? 1 : 0
+        default: return left != 0 || right != 0 ? 1 : 0
+        }
+    }
+
+    private mutating func unary() throws(ShellFailure) -> Int64 {
+        depth += 1
+        defer { depth -= 1 }
+        guard depth < Self.depthMaximum else { throw fault }
+        if take("++") { return try changed(by: 1) }
+        if take("--") { return try changed(by: -1) }
+        if take("-") { return 0 &- (try unary()) }
+        if take("+") { return try unary() }
+        if take("!") { return try unary() == 0 ? 1 : 0 }
+        if take("~") { return ~(try unary()) }
+        if take("(") {
+            let number = try assignment()
+            guard take(")") else { throw fault }
+            return number
+        }
+        if let name = name() {
+            let number = read(name)
+            if take("++") {
+                _ = assign(name, number &+ 1)
+            } else if take("--") {
+                _ = assign(name, number &- 1)
+            }
+            return number
+        }
+        skip()
+        var end = place
+        while end < characters.count, ShellReader.isNameByte(characters[end]) { end += 1 }
+        let text = String(decoding: characters[place..<end], as: UTF8.self)
+        guard let number = Self.number(text) else { throw fault }
+        place = end
+        return number
+    }
+
+    private mutating func changed(by step: Int64) throws(ShellFailure) -> Int64 {
+        guard let name = name() else { throw fault }
+        return assign(name, read(name) &+ step)
+    }
+}

@@ -1,0 +1,276 @@
+// What words stand for.
+extension ShellJob {
+    /// What an expansion needs from outside of the job.
+    struct Ground {
+        /// The names in a directory.
+        var entries: (String) -> [String]
+        /// What `$(…)` printed, until it is used.
+        var found: [FoundOutput]
+        var random: UInt64
+
+        mutating func output(of commands: String) -> String {
+            guard let index = found.firstIndex(where: { $0.commands == commands }) else {
+                return ""
+            }
+            return found.remove(at: index).text
+        }
+    }
+
+    private static let blanks = " \t\n"
+
+    private var separators: String { value("IFS") ?? Self.blanks }
+
+    /// The words that words become: expanded, taken apart, and with the files that patterns mean.
+    mutating func expand(
+        _ words: [ScriptWord],
+        _ ground: inout Ground
+    ) throws(ShellFailure) -> [String] {
+        var result: [String] = []
+        var length = 0
+        for word in words {
+            // Most are plain.
+            if let plain = word.plain, !plain.contains(where: { "*?[~".contains($0) }) {
+                result.append(plain)
+                continue
+            }
+            var fields = WordFields(separators: separators)
+            try expand(word, &fields, &ground, takesApart: true)
+            let count = result.count
+            for pattern in fields.finished() {
+                if options.keepsPatterns {
+                    result.append(pattern.text)
+                } else {
+                    result += pattern.words(ground.entries)
+                }
+            }
+            length += result[count...].reduce(0) { $0 + $1.utf8.count + 1 }
+            guard length <= Self.lengthMaximum else {
+                throw ShellFailure(words: "argument list too long", code: 2, endsScript: true)
+            }
+        }
+        return result
+    }
+
+    /// What a word stands for as one text.
+    mutating func text(
+        of word: ScriptWord,
+        _ ground: inout Ground
+    ) throws(ShellFailure) -> String {
+        try pattern(of: word, &ground).text
+    }
+
+    /// What a word stands for as a pattern.
+    mutating func pattern(
+        of word: ScriptWord,
+        _ ground: inout Ground
+    ) throws(ShellFailure) -> ShellPattern {
+        var fields = WordFields(separators: "")
+        try expand(word, &fields, &ground, takesApart: false)
+        return fields.finished().first ?? ShellPattern()
+    }
+
+    private mutating func expand(
+        _ word: ScriptWord,
+        _ fields: inout WordFields,
+        _ ground: inout Ground,
+        takesApart: Bool
+    ) throws(ShellFailure) {
+        for (index, piece) in word.pieces.enumerated() {
+            switch piece {
+            case .text(var text, let isQuoted):
+                if !isQuoted, index == 0, text == "~" || text.hasPrefix("~/") {
+                    fields.append(value("HOME") ?? "/", isQuoted: true)
+                    text.removeFirst()
+                }
+                if !text.isEmpty || isQuoted { fields.append(text, isQuoted: isQuoted) }
+            case .parameter(let parameter, let isQuoted):
+                let isApart = takesApart && !isQuoted
+                if ["@", "*"].contains(parameter.name), parameter.change == nil,
+                    takesApart, isApart || parameter.name == "@"
+                {
+                    addArguments(&fields, isQuoted: isQuoted)
+                } else if let change = parameter.change,
+                    case .otherwise(.use, let countsEmpty, let other) = change,
+                    !has(parameter.name, countsEmpty: countsEmpty), isApart
+                {
+                    // Its own quotes hold.
+                    try expand(other, &fields, &ground, takesApart: true)
+                } else {
+                    add(try value(of: parameter, &ground), &fields, isQuoted: isQuoted, isApart)
+                }
+            case .output(let commands, let isQuoted):
+                let text = ground.output(of: commands)
+                add(text, &fields, isQuoted: isQuoted, takesApart && !isQuoted)
+            case .arithmetic(let inner, let isQuoted):
+                let text = try text(of: inner, &ground)
+                let result = try ShellArithmetic.result(of: text) {
+                    [self, random = ground.random] in
+                    var random = random
+                    return parameterValue($0, &random) ?? ""
+                }
+                ground.random = Self.next(ground.random)
+                for change in result.assigned { try set(change.name, "\(change.value)") }
+                fields.append("\(result.number)", isQuoted: isQuoted)
+            }
+        }
+    }
+
+    private func add(
+        _ text: String,
+        _ fields: inout WordFields,
+        isQuoted: Bool,
+        _ isApart: Bool
+    ) {
+        if isApart { fields.appendApart(text) } else { fields.append(text, isQuoted: isQuoted) }
+    }
+
+    /// Each argument is a word of its own.
+    private func addArguments(_ fields: inout WordFields, isQuoted: Bool) {
+        for (index, argument) in arguments.enumerated() {
+            if index > 0 { fields.close() }
+            if isQuoted {
+                fields.append(argument, isQuoted: true)
+            } else {
+                fields.appendApart(argument)
+            }
+        }
+    }
+
+    private func has(_ name: String, countsEmpty: Bool) -> Bool {
+        var random: UInt64 = 1
+        guard let value = parameterValue(name, &random) else { return false }
+        return !countsEmpty || !value.isEmpty
+    }
+
+    /// The value of a variable or one of the shell's own parameters; `nil` where there is none.
+    private func parameterValue(_ name: String, _ random: inout UInt64) -> String? {
+        switch name {
+        case "?": return "\(status)"
+        case "$": return "\(isInBackground ? number : 1)"
+        case "#": return "\(arguments.count)"
+        case "!": return lastInBackground.map { "\($0)" }
+        case "-": return (options.endsOnFailure ? "e" : "") + (options.traces ? "x" : "")
+        case "0": return self.name
+        case "@", "*":
+            let separator = separators.first.map { String($0) } ?? ""
+            return arguments.isEmpty ? nil : arguments.joined(separator: separator)
+        case "RANDOM" where variables[name] == nil:
+            random = Self.next(random)
+            return "\(random >> 49)"
+        default:
+            if let place = Int(name) {
+                return (1...max(1, arguments.count)).contains(place) && place <= arguments.count
+                    ? arguments[place - 1] : nil
+            }
+            return value(name)
+        }
+    }
+
+    static func next(_ random: UInt64) -> UInt64 {
+        random &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
+    }
+
+    private mutating func value(
+        of parameter: ScriptWord.Parameter,
+        _ ground: inout Ground
+    ) throws(ShellFailure) -> String {
+        let name = parameter.name
+        let value = parameterValue(name, &ground.random)
+        if case .otherwise(let way, let countsEmpty, let word) = parameter.change {
+            let has = value.map { !countsEmpty || !$0.isEmpty } ?? false
+            return try otherwise(name, has ? value : nil, way, word, &ground)
+        }
+        if value == nil, options.needsValues, !["@", "*"].contains(name) {
+            throw ShellFailure(words: "\(name): parameter not set", code: 2, endsScript: true)
+        }
+        let text = value ?? ""
+        switch parameter.change {
+        case nil, .otherwise: return text
+        case .length: return "\(text.count)"
+        case .cut(let fromEnd, let longest, let word):
+            let pattern = try pattern(of: word, &ground)
+            guard let length = pattern.cut(text, fromEnd: fromEnd, longest: longest) else {
+                return text
+            }
+            return String(fromEnd ? text.dropLast(length) : text.dropFirst(length))
+        case .replace(let word, let new, let all):
+            let pattern = try pattern(of: word, &ground)
+            if pattern.text.isEmpty { return text }
+            return pattern.replacing(in: text, by: try self.text(of: new, &ground), all: all)
+        case .part(let start, let length):
+            let start = try number(start, &ground)
+            let from = start < 0 ? max(0, text.count + start) : min(start, text.count)
+            let rest = text.dropFirst(from)
+            guard let length else { return String(rest) }
+            let count = try number(length, &ground)
+            return String(count < 0 ? rest.dropLast(-count) : rest.prefix(count))
+        }
+    }
+
+    private mutating func number(
+        _ word: ScriptWord,
+        _ ground: inout Ground
+    ) throws(ShellFailure) -> Int {
+        let text = try text(of: word, &ground)
+        let result = try ShellArithmetic.result(of: text) { [self] in value($0) ?? "" }
+        return Int(max(-1 << 30, min(1 << 30, result.number)))
+    }
+
+    private mutating func otherwise(
+        _ name: String,
+        _ value: String?,
+        _ way: ScriptWord.Parameter.Otherwise,
+        _ word: ScriptWord,
+        _ ground: inout Ground
+    ) throws(ShellFailure) -> String {
+        switch way {
+        case .use:
+            if let value { return value }
+            return try text(of: word, &ground)
+        case .instead: return value == nil ? "" : try text(of: word, &ground)
+        case .assign:
+            if let value { return value }
+            let new = try text(of: word, &ground)
+            try set(name, new)
+            return new
+        case .fail:
+            if let value { return value }
+            let reason = try text(of: word, &ground)
+            throw ShellFailure(
+                words: "\(name): \(reason.isEmpty ? "parameter not set" : reason)",
+                code: 2,
+                endsScript: true
+            )
+        }
+    }
+
+    // MARK: - Substitutions
+
+    /// The commands in words whose output is needed before the words can be expanded, in order.
+    func substitutions(in words: [ScriptWord]) -> [String] {
+        words.flatMap { word in
+            word.pieces.flatMap { piece -> [String] in
+                switch piece {
+                case .text: []
+                case .output(let commands, _): [commands]
+                case .arithmetic(let inner, _): substitutions(in: [inner])
+                case .parameter(let parameter, _): substitutions(in: parameter)
+                }
+            }
+        }
+    }
+
+    private func substitutions(in parameter: ScriptWord.Parameter) -> [String] {
+        switch parameter.change {
+        case nil, .length: return []
+        case .cut(_, _, let word): return substitutions(in: [word])
+        case .replace(let word, let new, _): return substitutions(in: [word, new])
+        case .part(let start, let length):
+            return substitutions(in: [start] + (length.map { [$0] } ?? []))
+        case .otherwise(let way, let countsEmpty, let word):
+            // What is not needed is not run.
+            let has = has(parameter.name, countsEmpty: countsEmpty)
+            return has == (way == .instead) ? substitutions(in: [word]) : []
+        }
+    }
+}

@@ -1,0 +1,326 @@
+import Basics
+
+// Words, redirections, and what a simple command runs.
+extension ShellProcess {
+    private func ground(_ index: Int, _ found: [FoundOutput]) -> ShellJob.Ground {
+        ShellJob.Ground(
+            entries: { [files, directory = jobs[index].directory] in
+                files.names(in: ContainerPath.absolute($0, from: directory))
+            },
+            found: found,
+            random: random
+        )
+    }
+
+    /// Carries out a command whose substitutions are there.
+    mutating func perform(_ command: ShellCommand, _ found: [FoundOutput], _ index: Int) {
+        do throws(ShellFailure) {
+            var ground = ground(index, found)
+            switch command {
+            case .simple(let simple): try perform(simple, &ground, index)
+            case .each(let name, let words, let body):
+                let words = try words.map { (words) throws(ShellFailure) in
+                    try jobs[index].expand(words, &ground)
+                }
+                jobs[index].status = 0
+                let each = ShellFrame.Each(
+                    name: name,
+                    words: words ?? jobs[index].arguments,
+                    body: body
+                )
+                push(.each(each), index)
+            case .choice(let word, let choices):
+                let text = try jobs[index].text(of: word, &ground)
+                jobs[index].status = 0
+                for choice in choices {
+                    for pattern in choice.patterns
+                    where try jobs[index].pattern(of: pattern, &ground).matches(text) {
+                        return push(.command(choice.body), index)
+                    }
+                }
+            case .redirected(let inner, let redirections):
+                let channels = jobs[index].channels
+                try redirect(redirections, &ground, index)
+                push(.restore(channels), index)
+                push(.command(inner), index)
+            default: push(.command(command), index)
+            }
+            random = ground.random
+        } catch {
+            fail(index, error)
+        }
+    }
+
+    private mutating func perform(
+        _ command: SimpleCommand,
+        _ ground: inout ShellJob.Ground,
+        _ index: Int
+    ) throws(ShellFailure) {
+        let status = jobs[index].status
+        let hasSubstitutions = !ground.found.isEmpty
+        let words = try jobs[index].expand(command.words, &ground)
+        for word in words { noteEffort(bytes: word.utf8.count) }
+        var assignments: [(name: String, value: String)] = []
+        for assignment in command.assignments {
+            let value = try jobs[index].text(of: assignment.value, &ground)
+            noteEffort(bytes: value.utf8.count)
+            // Later ones may use earlier ones.
+            if words.isEmpty { try jobs[index].set(assignment.name, value) }
+            assignments.append((assignment.name, value))
+        }
+        if jobs[index].options.traces, !(words.isEmpty && assignments.isEmpty) {
+            let shown = assignments.map { "\($0.name)=\($0.value)" } + words
+            write(Array("+ \(shown.joined(separator: " "))\n".utf8), to: 2, index)
+        }
+        let channels = jobs[index].channels
+        try redirect(command.redirections, &ground, index)
+        // What looks into directories holds the files, and would make each change a copy.
+        ground.entries = { _ in [] }
+        let isKept = words == ["exec"]
+        if !command.redirections.isEmpty, !isKept { push(.restore(channels), index) }
+        guard let name = words.first else {
+            return finish(index, hasSubstitutions ? status : 0)
+        }
+        run(name, Array(words.dropFirst()), assignments, index)
+    }
+
+    /// Sets a variable; `false` when it may not be set, which is said.
+    @discardableResult
+    mutating func assign(_ name: String, _ value: String, _ index: Int) -> Bool {
+        do throws(ShellFailure) {
+            try jobs[index].set(name, value)
+            return true
+        } catch {
+            fail(index, error)
+            return false
+        }
+    }
+
+    // MARK: - Redirections
+
+    private mutating func redirect(
+        _ redirections: [Redirection],
+        _ ground: inout ShellJob.Ground,
+        _ index: Int
+    ) throws(ShellFailure) {
+        let old = jobs[index].channels
+        do throws(ShellFailure) {
+            for redirection in redirections {
+                let text = try jobs[index].text(of: redirection.word, &ground)
+                let channel = try channel(redirection.kind, text, index)
+                if redirection.descriptor == ShellReader.both {
+                    jobs[index].channels[1] = channel
+                    jobs[index].channels[2] = channel
+                } else {
+                    jobs[index].channels[redirection.descriptor] = channel
+                }
+            }
+        } catch {
+            jobs[index].channels = old
+            throw error
+        }
+    }
+
+    private mutating func channel(
+        _ kind: Redirection.Kind,
+        _ text: String,
+        _ index: Int
+    ) throws(ShellFailure) -> ShellChannel? {
+        switch kind {
+        case .text: return .open(open(.text(Array(text.utf8))))
+        case .copy:
+            if text == "-" { return nil }
+            guard let number = Int(text), let channel = jobs[index].channels[number] else {
+                throw ShellFailure(words: "\(text): Bad file descriptor", code: 2)
+            }
+            return channel
+        case .read, .write, .append: return try openFile(text, kind, index)
+        }
+    }
+
+    private static let ownChannels: [String: Int] = [
+        "/dev/stdin": 0, "/dev/stdout": 1, "/dev/stderr": 2, "/proc/self/fd/0": 0,
+        "/proc/self/fd/1": 1, "/proc/self/fd/2": 2, "/dev/fd/0": 0, "/dev/fd/1": 1, "/dev/fd/2": 2,
+    ]
+
+    /// Opens a file to read or write; names that stand for descriptors are these.
+    private mutating func openFile(
+        _ name: String,
+        _ kind: Redirection.Kind,
+        _ index: Int
+    ) throws(ShellFailure) -> ShellChannel? {
+        if let number = Self.ownChannels[name] { return jobs[index].channels[number] }
+        if name == "/dev/null" { return .null }
+        // What is written there is in the container's log.
+        if name == "/dev/tty" || (name.hasPrefix("/proc/1/fd/") && setting.isFirst) {
+            return kind == .read ? .input : name.hasSuffix("2") ? .errors : .output
+        }
+        let path = ContainerPath.absolute(name, from: jobs[index].directory)
+        files.actor = jobs[index].person.actor
+        do throws(FileError) {
+            if kind == .read {
+                _ = try files.read(path)
+            } else {
+                try files.write([], to: path, appending: kind == .append, at: now)
+            }
+        } catch {
+            let verb = kind == .read ? "open" : "create"
+            // As the shell has it: a directory that is missing is a file that cannot be made.
+            let words = error == .notFound && kind != .read ? "nonexistent directory" : error.words
+            let reason = kind == .read && error == .notFound ? "no such file" : words
+            throw ShellFailure(words: "can't \(verb) \(name): \(reason)", code: 1)
+        }
+        return .open(open(.file(path: path, offset: 0)))
+    }
+
+    // MARK: - Running
+
+    /// Runs a function, a command of the shell's own, or a program.
+    mutating func run(
+        _ name: String,
+        _ arguments: [String],
+        _ assignments: [(name: String, value: String)],
+        _ index: Int
+    ) {
+        if let function = jobs[index].functions[name] {
+            for assignment in assignments {
+                guard assign(assignment.name, assignment.value, index) else { return }
+            }
+            push(.call(arguments: jobs[index].arguments, locals: [:]), index)
+            jobs[index].arguments = arguments
+            return push(.command(function), index)
+        }
+        if ShellBuiltin(rawValue: name) != nil {
+            let isSpecial = name != "read" && name != "cd"
+            let old = assignments.map { ($0.name, jobs[index].variables[$0.name]) }
+            for assignment in assignments {
+                guard assign(assignment.name, assignment.value, index) else { return }
+            }
+            runBuiltin(name, arguments, index)
+            if !isSpecial, jobs.indices.contains(index) {
+                for (name, variable) in old { jobs[index].variables[name] = variable }
+            }
+            return
+        }
+        runProgram(name, arguments, assignments, index)
+    }
+
+    /// Runs a program: one of the small ones, a script, or none.
+    mutating func runProgram(
+        _ name: String,
+        _ arguments: [String],
+        _ assignments: [(name: String, value: String)],
+        _ index: Int
+    ) {
+        let path = jobs[index].value("PATH") ?? ""
+        files.actor = jobs[index].person.actor
+        jobs[index].title = ([name] + arguments).joined(separator: " ")
+        switch ShellProgram.find(name, files, directory: jobs[index].directory, path: path) {
+        case .program(let program):
+            var environment = jobs[index].environment
+            for assignment in assignments {
+                environment.removeAll { $0.name == assignment.name }
+                environment.append(assignment)
+            }
+            start(program, arguments, environment, index)
+        case .shell: runShell(name, arguments, assignments, index)
+        case .script(let path): runShell(name, [path] + arguments, assignments, index)
+        case .denied:
+            fail(index, ShellFailure(words: "\(name): Permission denied", code: 126))
+        case .missing:
+            push(.program(.missing(name)), index)
+            jobs[index].answer = nil
+            miss(name)
+        }
+    }
+
+    /// Another shell: a job of its own, with nothing but the environment.
+    private mutating func runShell(
+        _ name: String,
+        _ arguments: [String],
+        _ assignments: [(name: String, value: String)],
+        _ index: Int
+    ) {
+        guard let child = fork(index, .sequence([])) else { return }
+        let last = jobs.count - 1
+        for assignment in assignments {
+            jobs[last].variables[assignment.name] = .init(value: assignment.value, isExported: true)
+        }
+        jobs[last].variables = jobs[last].variables.filter(\.value.isExported)
+        jobs[last].functions = [:]
+        jobs[last].options = .init()
+        jobs[last].isTested = false
+        beginShell(name, arguments, last)
+        waitFor([child], index)
+    }
+
+    /// Makes a job a shell: with commands, a script, or what is typed.
+    mutating func beginShell(_ name: String, _ arguments: [String], _ index: Int) {
+        jobs[index].name = ContainerPath.name(of: name)
+        jobs[index].frames = []
+        var rest = arguments[...]
+        var takesCommands = false
+        var isInteractive = false
+        while let option = rest.first, option.hasPrefix("-") || option.hasPrefix("+"),
+            option.count > 1
+        {
+            rest.removeFirst()
+            if option == "--" { break }
+            if option.hasPrefix("--") { continue }
+            if option == "-o" || option == "+o" {
+                _ = setOption(rest.popFirst() ?? "", option == "-o", index)
+                continue
+            }
+            for letter in option.dropFirst() {
+                switch letter {
+                case "c": takesCommands = true
+                case "i": isInteractive = true
+                case "l", "s": continue
+                default:
+                    guard setOption(String(letter), option.hasPrefix("-"), index) else {
+                        let words = "\(jobs[index].name): illegal option -\(letter)\n"
+                        write(Array(words.utf8), to: 2, index)
+                        jobs[index].status = 2
+                        return
+                    }
+                }
+            }
+        }
+        if takesCommands {
+            guard let commands = rest.popFirst() else {
+                let words = "\(jobs[index].name): -c requires an argument\n"
+                write(Array(words.utf8), to: 2, index)
+                jobs[index].status = 2
+                return
+            }
+            if let name = rest.popFirst() { jobs[index].name = name }
+            jobs[index].arguments = Array(rest)
+            return push(.script(ScriptText(commands)), index)
+        }
+        if let file = rest.popFirst() {
+            jobs[index].name = file
+            jobs[index].arguments = Array(rest)
+            return source(file, isSourced: false, index)
+        }
+        var script = ScriptText("")
+        script.readsInput = true
+        script.isInteractive =
+            isInteractive || (setting.isTerminal && jobs[index].channels[0] == .input)
+        push(.script(script), index)
+    }
+
+    /// Runs the commands in a file.
+    mutating func source(_ file: String, isSourced: Bool, _ index: Int) {
+        let path = ContainerPath.absolute(file, from: jobs[index].directory)
+        files.actor = jobs[index].person.actor
+        do throws(FileError) {
+            guard let bytes = try files.read(path) else { throw .permissionDenied }
+            var script = ScriptText(bytes: bytes)
+            script.isSourced = isSourced
+            push(.script(script), index)
+        } catch {
+            let words = "can't open '\(file)': \(error.words)"
+            fail(index, ShellFailure(words: words, code: 2, endsScript: !isSourced))
+        }
+    }
+}

@@ -1,0 +1,28 @@
+import SwarmModel
+
+/// What lies beyond the simulated cluster: names that look like the internet's have an address there, from a
+/// range that is kept for examples, and it answers.
+package enum OutsideWorld {
+    private static let range = "198.51.100."
+    private static let own: Set<String> = [
+        "local", "internal", "invalid", "test", "example", "localhost", "lan", "arpa",
+    ]
+
+    /// The address of a name such as `docker.com`; `nil` for one that could only be the cluster's own.
+    package static func address(of host: String) -> String? {
+        let parts = host.lowercased().split(separator: ".", omittingEmptySubsequences: false)
+        guard parts.count > 1, let last = parts.last, last.count > 1, last.allSatisfy(\.isLetter),
+            !own.contains(String(last)), parts.allSatisfy({ !$0.isEmpty }), parts[0] != "tasks"
+        else { return nil }
+        let number = host.lowercased().utf8.reduce(7) { ($0 &* 31 &+ Int($1)) % 253 }
+        return range + "\(number + 1)"
+    }
+
+    package static func has(_ address: String) -> Bool { address.hasPrefix(range) }
+
+    /// The page that stands for what would be there.
+    package static func page(_ fetch: ShellFetch) -> ShellOutput? {
+        guard address(of: fetch.host) != nil || has(fetch.host) else { return nil }
+        return .out("(simulated) \(fetch.host)\(fetch.path) is outside of the simulated cluster\n")
+    }
+}

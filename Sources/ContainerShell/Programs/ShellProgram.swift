@@ -1,0 +1,87 @@
+/// The small programs that every simulated container has.
+enum ShellProgram: String, CaseIterable, Sendable {
+    // At once.
+    case arch, basename, chgrp, chmod, chown, clear, cp, date, dd, df, dirname, du, echo, expr
+    case `false`, find, free, groups, hostname, id, ifconfig, ip, ln, ls, mkdir, mktemp, mv, nproc
+    case printenv, printf, ps, pwd, readlink, realpath, rm, rmdir, seq, stat, sync, test, touch
+    case `true`, tty, uname, uptime, which, whoami
+    case bracket = "["
+    case doubleBracket = "[["
+    // What they are given, piece by piece.
+    case base64, cat, cut, egrep, fgrep, grep, head, nl, rev, sed, sort, tac, tail, tee, tr, uniq,
+        wc
+    case xargs
+    // With time, or with the cluster.
+    case curl, getent, nc, nslookup, ping, sleep, top, usleep, wget, yes
+    // Other programs.
+    case busybox, env, nice, nohup, time, timeout
+
+    static let path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+    private static let shells: Set<String> = ["sh", "ash", "bash", "dash"]
+    private static let folders = ["/bin", "/usr/bin", "/sbin", "/usr/sbin", "/usr/local/bin"]
+
+    /// What lies in `/bin`.
+    static let files = (allCases.map(\.rawValue) + ["sh", "ash", "kill"]).filter { $0 != "busybox" }
+
+    enum Found: Equatable {
+        case program(ShellProgram)
+        case shell
+        /// A file with commands in it.
+        case script(String)
+        case denied
+        case missing
+    }
+
+    /// What a shell runs for a word.
+    static func find(
+        _ word: String,
+        _ files: FileTree,
+        directory: String,
+        path: String
+    ) -> Found {
+        if word.isEmpty { return .missing }
+        guard word.contains("/") else {
+            if shells.contains(word) { return .shell }
+            if let program = ShellProgram(rawValue: word) { return .program(program) }
+            for folder in path.split(separator: ":") {
+                let found = file(folder + "/" + word, files)
+                if found != .missing, found != .denied { return found }
+            }
+            return .missing
+        }
+        let whole = ContainerPath.absolute(word, from: directory)
+        let name = ContainerPath.name(of: whole)
+        let isSmall = files.realPath(whole) == "/bin/busybox"
+        let isUsual =
+            files.entry(at: whole) == nil && folders.contains(ContainerPath.parent(of: whole))
+        if isSmall || isUsual {
+            return shells.contains(name)
+                ? .shell : ShellProgram(rawValue: name).map { .program($0) } ?? .missing
+        }
+        return file(whole, files)
+    }
+
+    private static func file(_ path: String, _ files: FileTree) -> Found {
+        guard let entry = files.entry(at: path) else { return .missing }
+        guard case .file(let bytes) = entry.kind, files.may(1, entry) else { return .denied }
+        guard bytes.starts(with: "#!".utf8) else {
+            // A program of machine code is for nobody here.
+            return bytes.prefix(512).contains(0) ? .missing : .script(path)
+        }
+        let line = String(decoding: bytes.prefix { $0 != 0x0A }.dropFirst(2), as: UTF8.self)
+        let words = line.split(separator: " ").map { ContainerPath.name(of: String($0)) }
+        let interpreter = words.first == "env" ? words.dropFirst().first : words.first
+        return shells.contains(interpreter ?? "") ? .script(path) : .missing
+    }
+
+    static let help = """
+        This container is simulated by skep: no machine code runs in it. Its shell and its small
+        programs are real enough for scripts, and ask the simulated cluster what a program would see:
+          nslookup NAME, ping HOST, wget -qO- URL, curl URL    names, addresses and services
+          cat, ls, cp, grep, sed, find, …                       the container's own files
+          env, hostname, ip, ps, id, date                       what the container was given
+          kill 1                                                end the container's process
+        Pipes, redirections, variables, $(…), if, for, while, case, functions and trap work.
+
+        """
+}

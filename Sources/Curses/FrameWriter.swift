@@ -1,0 +1,237 @@
+import Cells
+import Theming
+
+/// Writes what differs between two pictures, in few bytes, for terminals that read control sequences
+/// as xterm does.
+///
+/// It remembers where the terminal's cursor is and what it draws with, and says only what is new.
+struct FrameWriter {
+    private var styles: CellStyles
+    private let glyphs: GlyphPieces
+    /// Whether erased cells take the background that is drawn with (terminfo: `bce`).
+    private let erasesInColor: Bool
+    private var output: [UInt8] = []
+    /// What the terminal draws with; `nil` while nobody knows.
+    private var pen: ResolvedStyle?
+    /// Where the next sign goes; `nil` while nobody knows, as behind the last column.
+    private var place: Position?
+    /// Whether the terminal's cursor is seen; `nil` while nobody knows.
+    private var showsCursor: Bool? = false
+    /// The look that was asked for last, and what it comes to.
+    private var latest: (look: UInt64, style: ResolvedStyle)?
+
+    init(styles: CellStyles, glyphs: GlyphPieces, erasesInColor: Bool) {
+        self.styles = styles
+        self.glyphs = glyphs
+        self.erasesInColor = erasesInColor
+    }
+
+    mutating func use(_ styles: CellStyles) {
+        self.styles = styles
+        latest = nil
+    }
+
+    /// Somebody else has written: where, with what, and whether the cursor is seen, is not known.
+    mutating func forget() {
+        pen = nil
+        place = nil
+        showsCursor = nil
+    }
+
+    /// What takes everything off, for whoever has the terminal next; empty where nothing is on.
+    mutating func putPenAway() -> [UInt8] {
+        defer { forget() }
+        return pen == nil || pen == ResolvedStyle() ? [] : Array("\u{1B}[m".utf8)
+    }
+
+    /// What brings a terminal from one picture to another of the same size; empty if it need not.
+    mutating func bytes(from old: Grid, to new: Grid) -> [UInt8] {
+        output.removeAll(keepingCapacity: true)
+        var old = old
+        if let scroll = GridScroll(from: old, to: new) {
+            old.scroll(scroll)
+            send(scroll)
+        }
+        var runs = GridDiff(from: old, to: new).runs
+        if runs.count <= Self.fewRuns {
+            while let next = indexOfCheapest(runs, in: new) { draw(runs.remove(at: next), of: new) }
+        } else {
+            for run in runs { draw(run, of: new) }
+        }
+        placeCursor(new)
+        return output
+    }
+
+    /// So many runs are put into another order, so that the pen changes less often.
+    private static let fewRuns = 12
+
+    private mutating func indexOfCheapest(_ runs: [GridDiff.Run], in grid: Grid) -> Int? {
+        guard !runs.isEmpty else { return nil }
+        return runs.firstIndex { run in
+            style(of: grid[run.row, run.columns.lowerBound]) == pen
+        } ?? 0
+    }
+
+    private mutating func placeCursor(_ grid: Grid) {
+        let wanted = grid.cursor.flatMap {
+            grid.bounds.contains(row: $0.row, column: $0.column) ? $0 : nil
+        }
+        if let wanted { move(to: wanted) }
+        let isWanted = wanted != nil
+        guard showsCursor != isWanted else { return }
+        showsCursor = isWanted
+        output += Array((isWanted ? "\u{1B}[?25h" : "\u{1B}[?25l").utf8)
+    }
+
+    // MARK: - Cells
+
+    private mutating func draw(_ run: GridDiff.Run, of grid: Grid) {
+        let row = grid.row(run.row)
+        let start = row.startIndex
+        var column = run.columns.lowerBound
+        skip(to: Position(row: run.row, column: column), over: row)
+        while column < run.columns.upperBound {
+            let cell = row[start + column]
+            if cell.glyph == .space {
+                var end = column + 1
+                while end < run.columns.upperBound, row[start + end] == cell { end += 1 }
+                move(to: Position(row: run.row, column: column))
+                drawBlanks(end - column, like: cell, before: end, run, grid.columns)
+                column = end
+                continue
+            }
+            let isWide = column + 1 < row.count && row[start + column + 1].isContinuation
+            if !cell.isContinuation {
+                move(to: Position(row: run.row, column: column))
+                use(style(of: cell))
+                put(cell.glyph, columns: isWide ? 2 : 1)
+                advance(by: isWide ? 2 : 1, grid.columns)
+                // Terminals do not agree on how wide a letter with marks or a joined one is.
+                if cell.glyph.singleScalar == nil { place = nil }
+            }
+            column += 1
+        }
+    }
+
+    private mutating func put(_ glyph: Glyph, columns: Int) {
+        if let scalar = glyphs.plainScalar(of: glyph) { return output.append(utf8: scalar) }
+        for piece in glyphs.pieces(of: glyph, columns: columns) {
+            for scalar in piece.scalars { output.append(utf8: scalar) }
+        }
+    }
+
+    /// Blanks of one look: nobody sees most of a pen on them, and many are erased at once.
+    private mutating func drawBlanks(
+        _ count: Int,
+        like cell: Cell,
+        before end: Int,
+        _ run: GridDiff.Run,
+        _ columns: Int
+    ) {
+        let style = style(of: cell)
+        if pen.map({ !$0.blanksLikeThose(of: style) }) ?? true { use(style) }
+        let canErase = style.isErasable && (erasesInColor || style.background == .standard)
+        let toEnd = end == columns
+        let digits = count < 10 ? 1 : count < 100 ? 2 : 3
+        // What stands behind them has to be gone to.
+        let cost = toEnd ? 3 : end == run.columns.upperBound ? 3 + digits : 2 * (3 + digits)
+        guard canErase, count > cost else {
+            output.append(contentsOf: repeatElement(0x20, count: count))
+            return advance(by: count, columns)
+        }
+        sequence(toEnd ? "K" : "X", toEnd ? nil : count)
+    }
+
+    private mutating func style(of cell: Cell) -> ResolvedStyle {
+        if let latest, latest.look == cell.lookBits { return latest.style }
+        let style = styles.style(of: cell)
+        latest = (cell.lookBits, style)
+        return style
+    }
+
+    private mutating func use(_ style: ResolvedStyle) {
+        PenChange.append(from: pen, to: style, onto: &output)
+        pen = style
+    }
+
+    // MARK: - Places
+
+    private mutating func advance(by count: Int, _ columns: Int) {
+        guard let old = place else { return }
+        let column = old.column + count
+        place = column < columns ? Position(row: old.row, column: column) : nil
+    }
+
+    /// Goes to a place; over a few signs of the pen in hand by writing them again.
+    private mutating func skip(to target: Position, over row: ArraySlice<Cell>) {
+        if let place, place.row == target.row, (1...3).contains(target.column - place.column) {
+            let between = row[row.startIndex + place.column..<row.startIndex + target.column]
+            let signs = between.compactMap { glyphs.plainScalar(of: $0.glyph) }
+            if signs.count == between.count, signs.allSatisfy({ $0 < 0x7F }),
+                between.allSatisfy({ style(of: $0) == pen })
+            {
+                for sign in signs { output.append(utf8: sign) }
+                return self.place = target
+            }
+        }
+        move(to: target)
+    }
+
+    private mutating func move(to target: Position) {
+        guard place != target else { return }
+        defer { place = target }
+        guard let old = place else { return goTo(target) }
+        let rows = target.row - old.row
+        let columns = target.column - old.column
+        switch (rows, columns) {
+        case (0...2, _) where target.column == 0:
+            output.append(0x0D)
+            output.append(contentsOf: repeatElement(0x0A, count: rows))
+        case (0, 1...): sequence("C", columns == 1 ? nil : columns)
+        case (0, -3...(-1)): output.append(contentsOf: repeatElement(0x08, count: -columns))
+        case (0, _): sequence("G", target.column + 1)
+        case (_, 0): sequence("d", target.row + 1)
+        default: goTo(target)
+        }
+    }
+
+    private mutating func goTo(_ target: Position) {
+        if target.column == 0 { return sequence("H", target.row == 0 ? nil : target.row + 1) }
+        output += [0x1B, UInt8(ascii: "[")]
+        output.append(decimal: target.row + 1)
+        output.append(UInt8(ascii: ";"))
+        output.append(decimal: target.column + 1)
+        output.append(UInt8(ascii: "H"))
+    }
+
+    private mutating func sequence(_ final: Unicode.Scalar, _ number: Int? = nil) {
+        output += [0x1B, UInt8(ascii: "[")]
+        if let number { output.append(decimal: number) }
+        output.append(UInt8(ascii: final))
+    }
+
+    /// Has the terminal move rows by itself: lines go or come at the top of a part (DL, IL).
+    ///
+    /// SU and SD would be shorter, but tmux does not know SD before its version 3.0.
+    private mutating func send(_ scroll: GridScroll) {
+        output += [0x1B, UInt8(ascii: "[")]
+        output.append(decimal: scroll.rows.lowerBound + 1)
+        output.append(UInt8(ascii: ";"))
+        output.append(decimal: scroll.rows.upperBound)
+        output.append(UInt8(ascii: "r"))
+        goTo(Position(row: scroll.rows.lowerBound, column: 0))
+        let count = abs(scroll.count)
+        sequence(scroll.count > 0 ? "M" : "L", count == 1 ? nil : count)
+        sequence("r")
+        place = Position(row: 0, column: 0)
+    }
+}
+
+extension [UInt8] {
+    fileprivate mutating func append(utf8 scalar: UInt32) {
+        if scalar < 0x80 { return append(UInt8(scalar)) }
+        if let scalar = Unicode.Scalar(scalar) {
+            append(contentsOf: UTF8.encode(scalar) ?? .init())
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package import Basics
+package import Machines
+import SwarmModel
+
+/// What a container that no swarm started has written, as a client wants it.
+package struct SingleLogFraming: Sendable {
+    private let query: LogQuery
+    private let isTerminal: Bool
+    private let epoch: WallTime
+    private let details: String
+
+    package init(_ query: LogQuery, of container: SingleContainer, epoch: WallTime) {
+        self.query = query
+        isTerminal = container.isTerminal
+        self.epoch = epoch
+        let options = container.host["LogConfig"]?["Config"]?["labels"]?.text ?? ""
+        let names = options.split(separator: ",").map(String.init)
+        let pairs = names.compactMap { name in container.labels[name].map { "\(name)=\($0)" } }
+        details = pairs.sorted().joined(separator: ",")
+    }
+
+    /// The lines that are wanted of those that were written before.
+    package func old(_ lines: [OutputLog.Line]) -> ArraySlice<OutputLog.Line> {
+        let wanted = lines.filter(wants)
+        return query.tail.map { wanted.suffix($0) } ?? wanted[...]
+    }
+
+    package func wants(_ line: OutputLog.Line) -> Bool {
+        let moment = Moment.zero + (line.time - epoch)
+        if let since = query.since, moment < since { return false }
+        if let until = query.until, moment > until { return false }
+        return isTerminal || (line.isError ? query.stderr : query.stdout)
+    }
+
+    package func bytes(of line: OutputLog.Line) -> [UInt8] {
+        var head = query.timestamps ? line.time.rfc3339 + " " : ""
+        if query.details { head += details + " " }
+        return Self.framed(
+            Array(head.utf8) + line.bytes,
+            isError: line.isError,
+            isTerminal: isTerminal
+        )
+    }
+
+    /// Output as a connection carries it: a terminal's as it is, else in frames.
+    package static func framed(_ bytes: [UInt8], isError: Bool, isTerminal: Bool) -> [UInt8] {
+        isTerminal ? bytes : StreamFrame.bytes(isError ? 2 : 1, bytes)
+    }
+}

@@ -1,0 +1,72 @@
+import Basics
+import Machines
+import SwarmModel
+
+extension MachineNetwork {
+    /// Its JSON, with the containers that are on it.
+    func wireForm(
+        _ members: [(container: SingleContainer, endpoint: ContainerEndpoint)],
+        _ form: APIForm
+    ) -> JSONValue {
+        let all: JSONValue = [
+            "Name": .string(name),
+            "Id": .string(id),
+            "Created": .string(createdAt.rfc3339),
+            "Scope": "local",
+            "Driver": .string(driver),
+            "EnableIPv6": .bool(hasIPv6),
+            "IPAM": [
+                "Driver": .string(addressDriver),
+                "Options": addressOptions.map { JSONValue($0) } ?? .null,
+                "Config": .array(pools.map(\.wireForm)),
+            ],
+            "Internal": .bool(isInternal),
+            "Attachable": .bool(isAttachable),
+            "Ingress": false,
+            "ConfigFrom": ["Network": ""],
+            "ConfigOnly": false,
+            "Containers": .object(members.map(Self.member)),
+            "Options": JSONValue(options),
+            "Labels": JSONValue(labels),
+        ]
+        return all.withFamilies(form)
+    }
+
+    /// A container on a network, by its id.
+    static func member(
+        _ container: SingleContainer,
+        _ endpoint: ContainerEndpoint
+    ) -> JSONValue.Member {
+        let place = { (address: String, length: Int) in
+            JSONValue.string(address.isEmpty ? "" : "\(address)/\(length)")
+        }
+        return .init(
+            key: container.id.description,
+            value: [
+                "Name": .string(container.name),
+                "EndpointID": .string(endpoint.id),
+                "MacAddress": .string(endpoint.hardwareAddress),
+                "IPv4Address": place(endpoint.address, endpoint.prefixLength),
+                "IPv6Address": place(endpoint.address6, endpoint.prefixLength6),
+            ]
+        )
+    }
+
+    /// How many addresses are in use: those of containers, the subnet's own, the gateway's and the highest.
+    func status(_ count: Int) -> JSONValue {
+        guard let pool = pools.first, let subnet = InternetSubnet(pool.subnet) else {
+            return ["IPAM": [:]]
+        }
+        let room = subnet.hostBits < 63 ? 1 << subnet.hostBits : Int.max
+        return NetworkStatus.form(of: pool.subnet, inUse: 3 + count, of: room)
+    }
+}
+
+extension NetworkPool {
+    fileprivate var wireForm: JSONValue {
+        var form: JSONValue = ["Subnet": .string(subnet)]
+        if !range.isEmpty { form = form.adding("IPRange", .string(range)) }
+        if !gateway.isEmpty { form = form.adding("Gateway", .string(gateway)) }
+        return reserved.isEmpty ? form : form.adding("AuxiliaryAddresses", JSONValue(reserved))
+    }
+}

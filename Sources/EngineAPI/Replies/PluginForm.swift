@@ -1,0 +1,38 @@
+import Machines
+import SwarmModel
+
+extension MachinePlugin {
+    /// A plugin as `GET /plugins` has it.
+    var wireForm: JSONValue {
+        [
+            "Id": .string(id),
+            "Name": .string(name),
+            "Enabled": .bool(isEnabled),
+            "Settings": [
+                "Mounts": config["Mounts"] ?? [], "Env": JSONValue(environment),
+                "Args": config["Args"]?["Value"] ?? [],
+                "Devices": config["Linux"]?["Devices"] ?? [],
+            ],
+            "PluginReference": "",
+            "Config": Self.shown(config.value),
+        ]
+    }
+
+    /// A plugin's own file may write its keys small; the engine does not.
+    private static func shown(_ value: JSONValue) -> JSONValue {
+        switch value {
+        case .array(let elements): .array(elements.map(shown))
+        case .object(let members):
+            .object(
+                members.map { member in
+                    let key = member.key.prefix(1).uppercased() + member.key.dropFirst()
+                    return .init(
+                        key: member.key == "rootfs" ? member.key : key,
+                        value: shown(member.value)
+                    )
+                }
+            )
+        default: value
+        }
+    }
+}

@@ -1,0 +1,280 @@
+import Basics
+package import NIOCore
+import NIOPosix
+package import SwarmModel
+import Synchronization
+
+/// A connection whose bytes are taken when somebody wants them, and no sooner.
+package typealias ByteChannel = NIOAsyncChannel<ByteBuffer, ByteBuffer>
+package typealias ByteStream = NIOAsyncChannelInboundStream<ByteBuffer>
+
+/// Where the bytes go that are meant for a port of a container.
+package enum ContainerEnd: Hashable, Sendable {
+    /// Into a command that is started in a container, and out of it again.
+    case command([String], container: String)
+    /// To a port that this machine reaches by itself.
+    case address(String, port: Int)
+    /// To a unix socket, such as that of ``SSHTunnel``.
+    case socket(path: String)
+}
+
+extension EngineConnection {
+    /// Carries a connection on to a container until both sides have said all.
+    ///
+    /// Who has sent everything still gets the answer.
+    ///
+    /// - Parameters:
+    ///   - client: who came; left open for the caller to close.
+    ///   - input: what it sends.
+    ///   - end: where to.
+    ///   - begun: is called once the other side is there.
+    /// - Returns: what the command complained of; empty when it did not.
+    /// - Throws: why there is no connection, or that one side broke off.
+    package func carry(
+        _ client: ByteChannel,
+        _ input: ByteStream,
+        to end: ContainerEnd,
+        begun: () -> Void
+    ) async throws -> String {
+        switch end {
+        case .command(let words, let container):
+            return try await carry(client, input, to: words, in: container, begun)
+        case .address(let host, let port):
+            return try await carry(client, input, over: .host(host, port: port), begun)
+        case .socket(let path):
+            return try await carry(client, input, over: .socket(path: path), begun)
+        }
+    }
+
+    private func carry(
+        _ client: ByteChannel,
+        _ input: ByteStream,
+        to words: [String],
+        in container: String,
+        _ begun: () -> Void
+    ) async throws -> String {
+        use.openTerminal()
+        defer { use.closeTerminal() }
+        var wish = ExecWish(words)
+        wish.takesInput = true
+        let exec = try await prepare(wish, in: container)
+        let head = try upgradeHead(.start(exec))
+        let engine = try await way.openBytes()
+        use.openTerminal()
+        defer { use.closeTerminal() }
+        let deadline = NIODeadline.now() + limit
+        let alarm = engine.channel.eventLoop.scheduleTask(deadline: deadline) {
+            engine.channel.close(promise: nil)
+        }
+        defer { alarm.cancel() }
+        return try await engine.executeThenClose { answers, _ in
+            try await engine.send(ByteBuffer(bytes: head))
+            var frames = ExecFrames()
+            var pieces = answers.makeAsyncIterator()
+            // What is sent before the engine has answered is lost (moby: httputils.HijackConnection).
+            while !frames.hasBegun {
+                guard let piece = try await pieces.next() else {
+                    let failure = NIODeadline.now() < deadline ? HTTPFailure.closed : .silent
+                    throw EngineError(status: 0, message: "the engine: \(self.words(for: failure))")
+                }
+                try frames.take(piece)
+            }
+            // What goes on from here may be silent for hours.
+            alarm.cancel()
+            begun()
+            let sender = Self.send(input, to: engine)
+            defer { sender.cancel() }
+            while true {
+                for bytes in frames.output() { try await client.send(bytes) }
+                guard let piece = try await pieces.next() else { break }
+                try frames.take(piece)
+            }
+            await client.endSending()
+            return frames.complaint
+        }
+    }
+
+    private func carry(
+        _ client: ByteChannel,
+        _ input: ByteStream,
+        over place: EngineWay.Place,
+        _ begun: () -> Void
+    ) async throws -> String {
+        let other = try await EngineWay(place: place, security: nil).openBytes()
+        begun()
+        return try await other.executeThenClose { answers, _ in
+            let sender = Self.send(input, to: other)
+            defer { sender.cancel() }
+            for try await piece in answers { try await client.send(piece) }
+            await client.endSending()
+            // One side may have said all long before the other has.
+            await withTaskCancellationHandler {
+                await sender.value
+            } onCancel: {
+                sender.cancel()
+            }
+            return ""
+        }
+    }
+
+    /// Hands on what a client sends, and its end.
+    private static func send(_ input: ByteStream, to other: ByteChannel) -> Task<Void, Never> {
+        Task {
+            do {
+                for try await piece in input { try await other.send(piece) }
+                await other.endSending()
+            } catch {
+                other.channel.close(promise: nil)
+            }
+        }
+    }
+
+    // MARK: - Commands without a terminal
+
+    /// Runs a short command in a container and gives what it printed.
+    package func output(
+        of command: [String],
+        in container: String
+    ) async throws(EngineError) -> String {
+        let exec = try await prepare(ExecWish(command), in: container)
+        do {
+            let head = try upgradeHead(.start(exec))
+            let engine = try await way.openBytes()
+            let alarm = engine.channel.eventLoop.scheduleTask(in: limit) {
+                engine.channel.close(promise: nil)
+            }
+            defer { alarm.cancel() }
+            return try await engine.executeThenClose { answers, _ in
+                try await engine.send(ByteBuffer(bytes: head))
+                var frames = ExecFrames()
+                var output: [UInt8] = []
+                for try await piece in answers {
+                    try frames.take(piece)
+                    for bytes in frames.output() { output += bytes.readableBytesView }
+                    if output.count > Self.longestOutput { break }
+                }
+                guard frames.hasBegun else { throw HTTPFailure.silent }
+                return String(decoding: output, as: UTF8.self)
+            }
+        } catch let error as EngineError {
+            throw error
+        } catch {
+            throw EngineError(status: 0, message: words(for: error))
+        }
+    }
+
+    private static let longestOutput = 16 << 20
+
+    /// The last lines that a container wrote, without their times.
+    package func lastLines(
+        _ count: Int,
+        of container: String
+    ) async throws(EngineError) -> [String] {
+        let query = [
+            (name: "stdout", value: "1"), (name: "stderr", value: "1"),
+            // By its time a terminal's output is known from framed one.
+            (name: "timestamps", value: "1"), (name: "tail", value: "\(count)"),
+        ]
+        let path = "/containers/\(container)/logs"
+        let answer = try await send(EngineRequest(.get, path, query: query))
+        var bytes = LogBytes()
+        let written = bytes.feed(answer).flatMap { $0.payload }
+        // Bytes, since programs that draw their progress return to the beginning of a line.
+        return written.split(separator: UInt8(ascii: "\n")).suffix(count).map { line in
+            var text: ArraySlice<UInt8> = line.drop { $0 != UInt8(ascii: " ") }.dropFirst()
+            if text.last == UInt8(ascii: "\r") { text.removeLast() }
+            return String(String(decoding: text, as: UTF8.self).prefix(Self.longestLine))
+        }
+    }
+
+    private static let longestLine = 2_000
+}
+
+extension EngineWay {
+    /// Connects, and leaves the bytes to whoever wants them.
+    fileprivate func openBytes() async throws -> ByteChannel {
+        let taken = Mutex<ByteChannel?>(nil)
+        _ = try await connect { channel in
+            try channel.syncOptions?.setOption(ChannelOptions.allowRemoteHalfClosure, value: true)
+            let own = try ByteChannel(
+                wrappingChannelSynchronously: channel,
+                configuration: .init(isOutboundHalfClosureEnabled: true)
+            )
+            taken.withLock { $0 = own }
+        }
+        guard let own = taken.withLock({ $0 }) else { throw ChannelError.ioOnClosedChannel }
+        return own
+    }
+}
+
+extension NIOAsyncChannel where Inbound == ByteBuffer, Outbound == ByteBuffer {
+    /// Returns when the system has taken the bytes: whoever reads slowly slows the other side down.
+    ///
+    /// Who is called off meanwhile closes the connection, since the other side may never read on.
+    package func send(_ bytes: ByteBuffer) async throws {
+        try await withTaskCancellationHandler {
+            try await channel.writeAndFlush(bytes).get()
+        } onCancel: { [channel] in
+            channel.close(promise: nil)
+        }
+    }
+
+    /// Says that nothing more comes, and goes on listening.
+    package func endSending() async { try? await channel.close(mode: .output).get() }
+}
+
+/// What comes back from a command without a terminal: an answer's head, then frames.
+private struct ExecFrames {
+    private static let longestHead = 64 << 10
+    private static let longestComplaint = 500
+
+    private var head: [UInt8]? = []
+    private var frames = LogFrames()
+    private var ready: [ByteBuffer] = []
+    private var errors: [UInt8] = []
+
+    /// Whether the head is over.
+    var hasBegun: Bool { head == nil }
+
+    /// - Throws: the engine's refusal.
+    mutating func take(_ piece: ByteBuffer) throws {
+        guard var head else { return sort(frames.feed(piece.readableBytesView)) }
+        head += piece.readableBytesView
+        self.head = head
+        guard let end = head.firstRange(of: Array("\r\n\r\n".utf8)) else {
+            if head.count > Self.longestHead { throw ChannelError.ioOnClosedChannel }
+            return
+        }
+        let line = String(decoding: head.prefix { $0 != 0x0D }, as: UTF8.self)
+        let status = line.split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0
+        let rest = head[end.upperBound...]
+        guard status == 101 || status == 200 else {
+            let words = (try? JSONValue(bytes: Array(rest)))?["message"]?.text ?? line
+            throw EngineError(status: status, message: words)
+        }
+        self.head = nil
+        sort(frames.feed(rest))
+    }
+
+    private mutating func sort(_ frames: [LogFrames.Frame]) {
+        for frame in frames {
+            if frame.stream == 1 {
+                ready.append(ByteBuffer(bytes: frame.payload))
+            } else {
+                errors = (errors + frame.payload).suffix(Self.longestComplaint)
+            }
+        }
+    }
+
+    /// What it has written since the last time.
+    mutating func output() -> [ByteBuffer] {
+        defer { ready = [] }
+        return ready
+    }
+
+    /// The last line of its errors.
+    var complaint: String {
+        String(decoding: errors, as: UTF8.self).split(whereSeparator: \.isNewline).last
+            .map(String.init) ?? ""
+    }
+}

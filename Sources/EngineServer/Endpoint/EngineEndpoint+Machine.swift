@@ -1,0 +1,220 @@
+import Basics
+import ClusterSession
+import EngineAPI
+import Machines
+import SwarmModel
+import SwarmStore
+
+// What a machine has by itself, in a swarm or not: its engine at work, networks, volumes, plugins.
+extension EngineEndpoint {
+    /// The machine's engine at work.
+    ///
+    /// - Throws: 501 where nobody runs machines.
+    func engine(_ view: EngineView) async throws(EngineError) -> any EngineAtWork {
+        guard let source = session as? any EngineSource else {
+            throw .cannot("run containers here: only a simulated cluster's machines can")
+        }
+        return await source.engine(of: view.machine)
+    }
+
+    /// Reads what the machine has, with the images that its catalogue and its tasks bring along.
+    func lookAtMachine(_ view: inout EngineView, _ route: Route) async {
+        guard let engine = try? await engine(view) else { return }
+        view.engine = await engine.reading()
+        switch route {
+        case .image, .container, .swarm(.info), .stream(.build), .stream(.pull): break
+        default: return
+        }
+        guard let own = view.engine else { return }
+        var names = Set(await machineReading(view).images.map { FamiliarName.tagged($0.reference) })
+        // A container runs of an image that is there, whoever removed it before.
+        var needed: Set<String> = []
+        for task in view.node.map({ view.store.tasks(on: $0.id) }) ?? [] where !task.isServiceless {
+            let name = FamiliarName.tagged(task.image)
+            names.insert(name)
+            if task.state == .running { needed.insert(name) }
+        }
+        var missing: [ImageInfo] = []
+        for name in names.sorted()
+        where own.images.lookUp(name) == nil
+            && (needed.contains(name) || !own.images.hidden.contains(name))
+        {
+            if let image = await image(name) { missing.append(image) }
+        }
+        guard !missing.isEmpty else { return }
+        let epoch = view.epoch
+        let found = missing
+        try? await engine.change { engine, _ throws(EngineError) in
+            for image in found { engine.adopt(image, at: epoch) }
+        }
+        view.engine = await engine.reading()
+    }
+
+    // MARK: - Networks
+
+    /// Makes a network of the machine; `nil` for one that is to be the swarm's.
+    func createdNetwork(
+        _ request: APIRequest,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply? {
+        let body = try request.json()
+        guard !EngineView.isSwarms(body) else { return nil }
+        if (body["Name"]?.text ?? "").isEmpty {
+            throw EngineError(status: 500, message: "invalid name: ")
+        }
+        let network = try await engine(view).change { engine, now throws(EngineError) in
+            try engine.createNetwork(body, at: now)
+        }
+        return try .json(["Id": .string(network.id), "Warning": ""] as JSONValue, status: 201)
+    }
+
+    func prunedNetworks(
+        _ query: QueryItems,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply {
+        var names: [String] = []
+        // First, as it refuses filters that there are not.
+        let unused = try view.unusedNetworks(query)
+        let now = view.snapshot.wallTime(of: view.snapshot.now)
+        let wish = try PruneFilter(try query.filters(), at: now)
+        for network in view.own.networks where !network.isPredefined {
+            guard wish.takes(network.labels, from: network.createdAt) else { continue }
+            do throws(EngineError) {
+                try await engine(view).change { engine, now throws(EngineError) in
+                    try engine.removeNetwork(network.id, at: now)
+                }
+                names.append(network.name)
+            } catch {
+                // Somebody uses it.
+            }
+        }
+        for network in unused
+        where (try? await perform(.removeNetwork(network.id), view)) != nil {
+            names.append(network.name)
+        }
+        return try .json(
+            ["NetworksDeleted": names.isEmpty ? nil : JSONValue(names)] as JSONValue
+        )
+    }
+
+    // MARK: - Volumes
+
+    /// A node's volumes are in the swarm's store; those of another machine are its engine's alone.
+    func createdVolume(
+        _ request: APIRequest,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply {
+        let name = (0..<64).map { _ in String(UInt8.random(in: 0..<16), radix: 16) }.joined()
+        let wish = try view.newVolume(request, name: name)
+        if view.node != nil {
+            try await keep(wish.name, labels: wish.labels, options: wish.options, view)
+        } else {
+            _ = try await engine(view).change { engine, now throws(EngineError) in
+                engine.createVolume(wish.name, labels: wish.labels, options: wish.options, at: now)
+            }
+        }
+        var news = try await roster.view(of: machine)
+        news.form = view.form
+        news.engine = await (try? engine(view))?.reading()
+        var reply = try news.volumeReply(wish.name)
+        reply.status = 201
+        return reply
+    }
+
+    /// Has the swarm's store keep a volume of its node.
+    func keep(
+        _ name: String,
+        labels: [String: String] = [:],
+        options: [String: String] = [:],
+        _ view: EngineView
+    ) async throws(EngineError) {
+        guard let node = view.node else { return }
+        _ = try await session.perform(
+            .createVolume(NewVolume(name: name, node: node.id, labels: labels, options: options))
+        )
+    }
+
+    func removedVolume(
+        _ name: String,
+        _ query: QueryItems,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply {
+        let isForced = query.flag("force")
+        let node: NodeID?
+        do throws(EngineError) {
+            node = try view.keeper(ofVolume: name)
+        } catch {
+            if isForced { return .empty(204) }
+            throw error
+        }
+        let engine = try? await engine(view)
+        let users = await engine?.reading().users(ofVolume: name) ?? []
+        // The swarm first: it may refuse, and then the files have to stay.
+        if let node, users.isEmpty {
+            _ = try await session.perform(.removeVolume(name: name, node: node, force: isForced))
+        }
+        if let engine {
+            try await engine.change { engine, now throws(EngineError) in
+                try engine.removeVolume(name, at: now)
+            }
+        }
+        return .empty(204)
+    }
+
+    func prunedVolumes(
+        _ request: APIRequest,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply {
+        var names: [String] = []
+        var size = 0
+        let target = request.target
+        for name in try view.unusedVolumes(target.query, version: target.version)
+        where (try? await removedVolume(name, QueryItems(), view)) != nil {
+            size += view.own.size(ofVolume: name)
+            names.append(name)
+        }
+        return try .json(
+            [
+                "VolumesDeleted": names.isEmpty ? nil : JSONValue(names),
+                "SpaceReclaimed": JSONValue(size),
+            ] as JSONValue
+        )
+    }
+
+    // MARK: - Plugins
+
+    func changedPlugin(
+        _ call: Route.Change,
+        _ request: APIRequest,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIReply {
+        let query = request.target.query
+        let engine = try await engine(view)
+        switch call {
+        case .createPlugin:
+            let body = request.body
+            try await engine.change { engine, now throws(EngineError) in
+                try engine.createPlugin(query["name"] ?? "", body, at: now)
+            }
+            return .empty(204)
+        case .enablePlugin(let name), .disablePlugin(let name):
+            let isOn = call == .enablePlugin(name)
+            try await engine.change { engine, now throws(EngineError) in
+                try engine.enablePlugin(name, isOn, at: now)
+            }
+            return .empty()
+        case .setPlugin(let name):
+            let lines = try request.json().elements.compactMap(\.text)
+            try await engine.change { engine, _ throws(EngineError) in
+                try engine.setPlugin(name, lines)
+            }
+            return .empty(204)
+        case .removePlugin(let name):
+            _ = try await engine.change { engine, now throws(EngineError) in
+                try engine.removePlugin(name, isForced: query.flag("force"), at: now)
+            }
+            return .empty()
+        default: throw .pageNotFound
+        }
+    }
+}

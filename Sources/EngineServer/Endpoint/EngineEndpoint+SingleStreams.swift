@@ -1,0 +1,322 @@
+import Basics
+import ClusterSession
+import ContainerShell
+import EngineAPI
+import Machines
+import SwarmModel
+import SwarmStore
+
+// What containers that no swarm started print, and commands in them.
+extension EngineEndpoint {
+    /// Answers calls about one of the machine's own containers whose answers go on; `nil` if it is none.
+    func singleStream(
+        _ call: Route.Stream,
+        _ request: APIRequest,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIAnswer? {
+        switch call {
+        case .containerLogs(let name):
+            guard let container = try view.own.find(name) else { return nil }
+            return .stream(try await logs(of: container, request, view))
+        case .attach(let name):
+            guard let container = try view.own.find(name) else { return nil }
+            return try await attached(container, request, view)
+        case .statistics(let name):
+            guard let container = try view.own.find(name) else { return nil }
+            return try await statistics(of: container, request.target.query, view)
+        case .wait(let name):
+            guard let container = try view.own.find(name) else { return nil }
+            return try await waited(for: container, request.target.query, view)
+        default: return nil
+        }
+    }
+
+    private func logs(
+        of container: SingleContainer,
+        _ request: APIRequest,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIStream {
+        let query = try LogQuery(request.target.query, epoch: view.epoch)
+        guard container.keepsLogs else {
+            throw EngineError(
+                status: 501,
+                message: "configured logging driver does not support reading"
+            )
+        }
+        let framing = SingleLogFraming(query, of: container, epoch: view.epoch)
+        let engine = try await engine(view)
+        let id = container.id
+        let type =
+            request.target.version >= APIVersion(1, 42)
+            ? Self.rawType(isTerminal: container.isTerminal) : nil
+        return APIStream(
+            contentType: type,
+            pieces: AsyncStream { continuation in
+                let telling = Task {
+                    let old = await engine.reading().containers[id]?.output ?? container.output
+                    let lines = await engine.output(
+                        of: id,
+                        showsOld: true,
+                        follows: query.follows,
+                        awaitsStart: false
+                    )
+                    for line in framing.old(old.lines) {
+                        continuation.yield(framing.bytes(of: line))
+                    }
+                    // The stream begins with the same lines; what was written since comes once.
+                    var known = old.lines.count
+                    for await line in lines {
+                        if known > 0 {
+                            known -= 1
+                        } else if framing.wants(line) {
+                            continuation.yield(framing.bytes(of: line))
+                        }
+                    }
+                    continuation.finish()
+                }
+                continuation.onTermination = { _ in telling.cancel() }
+            }
+        )
+    }
+
+    /// How long a connection rests before the first bytes: clients lose what comes with the head.
+    private static let settling = Duration.milliseconds(30)
+
+    private func attached(
+        _ container: SingleContainer,
+        _ request: APIRequest,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIAnswer {
+        let query = request.target.query
+        let keys = try DetachKeys(query["detachKeys"] ?? "")
+        let engine = try await engine(view)
+        let (id, isTerminal) = (container.id, container.isTerminal)
+        let closes = container.config.flag("StdinOnce")
+        let wantsInput = query.flag("stdin") && container.takesInput
+        let (out, error) = (query.flag("stdout"), query.flag("stderr"))
+        let lines = await engine.output(
+            of: id,
+            showsOld: query.flag("logs"),
+            follows: query.flag("stream"),
+            // `docker start --attach` comes before the start.
+            awaitsStart: true
+        )
+        await engine.note("attach", of: id, [:])
+        return .hijack(
+            APIHijack(contentType: Self.rawType(isTerminal: isTerminal)) { connection in
+                _ = await pause.wait(Self.settling)
+                await withTaskGroup(of: Void.self) { group in
+                    group.addTask {
+                        for await line in lines where isTerminal || (line.isError ? error : out) {
+                            let bytes = SingleLogFraming.framed(
+                                line.bytes,
+                                isError: line.isError,
+                                isTerminal: isTerminal
+                            )
+                            guard await connection.write(bytes) else { return }
+                        }
+                    }
+                    group.addTask {
+                        let hasLeft = await Self.type(
+                            connection,
+                            isTerminal ? keys : nil,
+                            to: wantsInput ? id.description : nil,
+                            engine,
+                            closes: closes
+                        )
+                        // Who sends no more may read on.
+                        if !hasLeft { try? await Task.sleep(for: .seconds(1_000_000_000)) }
+                    }
+                    await group.next()
+                    group.cancelAll()
+                }
+            }
+        )
+    }
+
+    /// Hands what a client types to a process.
+    ///
+    /// - Returns: whether the client has left by the keys for that, rather than having nothing more to say.
+    private static func type(
+        _ connection: RawConnection,
+        _ keys: DetachKeys?,
+        to process: String?,
+        _ engine: any EngineAtWork,
+        closes: Bool
+    ) async -> Bool {
+        var keys = keys
+        for await piece in connection.input {
+            guard let typed = keys?.take(piece) else {
+                if let process { await engine.type(piece, to: process) }
+                continue
+            }
+            if let process, !typed.rest.isEmpty { await engine.type(typed.rest, to: process) }
+            if typed.hasLeft { return true }
+        }
+        if closes, let process { await engine.type(nil, to: process) }
+        return false
+    }
+
+    private func statistics(
+        of container: SingleContainer,
+        _ query: QueryItems,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIAnswer {
+        let engine = try await engine(view)
+        let id = container.id
+        return try statistics(query, of: SingleContainerView(container, view)) {
+            guard let view = try? await roster.view(of: machine),
+                let container = await engine.reading().containers[id]
+            else { return nil }
+            return SingleContainerView(container, view)
+        }
+    }
+
+    private func waited(
+        for container: SingleContainer,
+        _ query: QueryItems,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIAnswer {
+        let condition = query["condition"] ?? ""
+        guard ["", "not-running", "next-exit", "removed"].contains(condition) else {
+            throw EngineError(status: 400, message: "invalid condition: \"\(condition)\"")
+        }
+        let engine = try await engine(view)
+        let (id, before) = (container.id, container.run.endedAt)
+        return .stream(
+            APIStream(
+                contentType: APIReply.jsonType,
+                pieces: AsyncStream { continuation in
+                    let waiting = Task {
+                        for await _ in await engine.news() {
+                            guard let now = await engine.reading().containers[id] else { break }
+                            let isOver =
+                                switch condition {
+                                case "removed": false
+                                case "next-exit": now.run.endedAt != before
+                                default: !now.isRunning
+                                }
+                            if isOver { break }
+                        }
+                        guard !Task.isCancelled else { return continuation.finish() }
+                        let code = await engine.lastExitCode(of: id) ?? 0
+                        let form: JSONValue = ["Error": nil, "StatusCode": JSONValue(code)]
+                        if let bytes = try? APIReply.jsonBytes(form) { continuation.yield(bytes) }
+                        continuation.finish()
+                    }
+                    continuation.onTermination = { _ in waiting.cancel() }
+                }
+            )
+        )
+    }
+
+    // MARK: - Commands in containers
+
+    /// Answers what is asked of commands in the machine's own containers; `nil` if it is none of them.
+    func singleExec(
+        _ call: Route.Exec,
+        _ request: APIRequest,
+        _ view: EngineView
+    ) async throws(EngineError) -> APIAnswer? {
+        guard let engine = try? await engine(view) else { return nil }
+        switch call {
+        case .create(let name):
+            guard let container = try view.own.find(name) else { return nil }
+            guard container.isRunning else {
+                throw EngineError(status: 409, message: "Container \(container.id) is not running")
+            }
+            let wish = try ExecRequest(request)
+            let number = UInt64.random(in: .min ... .max)
+            var exec = EngineExec(
+                id: ExecRequest.id(container.id, number),
+                container: container.id,
+                words: wish.words
+            )
+            exec.isTerminal = wish.isTerminal
+            exec.wantsInput = wish.wantsInput
+            exec.environment = wish.environment
+            exec.user = wish.user
+            exec.directory = wish.directory
+            exec.detachKeys = try request.json()["DetachKeys"]?.text ?? ""
+            _ = try DetachKeys(exec.detachKeys)
+            await engine.prepare(exec)
+            await note("exec_create", exec, engine)
+            return .reply(try .json(["Id": .string(exec.id)] as JSONValue, status: 201))
+        case .start(let id):
+            guard let exec = await engine.exec(id) else { return nil }
+            return try await started(exec, request, engine)
+        case .resize(let id): return await engine.exec(id).map { _ in .reply(.empty()) }
+        case .inspect(let id):
+            guard let exec = await engine.exec(id) else { return nil }
+            return .reply(try .json(exec.inspection))
+        }
+    }
+
+    private func note(_ action: String, _ exec: EngineExec, _ engine: any EngineAtWork) async {
+        let words = exec.words.joined(separator: " ")
+        await engine.note("\(action): \(words)", of: exec.container, ["execID": exec.id])
+    }
+
+    private func started(
+        _ exec: EngineExec,
+        _ request: APIRequest,
+        _ engine: any EngineAtWork
+    ) async throws(EngineError) -> APIAnswer {
+        let body = try request.jsonIfAny()
+        // Frames or none: that is for who starts it to say.
+        let isRaw = body["Tty"]?.flag ?? exec.isTerminal
+        let keys = try DetachKeys(exec.detachKeys)
+        let isDetached = body["Detach"]?.flag ?? false
+        let output = try await engine.run(exec: exec.id)
+        await note("exec_start", exec, engine)
+        let tellEnd: @Sendable () async -> Void = {
+            // It goes on when its client has left.
+            guard let code = await engine.exec(exec.id)?.exitCode else { return }
+            await engine.note(
+                "exec_die",
+                of: exec.container,
+                ["execID": exec.id, "exitCode": "\(code)"]
+            )
+        }
+        if isDetached {
+            Task {
+                for await _ in output {}
+                await tellEnd()
+            }
+            return .reply(.empty())
+        }
+        return .hijack(
+            APIHijack(contentType: Self.rawType(isTerminal: isRaw)) { connection in
+                _ = await pause.wait(Self.settling)
+                await withTaskGroup(of: Void.self) { group in
+                    group.addTask {
+                        for await piece in output {
+                            for (bytes, isError) in [(piece.out, false), (piece.error, true)]
+                            where !bytes.isEmpty {
+                                let framed = SingleLogFraming.framed(
+                                    bytes,
+                                    isError: isError,
+                                    isTerminal: isRaw
+                                )
+                                guard await connection.write(framed) else { return }
+                            }
+                        }
+                    }
+                    group.addTask {
+                        let hasLeft = await Self.type(
+                            connection,
+                            exec.isTerminal ? keys : nil,
+                            to: exec.wantsInput ? exec.id : nil,
+                            engine,
+                            closes: true
+                        )
+                        if !hasLeft { try? await Task.sleep(for: .seconds(1_000_000_000)) }
+                    }
+                    await group.next()
+                    group.cancelAll()
+                }
+                await tellEnd()
+            }
+        )
+    }
+}

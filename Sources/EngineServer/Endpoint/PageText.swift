@@ -1,0 +1,37 @@
+import Basics
+import SwarmModel
+
+/// The body of a page in the catalogue of images, with what stands between its braces filled in.
+///
+/// Logs have more to fill in (`LogTemplate`); pages are asked for here and now.
+enum PageText {
+    static func filled(_ body: String, _ task: SwarmTask) -> String {
+        var text = ""
+        var rest = body[...]
+        while let open = rest.firstRange(of: "{{"),
+            let close = rest[open.upperBound...].firstRange(of: "}}")
+        {
+            let inside = String(rest[open.upperBound..<close.lowerBound])
+            text += rest[..<open.lowerBound]
+            text += value(of: inside, task) ?? "{{\(inside)}}"
+            rest = rest[close.upperBound...]
+        }
+        return text + rest
+    }
+
+    private static func value(of field: String, _ task: SwarmTask) -> String? {
+        let words = field.split(separator: " ").map(String.init)
+        switch words.first {
+        case "container": return task.status.container?.id.short
+        case "image": return task.image
+        case "tag": return ImageReference(task.image)?.tag ?? "latest"
+        case ".Task.Slot": return "\(task.slot)"
+        case ".Service.Name": return task.serviceName
+        case "number":
+            let ends = words.last?.split(separator: "-").compactMap { Int($0) } ?? []
+            guard ends.count == 2, ends[0] <= ends[1] else { return nil }
+            return "\(Int.random(in: ends[0]...ends[1]))"
+        default: return nil
+        }
+    }
+}

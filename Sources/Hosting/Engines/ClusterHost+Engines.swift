@@ -1,0 +1,94 @@
+import Agents
+import Basics
+import ClusterSession
+package import Machines
+import SwarmModel
+import SwarmStore
+import SwarmWorld
+
+extension ClusterHost {
+    /// Waits until the cluster's clock shows a moment, however it runs meanwhile.
+    ///
+    /// Returns early when the task is canceled, or the host is closed. When an earlier moment
+    /// becomes the present, what was left to wait counts from there.
+    func sleep(until moment: Moment) async {
+        var (end, era, last) = (moment, self.era, now)
+        while !Task.isCancelled, !isClosed, now < end {
+            if era != self.era { (end, era) = (now + (end - last), self.era) }
+            last = now
+            let time = virtualClock.time(of: end)
+            await withTaskGroup(of: Void.self) { group in
+                if let time { group.addTask { [clock] in await clock.sleep(until: time) } }
+                group.addTask { await self.clockChange() }
+                await group.next()
+                group.cancelAll()
+            }
+        }
+    }
+
+    private func clockChange() async {
+        let number = sleepers.nextNumber()
+        await withTaskCancellationHandler {
+            await withCheckedContinuation { continuation in
+                if Task.isCancelled || isClosed { return continuation.resume() }
+                sleepers.add(number, until: nil, continuation)
+            }
+        } onCancel: {
+            Task { await self.wakeSleeper(number) }
+        }
+    }
+
+    private func wakeSleeper(_ number: UInt64) { sleepers.wake(number) }
+
+    /// Tells readers of the cluster that a machine's own containers are not what they were.
+    func noteEngines() {
+        guard !isClosed else { return }
+        publisher.record()
+        rearm()
+    }
+
+    /// The containers that no swarm started, on machines that are nodes.
+    var singleContainers: [SingleContainerInfo] {
+        let containers = board.containers
+        guard !containers.isEmpty else { return [] }
+        return world.store.nodes.filter { !world.agents.hasLeft($0.id) }.flatMap { node in
+            (containers[node.description.hostname] ?? []).map { container in
+                SingleContainerInfo(container, on: node.id, epoch: identity.epoch)
+            }
+        }
+    }
+}
+
+extension SingleContainerInfo {
+    fileprivate init(_ container: SingleContainer, on node: NodeID, epoch: WallTime) {
+        let moment = { (time: WallTime) in Moment.zero + (time - epoch) }
+        let run = container.run
+        let since = container.isRunning ? run.startedAt : run.endedAt
+        self.init(
+            id: container.id,
+            node: node,
+            name: container.name,
+            image: container.image,
+            command: container.command,
+            state: run.phase.rawValue,
+            exitCode: run.exitCode,
+            health: container.health?.status ?? "",
+            createdAt: moment(container.createdAt),
+            since: moment(since ?? container.createdAt),
+            addresses: container.endpoints.filter { !$0.address.isEmpty }
+                .map { "\($0.network) \($0.address)" },
+            ports: container.ports.filter { $0.address != "::" }
+                .map { "\($0.hostPort)→\($0.port)/\($0.transport)" }
+        )
+    }
+}
+
+extension HostSession: EngineSource {
+    package func engine(of machine: String) async -> any EngineAtWork {
+        await host.engines.engine(of: machine, EngineGround(host))
+    }
+
+    package func machineEvents() async -> AsyncStream<(machine: String, event: MachineEvent)> {
+        host.board.listen()
+    }
+}

@@ -1,0 +1,97 @@
+import Basics
+import Foundation
+import Machines
+import SwarmModel
+
+/// Where the engines of a cluster's machines are kept: a folder for each, with a file for each
+/// container and one for all else.
+struct EngineFiles: Sendable {
+    private static let engineName = "engine"
+    private static let aside = ".unread"
+
+    let folder: String
+
+    /// All engines that were kept.
+    ///
+    /// One that cannot be read, such as a later version's, is put aside and not written over. It is
+    /// tried again as long as its machine has no other.
+    func load() -> [MachineEngine] {
+        takeBack()
+        return names.filter { !$0.hasSuffix(Self.aside) }.compactMap { name in
+            let place = folder + "/" + name
+            guard var engine: MachineEngine = read(place + "/" + Self.engineName) else {
+                putAside(place)
+                return nil
+            }
+            engine.reseed(UInt64.random(in: .min ... .max))
+            let files = (try? FileManager.default.contentsOfDirectory(atPath: place)) ?? []
+            for file in files where ContainerID(file) != nil {
+                if let container: SingleContainer = read(place + "/" + file) {
+                    engine.restore(container)
+                }
+            }
+            return engine
+        }
+    }
+
+    private var names: [String] {
+        ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
+    }
+
+    /// Under a name that nothing has: what is there may be needed yet.
+    private func putAside(_ place: String) {
+        var target = place + Self.aside
+        while FileManager.default.fileExists(atPath: target) { target += Self.aside }
+        try? FileManager.default.moveItem(atPath: place, toPath: target)
+    }
+
+    private func takeBack() {
+        let names = names
+        for name in names where name.hasSuffix(Self.aside) {
+            let plain = String(name.dropLast(Self.aside.count))
+            if names.contains(plain) { continue }
+            try? FileManager.default.moveItem(
+                atPath: folder + "/" + name,
+                toPath: folder + "/" + plain
+            )
+        }
+    }
+
+    private func read<Value: Decodable>(_ path: String) -> Value? {
+        guard let size = try? SystemFiles.modeAndSize(of: path).size,
+            let bytes = try? SystemFiles.read(path, atMost: size)
+        else { return nil }
+        return try? BinaryCoder.decode(Value.self, from: bytes)
+    }
+
+    func save(_ engine: MachineEngine) { write(engine, Self.engineName, of: engine.machine) }
+
+    func save(_ container: SingleContainer, of machine: String) {
+        write(container, container.id.description, of: machine)
+    }
+
+    func delete(_ id: ContainerID, of machine: String) {
+        try? FileManager.default.removeItem(atPath: place(of: machine) + "/" + id.description)
+    }
+
+    private func write(_ value: some Encodable, _ name: String, of machine: String) {
+        let place = place(of: machine)
+        guard let bytes = try? BinaryCoder.encode(value),
+            (try? SystemFiles.makePrivateFolder(place)) != nil
+        else { return }
+        try? SystemFiles.writePrivately(bytes, to: place + "/" + name)
+    }
+
+    /// Host names may have anything in them.
+    private func place(of machine: String) -> String {
+        let name = machine.utf8.map { byte in
+            let isPlain =
+                byte < 0x80
+                && (Character(Unicode.Scalar(byte)).isLetter
+                    || Character(Unicode.Scalar(byte)).isNumber)
+                || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_")
+            return isPlain ? String(Unicode.Scalar(byte)) : "%" + String(byte, radix: 16)
+        }
+        return folder + "/" + name.joined()
+    }
+}

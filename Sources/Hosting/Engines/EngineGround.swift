@@ -1,0 +1,123 @@
+import Agents
+import Basics
+import ClusterSession
+import Machines
+import SwarmModel
+import SwarmStore
+import SwarmWorld
+
+/// What an engine has under its feet: the cluster's clock, its catalogue, and the swarm.
+///
+/// It keeps no cluster alive that nobody needs any more.
+struct EngineGround: Sendable {
+    private final class Reference: Sendable {
+        weak let host: ClusterHost?
+        init(_ host: ClusterHost) { self.host = host }
+    }
+
+    private let reference: Reference
+
+    init(_ host: ClusterHost) { reference = Reference(host) }
+
+    var host: ClusterHost? { reference.host }
+
+    var now: WallTime {
+        get async {
+            guard let host else { return WallTime(nanoseconds: 0) }
+            return host.identity.epoch + (await host.now - .zero)
+        }
+    }
+
+    /// Returns after that much of the cluster's time, or when the task is canceled.
+    func sleep(_ duration: Duration) async {
+        guard let host else { return }
+        // Longer ones, as users may ask for, would end before they began.
+        await host.sleep(until: await host.now + min(duration, .seconds(3_000_000_000)))
+    }
+
+    /// The node that a machine is now; `nil` = it is in no swarm.
+    func node(of machine: String) async -> NodeID? {
+        guard let host else { return nil }
+        for node in await host.snapshot().store.nodes where node.description.hostname == machine {
+            if await host.standing(of: node.id) == .on { return node.id }
+        }
+        return nil
+    }
+
+    /// Whether a machine is a node that is switched off.
+    func isOff(_ machine: String) async -> Bool {
+        guard let host else { return false }
+        for node in await host.snapshot().store.nodes where node.description.hostname == machine {
+            if await host.standing(of: node.id) == .off { return true }
+        }
+        return false
+    }
+
+    /// Gets a container a place on a network of the swarm.
+    ///
+    /// - Throws: in the engine's words, that there is no such network, or that it is not for everybody.
+    func place(
+        on network: String,
+        _ container: ContainerID,
+        of machine: String
+    ) async throws(EngineError) -> SwarmPlace {
+        guard let host, let node = await node(of: machine) else {
+            throw .notFound("network", network)
+        }
+        let outcome: CommandOutcome
+        do throws(EngineError) {
+            outcome = try await host.perform(
+                .attachNetwork(network, node: node, container: container.description)
+            )
+        } catch  where error.status == 404 {
+            throw .notFound("network", network)
+        } catch {
+            throw EngineError(
+                status: error.status,
+                message: "Could not attach to network \(network): \(error.message)"
+            )
+        }
+        guard let task = outcome.createdID.flatMap({ TaskID($0) }) else {
+            throw .notFound("network", network)
+        }
+        for await snapshot in await host.snapshots() {
+            guard let found = snapshot.store.task(task) else { break }
+            // Names are found from a place only once its node has it.
+            guard found.state == .running, let given = found.networks.first,
+                let address = given.addresses.first,
+                let whole = snapshot.store.network(given.network)
+            else { continue }
+            return SwarmPlace(
+                network: whole.name,
+                networkID: whole.id.description,
+                attachment: task,
+                address: address
+            )
+        }
+        throw EngineError(
+            status: 500,
+            message: "Could not attach to network \(network): the attachment is gone"
+        )
+    }
+
+    func giveUp(_ places: [TaskID], of machine: String) async {
+        guard !places.isEmpty, let host, let node = await node(of: machine) else { return }
+        for place in places { _ = try? await host.perform(.detachNetwork(place, node: node)) }
+    }
+
+    /// The ports that the swarm publishes on a machine.
+    func publishedPorts(of machine: String) async -> Set<Int> {
+        guard let host, let node = await node(of: machine) else { return [] }
+        let store = await host.snapshot().store
+        var ports: Set<Int> = []
+        for service in store.services {
+            for port in service.endpoint?.ports ?? [] where port.publishMode == .ingress {
+                ports.insert(Int(port.publishedPort))
+            }
+        }
+        for task in store.tasks(on: node) where task.isLive {
+            ports.formUnion(task.status.hostPorts.map { Int($0.publishedPort) })
+        }
+        return ports
+    }
+}

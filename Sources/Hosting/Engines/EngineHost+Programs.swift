@@ -1,0 +1,124 @@
+import Agents
+import Basics
+import ClusterSession
+import ContainerShell
+import Machines
+import SwarmModel
+import SwarmStore
+
+// Images whose programs are no commands of the shell: their catalogue says what they write, and when
+// they end, as it does for the swarm's tasks.
+extension EngineHost {
+    /// Acts out the program that an image is there for.
+    ///
+    /// - Returns: its exit code.
+    func actOut(_ id: ContainerID) async -> Int32 {
+        guard let host = ground.host, let container = engine.containers[id],
+            let origin = engine.images[container.imageID]?.origin
+        else { return 127 }
+        let agents = await host.logView().agents
+        let profile = agents.catalog.profile(of: origin) ?? ImageProfile()
+        let start = await host.now
+        let task = Self.task(for: container, image: origin, at: start)
+        var random = SeededGenerator(seed: StableDigits.sum(of: Array(id.description.utf8)))
+        let exit = Self.exit(of: container, profile)
+        let end = exit.map {
+            start + profile.start.duration(using: &random) + $0.after.duration(using: &random)
+        }
+        var last = start
+        let key = id.description
+        while !processes.isKilled(key) {
+            let next = agents.nextLogMoment(of: task, after: last)
+            let due = [next, end].compactMap(\.self).min() ?? last + .seconds(86_400)
+            let now = await host.now
+            let event = due > now ? await hear(key, within: due - now) : .woke
+            guard let event else { return Self.killed }
+            if case .signal(let number) = event, [2, 3, 15].contains(number) {
+                return await stopped(profile, by: number, &random, key)
+            }
+            let present = await host.now
+            for line in agents.logLines(of: task, node: nil, from: last, to: present, limit: 1_000)
+            {
+                let output = ShellOutput.out(line.text + "\n")
+                await deliver(
+                    line.stream == .stderr ? ShellOutput(error: output.out) : output,
+                    of: key
+                )
+            }
+            last = present
+            if let end, let exit, present >= end { return exit.code }
+        }
+        return Self.killed
+    }
+
+    private func stopped(
+        _ profile: ImageProfile,
+        by signal: UInt8,
+        _ random: inout SeededGenerator,
+        _ key: String
+    ) async -> Int32 {
+        let time = profile.stop.duration(using: &random)
+        let end = await ground.now + time
+        while true {
+            let now = await ground.now
+            guard now < end else { break }
+            guard await hear(key, within: end - now) != nil else { return Self.killed }
+        }
+        return profile.stopExitCode == 143 ? 128 + Int32(signal) : profile.stopExitCode
+    }
+
+    /// A task that runs as the container does, since the catalogue's logs are those of tasks.
+    private static func task(
+        for container: SingleContainer,
+        image: String,
+        at start: Moment
+    ) -> SwarmTask {
+        var random = SeededGenerator(
+            seed: StableDigits.sum(of: Array(container.id.description.utf8))
+        )
+        var spec = TaskSpec()
+        spec.container.image = image
+        spec.container.environment = container.config.texts("Env")
+        var milestones = TaskMilestones(created: start)
+        milestones.record(.starting, at: start)
+        milestones.record(.running, at: start)
+        return SwarmTask(
+            id: TaskID(using: &random),
+            meta: ObjectMeta(),
+            serviceID: .none,
+            serviceName: container.name,
+            slot: 1,
+            nodeID: nil,
+            spec: Shared(spec),
+            specVersion: nil,
+            status: TaskStatus(state: .running, timestamp: start, message: "started"),
+            desiredState: .running,
+            milestones: milestones
+        )
+    }
+
+    /// How the program ends by itself; `nil` = it runs on.
+    private static func exit(of container: SingleContainer, _ profile: ImageProfile) -> ExitRule? {
+        let environment = container.config.texts("Env").map { $0.lowercased() }
+        return profile.exits.first { rule in
+            rule.conditions.allSatisfy {
+                environment.contains("\($0.name)=\($0.value)".lowercased())
+            }
+        }
+    }
+
+    /// Whether the program of an image says that it is well, when its own check asks.
+    func isWell(_ container: SingleContainer) async -> Bool {
+        guard let host = ground.host, let origin = engine.images[container.imageID]?.origin else {
+            return false
+        }
+        let catalog = await host.logView().agents.catalog
+        return !(catalog.profile(of: origin)?.health.isNeverHealthy ?? false)
+    }
+}
+
+extension DurationRange {
+    fileprivate func duration(using random: inout SeededGenerator) -> Duration {
+        random.duration(in: .nanoseconds(low) ... .nanoseconds(high))
+    }
+}

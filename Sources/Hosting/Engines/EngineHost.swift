@@ -1,0 +1,490 @@
+import Agents
+package import Basics
+import ClusterSession
+import ContainerShell
+package import Machines
+package import SwarmModel
+import SwarmStore
+
+/// The only owner of a machine's engine: runs the processes of its containers with the cluster's own
+/// clock, and keeps on disk what must last.
+package actor EngineHost: EngineAtWork {
+    let ground: EngineGround
+    private(set) var engine: MachineEngine
+    private let files: EngineFiles?
+    private let board: EngineBoard
+
+    var processes = ProcessTable()
+    var execs: [String: EngineExec] = [:]
+    var execOrder: [String] = []
+    private var lastCodes: [ContainerID: Int32] = [:]
+    private var codeOrder: [ContainerID] = []
+    private var readers: [Int: AsyncStream<Void>.Continuation] = [:]
+    private var writers: [ContainerID: [Int: AsyncStream<OutputLog.Line>.Continuation]] = [:]
+    private var count = 0
+    private(set) var isClosed = false
+
+    /// What is on disk besides the containers.
+    private var kept: MachineEngine?
+    private var isWatching = false
+    private var isOff = false
+
+    static let execMaximum = 512
+    private static let patience = Duration.seconds(10)
+
+    init(
+        _ engine: MachineEngine,
+        _ ground: EngineGround,
+        _ files: EngineFiles?,
+        _ board: EngineBoard
+    ) {
+        self.engine = engine
+        self.ground = ground
+        self.files = files
+        self.board = board
+    }
+
+    package func reading() -> MachineEngine { engine }
+
+    // MARK: - Changes
+
+    /// Lets others know what changed, and keeps it.
+    func changed(_ container: ContainerID? = nil) {
+        board.tell(engine.takeEvents(), of: engine.machine)
+        board.show(engine.listed, of: engine.machine)
+        if let container {
+            if let whole = engine.containers[container] {
+                files?.save(whole, of: engine.machine)
+            } else {
+                files?.delete(container, of: engine.machine)
+            }
+        }
+        for (_, reader) in readers { reader.yield() }
+        if let host = ground.host { Task { await host.noteEngines() } }
+    }
+
+    private func keepStock() {
+        if let kept, engine.hasSameStock(as: kept) { return }
+        kept = engine.stock
+        files?.save(engine)
+    }
+
+    package func note(_ action: String, of id: ContainerID, _ more: [String: String]) async {
+        engine.note(action, of: id, more, at: await ground.now)
+        changed()
+    }
+
+    package func change<Result: Sendable>(
+        _ act: @Sendable (inout MachineEngine, WallTime) throws(EngineError) -> Result
+    ) async throws(EngineError) -> Result {
+        let now = await ground.now
+        let before = engine
+        do throws(EngineError) {
+            let result = try act(&engine, now)
+            keepStock()
+            for id in Set(before.containers.keys).union(engine.containers.keys) {
+                let (old, new) = (before.containers[id], engine.containers[id])
+                guard old?.isSameRecord(as: new) != true else { continue }
+                if let new {
+                    files?.save(new, of: engine.machine)
+                } else {
+                    files?.delete(id, of: engine.machine)
+                }
+            }
+            changed()
+            return result
+        } catch {
+            engine = before
+            throw error
+        }
+    }
+
+    package func news() -> AsyncStream<Void> {
+        let (stream, continuation) = AsyncStream.makeStream(
+            of: Void.self,
+            bufferingPolicy: .bufferingNewest(1)
+        )
+        count += 1
+        let number = count
+        continuation.onTermination = { [weak self] _ in Task { await self?.forget(number) } }
+        continuation.yield()
+        if isClosed { continuation.finish() } else { readers[number] = continuation }
+        return stream
+    }
+
+    private func forget(_ number: Int) { readers[number] = nil }
+
+    // MARK: - Start and end
+
+    /// Goes on after the program was not running: what ran has ended, and some of it begins again.
+    func comeUp() async {
+        let now = await ground.now
+        // With those that remove themselves, whose files go as well.
+        let known = Array(engine.containers.keys)
+        let wanted = engine.cameUp(at: now)
+        for id in known { changed(id) }
+        changed()
+        for id in wanted {
+            Task { _ = try? await self.start(id) }
+        }
+    }
+
+    package func start(_ id: ContainerID) async throws(EngineError) -> Bool {
+        if try engine.runsAlready(id) { return false }
+        guard !isOff, !isClosed else {
+            throw EngineError(status: 503, message: "the machine \(engine.machine) is switched off")
+        }
+        var places: [SwarmPlace] = []
+        do throws(EngineError) {
+            for network in engine.foreignNetworks(of: id) {
+                places.append(try await ground.place(on: network, id, of: engine.machine))
+            }
+            let taken = await ground.publishedPorts(of: engine.machine)
+            let now = await ground.now
+            if try engine.runsAlready(id) { return false }
+            try engine.begin(id, places, taken: taken, at: now)
+            try checkProgram(of: id, at: now)
+        } catch {
+            let given = places.map(\.attachment)
+            Task { await ground.giveUp(given, of: engine.machine) }
+            changed(id)
+            if engine.containers[id]?.removesItself == true { try? await discard(id) }
+            throw error
+        }
+        changed(id)
+        begin(id)
+        return true
+    }
+
+    /// - Throws: 400 for a command that there is not, as the runtime has it.
+    private func checkProgram(of id: ContainerID, at now: WallTime) throws(EngineError) {
+        guard let container = engine.containers[id], let word = container.command.first else {
+            return
+        }
+        let user = container.config.text("User")
+        if !user.isEmpty, container.files.person(user) == nil {
+            let words = "unable to find user \(user): no matching entries in passwd file"
+            engine.failed(id, 126, words, at: now)
+            throw EngineError(status: 400, message: words)
+        }
+        if ShellProcess.knows(Self.path(of: word, in: container), container.files) { return }
+        if isOwnProgram(word, of: container) { return }
+        let words =
+            "failed to create task for container: failed to create shim task: OCI runtime create "
+            + "failed: runc create failed: unable to start container process: exec: \"\(word)\": "
+            + (word.contains("/")
+                ? "stat \(word): no such file or directory" : "executable file not found in $PATH")
+            + ": unknown"
+        engine.failed(id, 127, words, at: now)
+        throw EngineError(status: 400, message: words)
+    }
+
+    /// A program with a slash in its name is looked for from the working directory.
+    static func path(of word: String, in container: SingleContainer) -> String {
+        let folder = container.config.text("WorkingDir")
+        return word.contains("/")
+            ? ContainerPath.absolute(word, from: folder.isEmpty ? "/" : folder) : word
+    }
+
+    func isOwnProgram(_ word: String, of container: SingleContainer) -> Bool {
+        engine.images[container.imageID]?.isOwnProgram(word) ?? false
+    }
+
+    private func begin(_ id: ContainerID) {
+        guard let container = engine.containers[id] else { return }
+        let key = id.description
+        processes.add(key, process(of: container), in: id, isTerminal: container.isTerminal)
+        if !container.takesInput { processes.send(.inputEnded, to: key) }
+        watchMachine()
+        Task {
+            let health = Task { await self.watchHealth(of: id) }
+            let code = await self.live(key)
+            health.cancel()
+            await self.ended(id, code)
+        }
+    }
+
+    private func ended(_ id: ContainerID, _ code: Int32) async {
+        // What is kept says that it ran: it has a right to come again.
+        guard !isClosed else { return }
+        let key = id.description
+        processes.remove(key)
+        // Whatever else runs in a container ends with it.
+        for other in processes.keys(in: id) { processes.kill(other) }
+        let now = await ground.now
+        let places = engine.attachments(of: id)
+        let delay = engine.ended(id, code, at: now)
+        note(code, of: id)
+        for (_, writer) in writers.removeValue(forKey: id) ?? [:] { writer.finish() }
+        changed(id)
+        keepStock()
+        Task { await ground.giveUp(places, of: engine.machine) }
+        if let delay {
+            Task {
+                await ground.sleep(delay)
+                await self.startAgain(id)
+            }
+        } else if engine.containers[id]?.removesItself == true, !isClosed {
+            try? await discard(id)
+        }
+    }
+
+    private func note(_ code: Int32, of id: ContainerID) {
+        if lastCodes.updateValue(code, forKey: id) == nil { codeOrder.append(id) }
+        if codeOrder.count > Self.execMaximum { lastCodes[codeOrder.removeFirst()] = nil }
+    }
+
+    private func startAgain(_ id: ContainerID) async {
+        guard !isClosed, engine.containers[id]?.run.phase == .restarting else { return }
+        do throws(EngineError) {
+            _ = try await start(id)
+        } catch {
+            engine.noteLostRestart(id)
+            changed(id)
+        }
+    }
+
+    package func lastExitCode(of id: ContainerID) -> Int32? {
+        lastCodes[id] ?? engine.containers[id]?.run.exitCode
+    }
+
+    package func stop(
+        _ id: ContainerID,
+        signal: String?,
+        seconds: Int?
+    ) async throws(EngineError) -> Bool {
+        guard let container = engine.containers[id] else { throw .noContainer("\(id)") }
+        let name = signal.flatMap { $0.isEmpty ? nil : $0 } ?? container.stopSignal
+        guard let number = StopSignal.number(name) else { throw .noSignal(name) }
+        guard container.isRunning || container.run.phase == .restarting else { return false }
+        engine.noteStop(id)
+        guard container.isRunning else {
+            changed(id)
+            return true
+        }
+        let grace: Duration? = seconds.map { $0 < 0 ? nil : .seconds($0) } ?? container.stopTime
+        engine.note("kill", of: id, ["signal": "\(number)"], at: await ground.now)
+        unpause(id)
+        processes.send(.signal(number), to: id.description)
+        let isOver = await ends(id, within: grace)
+        if !isOver {
+            engine.note("kill", of: id, ["signal": "9"], at: await ground.now)
+            processes.kill(id.description)
+            _ = await ends(id, within: nil)
+        }
+        engine.note("stop", of: id, at: await ground.now)
+        changed(id)
+        return true
+    }
+
+    private func unpause(_ id: ContainerID) {
+        guard engine.containers[id]?.run.phase == .paused else { return }
+        processes.resume(id)
+    }
+
+    /// Waits for the end of a container's process; `false` when the time is over before.
+    private func ends(_ id: ContainerID, within grace: Duration?) async -> Bool {
+        let news = self.news()
+        return await withTaskGroup(of: Bool.self) { group in
+            group.addTask {
+                for await _ in news where await !self.isAlive(id) { return true }
+                return true
+            }
+            if let grace {
+                group.addTask { [ground] in
+                    await ground.sleep(grace)
+                    return false
+                }
+            }
+            let first = await group.next() ?? true
+            group.cancelAll()
+            return first
+        }
+    }
+
+    private func isAlive(_ id: ContainerID) -> Bool { engine.containers[id]?.isRunning ?? false }
+
+    package func signal(_ id: ContainerID, _ name: String) async throws(EngineError) {
+        guard let container = engine.containers[id] else { throw .noContainer("\(id)") }
+        guard let number = StopSignal.number(name) else { throw .noSignal(name) }
+        guard container.isRunning else {
+            throw EngineError(status: 409, message: "Container \(id) is not running")
+        }
+        // Who ends a container does not want it to come again.
+        engine.noteStop(id)
+        engine.note("kill", of: id, ["signal": "\(number)"], at: await ground.now)
+        changed()
+        guard number == 9 else { return processes.send(.signal(number), to: id.description) }
+        processes.kill(id.description)
+        _ = await ends(id, within: Self.patience)
+    }
+
+    package func pause(_ id: ContainerID, _ isOn: Bool) async throws(EngineError) {
+        let now = await ground.now
+        try engine.pause(id, isOn, at: now)
+        if isOn { processes.pause(id) } else { processes.resume(id) }
+        changed(id)
+    }
+
+    package func remove(
+        _ id: ContainerID,
+        isForced: Bool,
+        withVolumes: Bool
+    ) async throws(EngineError) {
+        if isForced, let container = engine.containers[id] {
+            engine.noteStop(id)
+            if container.isRunning {
+                engine.note("kill", of: id, ["signal": "9"], at: await ground.now)
+                processes.kill(id.description)
+                _ = await ends(id, within: Self.patience)
+            }
+        }
+        // One that removes itself may be gone by now.
+        guard engine.containers[id] != nil || !isForced else { return }
+        try await discard(id, withVolumes: withVolumes)
+    }
+
+    private func discard(_ id: ContainerID, withVolumes: Bool = true) async throws(EngineError) {
+        let now = await ground.now
+        guard engine.containers[id] != nil else { return }
+        try engine.remove(id, withVolumes: withVolumes, at: now)
+        for (_, writer) in writers.removeValue(forKey: id) ?? [:] { writer.finish() }
+        changed(id)
+        keepStock()
+    }
+
+    // MARK: - The machine
+
+    /// Follows what becomes of the machine and its swarm while something runs on it.
+    private func watchMachine() {
+        guard !isWatching, let host = ground.host else { return }
+        isWatching = true
+        Task {
+            for await snapshot in await host.snapshots() {
+                let isOff = await ground.isOff(engine.machine)
+                if isOff != self.isOff { await turn(off: isOff) }
+                if !isOff { await mendPlaces(in: snapshot.store) }
+                if !isOff, !engine.containers.values.contains(where: \.isRunning) { break }
+            }
+            isWatching = false
+        }
+    }
+
+    /// A machine that is switched off takes its containers along; some begin again with it.
+    private func turn(off isOff: Bool) async {
+        self.isOff = isOff
+        if isOff { processes.killAll() } else { await comeUp() }
+    }
+
+    /// Gets new places for containers whose old ones the swarm knows nothing of any more: it went back in
+    /// time, or another one began.
+    private func mendPlaces(in store: Store) async {
+        for container in engine.containers.values where container.isRunning {
+            for endpoint in container.endpoints {
+                guard let place = endpoint.attachment, store.task(place) == nil else { continue }
+                try? await disconnect(container.id, from: endpoint.network)
+                try? await connect(container.id, to: endpoint.network, endpoint.wishes.value)
+            }
+        }
+    }
+
+    // MARK: - Networks
+
+    package func connect(
+        _ id: ContainerID,
+        to network: String,
+        _ wishes: JSONValue?
+    ) async throws(EngineError) {
+        var places: [SwarmPlace] = []
+        if engine.network(network) == nil, engine.containers[id]?.isRunning == true {
+            places = [try await ground.place(on: network, id, of: engine.machine)]
+        }
+        let now = await ground.now
+        do throws(EngineError) {
+            try engine.join(id, network, wishes, places, at: now)
+        } catch {
+            await ground.giveUp(places.map(\.attachment), of: engine.machine)
+            throw error
+        }
+        changed(id)
+    }
+
+    package func disconnect(_ id: ContainerID, from network: String) async throws(EngineError) {
+        let now = await ground.now
+        let endpoint = try engine.leave(id, network, at: now)
+        changed(id)
+        await ground.giveUp([endpoint.attachment].compactMap(\.self), of: engine.machine)
+    }
+
+    // MARK: - What it prints
+
+    package func output(
+        of id: ContainerID,
+        showsOld: Bool,
+        follows: Bool,
+        awaitsStart: Bool
+    ) -> AsyncStream<OutputLog.Line> {
+        let (stream, continuation) = AsyncStream.makeStream(of: OutputLog.Line.self)
+        guard let container = engine.containers[id] else {
+            continuation.finish()
+            return stream
+        }
+        if showsOld { for line in container.output.lines { continuation.yield(line) } }
+        guard follows, awaitsStart || container.isRunning || container.run.phase == .created else {
+            continuation.finish()
+            return stream
+        }
+        count += 1
+        let number = count
+        continuation.onTermination = { [weak self] _ in Task { await self?.forget(number, of: id) }
+        }
+        writers[id, default: [:]][number] = continuation
+        return stream
+    }
+
+    private func forget(_ number: Int, of id: ContainerID) { writers[id]?[number] = nil }
+
+    /// Takes in what a container's process has written.
+    func write(_ bytes: [UInt8], isError: Bool, by id: ContainerID, at now: WallTime) {
+        guard !bytes.isEmpty, let start = engine.containers[id]?.output.end else { return }
+        engine.write(bytes, isError: isError, by: id, at: now)
+        for line in engine.containers[id]?.output.lines(from: start) ?? [] {
+            for (_, writer) in writers[id] ?? [:] { writer.yield(line) }
+        }
+    }
+
+    package func type(_ input: [UInt8]?, to process: String) async {
+        // Who attaches before the start may type at once.
+        if let id = ContainerID(process), !isAlive(id) {
+            for await _ in news() where isAlive(id) || engine.containers[id] == nil { break }
+            if Task.isCancelled { return }
+        }
+        guard processes.isTerminal(process) else {
+            return processes.send(input.map { .input($0) } ?? .inputEnded, to: process)
+        }
+        guard let input else { return }
+        let echo = processes.type(input, to: process)
+        guard !echo.isEmpty else { return }
+        await deliver(ShellOutput(out: echo), of: process, isCooked: true)
+    }
+
+    /// Gives others a hold of the engine, for what is done step by step.
+    func withEngine<Result, Failure: Error>(
+        _ act: (inout MachineEngine) throws(Failure) -> Result
+    ) throws(Failure) -> Result { try act(&engine) }
+
+    // MARK: - The end
+
+    /// Ends all processes as a machine does that is switched off, and keeps everything.
+    func close() async {
+        guard !isClosed else { return }
+        isClosed = true
+        files?.save(engine)
+        for container in engine.listed { files?.save(container, of: engine.machine) }
+        processes.killAll()
+        for (_, reader) in readers { reader.finish() }
+        for (_, group) in writers { for (_, writer) in group { writer.finish() } }
+        readers = [:]
+        writers = [:]
+    }
+}

@@ -1,0 +1,207 @@
+import Basics
+import ClusterSession
+import Replicas
+import SwarmModel
+import SwarmStore
+
+/// Lines of one task's or one service's replicas, as their runtime has them.
+struct ReplicaLogs: Sendable {
+    private static let batchMaximum = 1_000
+    /// How long after its end a replica's lines are still waited for.
+    private static let lastWords = Duration.milliseconds(300)
+
+    private let request: LogRequest
+    private let host: ClusterHost
+    private let runtime: any ReplicaRuntime
+    private let epoch: WallTime
+
+    /// Where the old lines of a task ended: new ones come after so many of that time.
+    private struct End {
+        var time: WallTime
+        var count: Int
+
+        /// Whether a line was among the old ones; lines have to come in order.
+        mutating func covers(_ line: ReplicaLine) -> Bool {
+            if line.time < time { return true }
+            guard line.time == time, count > 0 else { return false }
+            count -= 1
+            return true
+        }
+    }
+
+    init(_ request: LogRequest, _ host: ClusterHost, _ runtime: any ReplicaRuntime) {
+        self.request = request
+        self.host = host
+        self.runtime = runtime
+        epoch = host.identity.epoch
+    }
+
+    /// Oldest first; new ones in the order in which they come.
+    func lines() -> AsyncStream<[LogLine]> {
+        let channel = LogChannel()
+        let reading = LogReading(
+            task: Task {
+                await read(into: channel)
+                await channel.finish()
+            },
+            channel: channel
+        )
+        return AsyncStream {
+            await reading.channel.next()
+        } onCancel: {
+            reading.end()
+        }
+    }
+
+    private func read(into channel: LogChannel) async {
+        var tasks: [TaskID: SwarmTask] = [:]
+        var ends: [TaskID: End] = [:]
+        var old: [LogLine] = []
+        for task in self.tasks(in: await host.snapshot()) {
+            tasks[task.id] = task
+            var lines: [ReplicaLine] = []
+            for await batch in await runtime.lines(of: task.id, follow: false, tail: request.tail) {
+                lines += batch
+            }
+            if let last = lines.last {
+                let count = lines.reversed().prefix { $0.time == last.time }.count
+                ends[task.id] = End(time: last.time, count: count)
+            }
+            old += wanted(lines, of: task)
+        }
+        old.sort { $0.moment < $1.moment }
+        for start in stride(from: 0, to: old.count, by: Self.batchMaximum) {
+            await channel.put(Array(old[start..<min(old.count, start + Self.batchMaximum)]))
+        }
+        guard request.follow else { return }
+        await follow(tasks, after: ends, into: channel)
+    }
+
+    private func follow(
+        _ known: [TaskID: SwarmTask],
+        after ends: [TaskID: End],
+        into channel: LogChannel
+    ) async {
+        await withDiscardingTaskGroup { group in
+            var followed: Set<TaskID> = []
+            for await snapshot in await host.snapshots() {
+                // Before that the runtime knows of none, and has nothing to follow.
+                for task in tasks(in: snapshot)
+                where task.state >= .ready && followed.insert(task.id).inserted {
+                    let isNew = known[task.id] == nil
+                    group.addTask { await follow(task, isNew, after: ends[task.id], into: channel) }
+                }
+                guard isOver(snapshot) else { continue }
+                // Its last lines are on their way.
+                await host.clock.sleep(until: host.clock.now + Self.lastWords)
+                break
+            }
+            group.cancelAll()
+        }
+    }
+
+    /// - Parameters:
+    ///   - task: whose lines.
+    ///   - isNew: whether it came after the old lines were read.
+    ///   - end: where they ended; `nil` = there were none.
+    ///   - channel: takes them.
+    private func follow(
+        _ task: SwarmTask,
+        _ isNew: Bool,
+        after end: End?,
+        into channel: LogChannel
+    ) async {
+        var end = end
+        // Nothing old is wanted: what is there already was not asked for.
+        let tail = !isNew && end == nil && request.tail == 0 ? 0 : nil
+        for await batch in await runtime.lines(of: task.id, follow: true, tail: tail) {
+            let new = batch.filter { end?.covers($0) != true }
+            let lines = wanted(new, of: task)
+            if !lines.isEmpty { await channel.put(lines) }
+        }
+    }
+
+    private func wanted(_ lines: [ReplicaLine], of task: SwarmTask) -> [LogLine] {
+        lines.compactMap { line in
+            let moment = Moment.zero + (line.time - epoch)
+            if let since = request.since, moment < since { return nil }
+            return LogLine(
+                moment: moment,
+                task: task.id,
+                node: task.nodeID,
+                stream: line.isError ? .stderr : .stdout,
+                text: line.text
+            )
+        }
+    }
+
+    private func tasks(in snapshot: ClusterSnapshot) -> [SwarmTask] {
+        switch request.target {
+        case .task(let id): snapshot.store.task(id).map { [$0] } ?? []
+        case .service(let id): snapshot.store.tasks(of: id)
+        }
+    }
+
+    /// Whether no line will ever come any more.
+    private func isOver(_ snapshot: ClusterSnapshot) -> Bool {
+        switch request.target {
+        case .task(let id): snapshot.store.task(id)?.isDead ?? true
+        case .service(let id):
+            snapshot.store.service(id) == nil && snapshot.store.tasks(of: id).isEmpty
+        }
+    }
+}
+
+/// The reading behind a stream, which ends with it, also when nobody says that it does.
+private final class LogReading: Sendable {
+    let channel: LogChannel
+    private let task: Task<Void, Never>
+
+    init(task: Task<Void, Never>, channel: LogChannel) {
+        self.task = task
+        self.channel = channel
+    }
+
+    deinit { end() }
+
+    func end() {
+        task.cancel()
+        Task { [channel] in await channel.finish() }
+    }
+}
+
+/// Passes lines on, one batch at a time: a slow reader has the writers wait, and fills no memory.
+actor LogChannel {
+    private var waiting: [(lines: [LogLine], writer: CheckedContinuation<Void, Never>)] = []
+    private var reader: CheckedContinuation<[LogLine]?, Never>?
+    private var isFinished = false
+
+    /// Returns once somebody has taken the lines, or nobody will.
+    func put(_ lines: [LogLine]) async {
+        if isFinished { return }
+        if let reader {
+            self.reader = nil
+            return reader.resume(returning: lines)
+        }
+        await withCheckedContinuation { waiting.append((lines, $0)) }
+    }
+
+    /// The next lines; `nil` at the end.
+    func next() async -> [LogLine]? {
+        if !waiting.isEmpty {
+            let (lines, writer) = waiting.removeFirst()
+            writer.resume()
+            return lines
+        }
+        if isFinished { return nil }
+        return await withCheckedContinuation { reader = $0 }
+    }
+
+    func finish() {
+        isFinished = true
+        for (_, writer) in waiting { writer.resume() }
+        waiting = []
+        reader?.resume(returning: nil)
+        reader = nil
+    }
+}

@@ -1,0 +1,93 @@
+import Basics
+import ContainerShell
+import GoTemplate
+import Replicas
+import SwarmModel
+import SwarmStore
+
+/// Makes of a task what its runtime is told: templates expanded, secrets and configs open.
+struct ReplicaMaker: Sendable {
+    let store: Store
+    /// The plain data of the secrets that the task has.
+    let secrets: [SecretID: [UInt8]]
+
+    /// The secrets that a task's replica needs.
+    static func secrets(of task: SwarmTask) -> [SecretID] {
+        task.spec.value.container.secrets.map(\.id)
+    }
+
+    /// What is enough to stop it.
+    static func bare(_ task: SwarmTask, _ store: Store) -> Replica {
+        Replica(
+            task: task.id,
+            name: task.name,
+            node: task.nodeID.flatMap { store.node($0) }?.description.hostname ?? "",
+            container: task.spec.value.container
+        )
+    }
+
+    /// - Throws: the fault of a template, for which the node cannot start it (LIF-52).
+    func replica(of task: SwarmTask) throws(TemplateError) -> Replica {
+        let node = task.nodeID.flatMap { store.node($0) }?.description
+        let container = try task.container(on: node)
+        return Replica(
+            task: task.id,
+            name: task.name,
+            node: node?.hostname ?? "",
+            container: container,
+            resources: task.spec.value.resources,
+            files: try files(of: task, container, on: node),
+            ports: Self.ports(of: task),
+            networks: task.networks.compactMap { store.network($0.network)?.name }
+        )
+    }
+
+    private static func ports(of task: SwarmTask) -> [UInt32] {
+        let endpoint = task.endpoint
+        let ports = endpoint?.ports.isEmpty == false ? endpoint?.ports : endpoint?.spec.ports
+        var seen: Set<UInt32> = []
+        return (ports ?? []).map(\.targetPort).filter { seen.insert($0).inserted }
+    }
+
+    private func files(
+        of task: SwarmTask,
+        _ container: ContainerSpec,
+        on node: NodeDescription?
+    ) throws(TemplateError) -> [ReplicaFile] {
+        let template = PayloadTemplate(
+            context: TaskContext(task, on: node),
+            container: task.spec.value.container,
+            secret: { [secrets] in secrets[$0] },
+            config: { [store] in store.config($0)?.spec.data }
+        )
+        var files: [ReplicaFile] = []
+        for reference in container.secrets {
+            guard let target = reference.file, let data = secrets[reference.id] else { continue }
+            files.append(
+                ReplicaFile(
+                    path: ContainerPath.absolute(target.name, from: "/run/secrets"),
+                    target: target,
+                    isSecret: true,
+                    data: try template.expand(
+                        data,
+                        templating: store.secret(reference.id)?.spec.templating
+                    )
+                )
+            )
+        }
+        for reference in container.configs {
+            guard let target = reference.file, let spec = store.config(reference.id)?.spec
+            else { continue }
+            files.append(
+                ReplicaFile(
+                    path: ContainerPath.absolute(target.name, from: "/"),
+                    target: target,
+                    // A template may have put a secret into it.
+                    isSecret: spec.templating != nil,
+                    data: try template.expand(spec.data, templating: spec.templating)
+                )
+            )
+        }
+        return files
+    }
+}

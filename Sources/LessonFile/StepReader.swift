@@ -1,0 +1,77 @@
+import Lessons
+
+/// Reads the steps of a lesson and its closing question.
+struct StepReader {
+    func text(_ field: LessonField?) -> LessonText {
+        field.map { $0.localized(in: $0.problems.languages) } ?? LessonText()
+    }
+
+    /// Reads a step; in a course there must be hints.
+    func step(_ field: LessonField, isHelped: Bool) -> LessonStep {
+        let keys = field.table(
+            ["name", "text", "goal", "wrong", "hints", "solution", "explanation"],
+            needed: ["name", "text", "goal", "solution", "explanation"]
+                + (isHelped ? ["hints"] : [])
+        )
+        var step = LessonStep()
+        step.name = keys["name"]?.text ?? ""
+        if step.name.contains(where: { !($0.isLetter || $0.isNumber || $0 == "-") }) {
+            keys["name"]?.complain("a step's name is one word: letters, digits and -")
+        }
+        step.text = text(keys["text"])
+        step.goal = ConditionReader.conditions(keys["goal"])
+        if let goal = keys["goal"], step.goal.isEmpty { goal.complain("nothing is to be reached") }
+        step.wrongTurns = keys["wrong"]?.items.map(wrongTurn) ?? []
+        step.hints = keys["hints"]?.items.map { text($0) } ?? []
+        if isHelped, let hints = keys["hints"], step.hints.count != 3 {
+            hints.complain("there must be three hints, not \(step.hints.count)")
+        }
+        step.explanation = text(keys["explanation"])
+        if let solution = keys["solution"] {
+            let ways = solution.table(["docker", "keys"], needed: ["docker", "keys"])
+            step.solution.docker = LessonFile.lines(ways["docker"])
+            step.solution.keys = LessonFile.lines(ways["keys"], asKeys: true)
+        }
+        return step
+    }
+
+    private func wrongTurn(_ field: LessonField) -> WrongTurn {
+        let keys = field.table(["when", "say", "try"], needed: ["when", "say", "try"])
+        var turn = WrongTurn()
+        turn.conditions = ConditionReader.conditions(keys["when"])
+        turn.answer = text(keys["say"])
+        turn.lines = LessonFile.lines(keys["try"])
+        return turn
+    }
+
+    func question(_ field: LessonField) -> LessonQuestion {
+        let keys = field.table(
+            ["text", "answers", "then", "outcome", "explanation"],
+            needed: ["text", "answers", "then", "outcome", "explanation"]
+        )
+        var question = LessonQuestion()
+        question.text = text(keys["text"])
+        question.answers = keys["answers"]?.items.map(answer) ?? []
+        if let answers = keys["answers"] {
+            if !(2...6).contains(question.answers.count) {
+                answers.complain("there must be two to six answers")
+            }
+            if question.answers.count(where: \.isRight) != 1 {
+                answers.complain("one answer, and no other, must say right: true")
+            }
+        }
+        question.lines = LessonFile.lines(keys["then"])
+        question.outcome = ConditionReader.conditions(keys["outcome"])
+        question.explanation = text(keys["explanation"])
+        return question
+    }
+
+    private func answer(_ field: LessonField) -> LessonQuestion.Answer {
+        let keys = field.table(["text", "right", "reply"], needed: ["text", "reply"])
+        var answer = LessonQuestion.Answer()
+        answer.text = text(keys["text"])
+        answer.isRight = keys["right"]?.flag ?? false
+        answer.reply = text(keys["reply"])
+        return answer
+    }
+}

@@ -1,0 +1,152 @@
+extension KoreanTexts {
+    static let checks = #"""
+        checks
+            점검
+        checks of the swarm
+            스웜 점검
+        all that stands out in the swarm, with reasons and ways out
+            스웜에서 눈에 띄는 모든 것과 이유, 해결 방법
+        All that stands out in the swarm
+            스웜에서 눈에 띄는 모든 것
+        All that stands out in the swarm, from any screen
+            어느 화면에서나 스웜에서 눈에 띄는 모든 것
+        Nothing stands out in this swarm
+            이 스웜에는 눈에 띄는 것이 없습니다
+        Nothing is wrong; some things are worth a look
+            잘못된 것은 없고, 살펴볼 만한 것이 있습니다
+        %@ thing
+            %@건
+        %@ to mind, first: %@%@
+            주의할 것 %@, 먼저: %@%@
+        %@ wrong, %@ to mind; first: %@%@
+            잘못된 것 %@, 주의할 것 %@건, 먼저: %@%@
+        Way out
+            해결
+        availability %@ for %@
+            %@ 상태로 %@
+        The managers are even in number
+            매니저 수가 짝수입니다
+        one more can be lost by one manager fewer just as well: a majority is more than half
+            매니저가 하나 적어도 견딜 수 있는 손실은 같습니다. 과반수는 절반을 넘어야 합니다
+        docker node promote NODE, or docker node demote NODE, makes their number odd
+            docker node promote NODE 또는 docker node demote NODE로 홀수로 만듭니다
+        All managers stand in one zone
+            모든 매니저가 한 영역에 있습니다
+        when that zone is lost, nothing can be changed or replaced in the others
+            그 영역을 잃으면 나머지 영역에서도 변경이나 교체를 할 수 없습니다
+        promote a node of another zone: docker node promote NODE
+            다른 영역의 노드를 승격합니다: docker node promote NODE
+        Engines that cannot speak to the others over encrypted networks
+            암호화된 네트워크로 다른 노드와 통신할 수 없는 엔진
+        engines 29.0.0 to 29.2.0 mark encrypted traffic otherwise than all others: names are found, but no connection comes about between the two kinds
+            엔진 29.0.0~29.2.0은 암호화된 트래픽을 다른 버전과 다르게 표시합니다. 이름은 찾지만 두 종류 사이에 연결이 되지 않습니다
+        update these nodes to 29.2.1 or later
+            이 노드들을 29.2.1 이상으로 업데이트합니다
+        Nodes that were away for so long that their certificates run out
+            오래 떨어져 있어 인증서가 만료되는 노드
+        a node renews its certificate only while it reaches a manager; without a valid one it is not let in again
+            노드는 매니저에 연결되어 있을 때만 인증서를 갱신합니다. 유효한 인증서가 없으면 다시 들어올 수 없습니다
+        bring it back now, or remove it and let it join anew: docker node rm NODE
+            지금 복구하거나, 제거하고 다시 참여시킵니다: docker node rm NODE
+        away for %@: it has run out
+            %@ 동안 떨어져 있음: 만료되었습니다
+        away for %@, valid for %@ at most
+            %@ 동안 떨어져 있음, 유효 기간 최대 %@
+        Nodes that are ready and take no tasks for more than a day
+            준비되었지만 하루 넘게 태스크를 받지 않는 노드
+        they were drained or paused, and nothing has changed about them since
+            드레인하거나 일시 중지한 뒤로 바뀐 것이 없습니다
+        docker node update --availability active NODE, then rebalance moves tasks there
+            docker node update --availability active NODE, 그다음 rebalance로 태스크를 옮깁니다
+        Services without a memory limit on nodes whose memory is given away
+            메모리가 거의 예약된 노드에 있는, 메모리 제한 없는 서비스
+        at least 90 % of the node's memory is reserved: what takes more than its share there has other tasks killed
+            노드 메모리의 90 % 이상이 예약되어 있습니다. 몫보다 많이 쓰면 다른 태스크가 강제 종료됩니다
+        Networks without a free address
+            빈 주소가 없는 네트워크
+        no new task gets onto them: updates, scaling and replacements wait as "new"
+            새 태스크가 들어가지 못합니다. 업데이트, 스케일, 교체가 "new" 상태로 기다립니다
+        a subnet never grows: make a larger network, docker network create -d overlay --subnet 10.20.0.0/20 NAME, and let the services change over
+            서브넷은 커지지 않습니다. 더 큰 네트워크를 만들고 서비스를 옮깁니다: docker network create -d overlay --subnet 10.20.0.0/20 NAME
+        Networks with hardly any free address
+            빈 주소가 거의 없는 네트워크
+        at least 90 % are in use, and an update needs some more while old tasks stop
+            90 % 이상 사용 중이며, 업데이트는 기존 태스크가 멈추는 동안 주소가 더 필요합니다
+        Restart limits that never take effect
+            결코 적용되지 않는 재시작 제한
+        only attempts within the window count, and it is no longer than the delay between two: a task that fails is started again for ever
+            윈도 안의 시도만 세는데 윈도가 시도 사이의 지연보다 길지 않습니다. 실패하는 태스크가 끝없이 다시 시작됩니다
+        docker service update --restart-window 2m SERVICE, several times the delay
+            docker service update --restart-window 2m SERVICE, 지연의 몇 배로
+        window %@ s, delay %@ s
+            윈도 %@초, 지연 %@초
+        Updates that will stand: start-first without room for one task more
+            멈추게 될 업데이트: start-first인데 태스크 하나를 더 둘 자리가 없음
+        a new task is to run before the old one stops, but every node has as many as it may have, or the port is taken there
+            기존 태스크가 멈추기 전에 새 태스크가 실행되어야 하지만, 노드마다 허용된 수가 찼거나 포트가 사용 중입니다
+        docker service update --update-order stop-first SERVICE, or allow one more on a node
+            docker service update --update-order stop-first SERVICE, 또는 노드당 하나 더 허용합니다
+        port %@ of each node
+            각 노드의 포트 %@
+        %@ replicas, %@ on a node, %@ fit
+            레플리카 %@개, 노드당 %@개, 최대 %@개
+        Images by a tag that moves
+            바뀌는 태그를 쓰는 이미지
+        "latest", or no tag, is another image tomorrow: nodes may run different ones, and a rollback does not bring the old one back
+            "latest"나 태그 없는 이미지는 내일 다른 이미지가 됩니다. 노드마다 다를 수 있고, 롤백해도 예전 이미지가 돌아오지 않습니다
+        name a version, or a digest: docker service update --image IMAGE:VERSION SERVICE
+            버전이나 다이제스트를 지정합니다: docker service update --image IMAGE:VERSION SERVICE
+        Tasks on nodes that are gone
+            사라진 노드에 있는 태스크
+        the swarm counts them as if they ran, but nobody can tell what became of them
+            스웜은 실행 중인 것으로 세지만 어떻게 되었는지 아무도 알 수 없습니다
+        docker service update --force SERVICE makes new ones in their places
+            docker service update --force SERVICE로 그 자리에 새 태스크를 만듭니다
+        Waiting tasks that only a forced update wakes
+            강제 업데이트로만 깨어나는 대기 태스크
+        their service was changed since they were made, and the scheduler passes over tasks of an earlier revision, however much room there is by now
+            태스크가 만들어진 뒤 서비스가 바뀌었고, 스케줄러는 자리가 있어도 이전 리비전의 태스크를 건너뜁니다
+        the cluster does not answer since %@ UTC
+            %@ UTC부터 클러스터가 응답하지 않습니다
+        the managers have no quorum: nothing can be changed or replaced
+            매니저 쿼럼이 없습니다. 변경도 교체도 할 수 없습니다
+        the loss of any one manager stops all changes
+            매니저를 하나라도 잃으면 모든 변경이 멈춥니다
+        skep cannot read the %@ and leaves it alone
+            skep이 %@{을} 읽을 수 없어 그대로 둡니다
+        is being drained safely, or that was left half done
+            안전 드레인 중이거나 도중에 끝났습니다
+        is being rebalanced, or that was left half done
+            리밸런스 중이거나 도중에 끝났습니다
+        down, and drained before
+            down, 그 전에 드레인됨
+        unreachable as a manager
+            매니저로서 연결할 수 없습니다
+        paused: it takes no new tasks
+            일시 중지: 새 태스크를 받지 않습니다
+        drained: it takes no tasks
+            드레인: 태스크를 받지 않습니다
+        its %@ stands
+            %@{이} 멈춰 있습니다
+        its update is being rolled back
+            업데이트를 롤백하는 중입니다
+        its rollback is paused
+            롤백이 일시 중지되었습니다
+        its last update was rolled back
+            마지막 업데이트가 롤백되었습니다
+        %@ running, %@
+            %@ 실행 중, %@
+        look at the way to the cluster, and at the engine there
+            클러스터로 가는 연결과 그쪽 엔진을 확인합니다
+        bring managers back; if they are lost for good, docker swarm init --force-new-cluster on one that is left
+            매니저를 복구합니다. 영영 잃었다면 남은 매니저에서 docker swarm init --force-new-cluster
+        bring the others back, or promote a node: docker node promote NODE
+            나머지를 복구하거나 노드를 승격합니다: docker node promote NODE
+        look at the machine; one that never comes back goes with docker node rm NODE
+            머신을 확인합니다. 돌아오지 않을 노드는 docker node rm NODE로 제거합니다
+        docker service ps --no-trunc SERVICE has the errors of its tasks
+            docker service ps --no-trunc SERVICE에 태스크의 오류가 있습니다
+        docker service rollback SERVICE, or an update with what is missing
+            docker service rollback SERVICE, 또는 부족한 것을 채운 업데이트
+        """#
+}

@@ -1,0 +1,78 @@
+extension KoreanTexts {
+    static let rebalance = #"""
+        rebalance
+            리밸런스
+        Rebalance
+            리밸런스
+        move the fewest tasks that level the nodes, each replacement first; shows one begun
+            노드가 고르도록 최소한의 태스크만 이동, 대체 태스크 먼저, 진행 중이면 보여 줌
+        Give the rebalance up: put back what is under way
+            리밸런스 중단: 진행 중인 것 되돌리기
+        There are more: another rebalance goes on.
+            더 있습니다. 다시 리밸런스하면 이어집니다.
+        An earlier rebalance is put back first: %@
+            이전 리밸런스가 남긴 것을 먼저 되돌림: %@
+        %@ stays: %@
+            %@{은} 그대로 둠: %@
+        nothing has to move
+            이동할 것이 없습니다
+        One after the other; each replacement runs before its task stops.
+            하나씩 차례로, 대체 태스크가 실행된 뒤 기존 태스크를 중지합니다.
+        Nothing has to move: all is spread as Swarm would spread it anew
+            이동할 것 없음: Swarm이 새로 배치해도 이와 같습니다
+        Nothing can move
+            이동할 수 있는 것이 없습니다
+        One task has to move, no fewer
+            태스크 1개만 이동하면 됩니다
+        %@ tasks have to move, no fewer
+            최소 %@개의 태스크를 이동해야 합니다
+        not all of its replicas run
+            레플리카가 모두 실행 중이지 않습니다
+        a global service has a task on each node
+            글로벌 서비스는 노드마다 태스크가 있습니다
+        a job is not run twice
+            잡은 두 번 실행하지 않습니다
+        an earlier rebalance left it half done
+            이전 리밸런스가 도중에 끝났습니다
+        its volume %@ would stay behind
+            볼륨 %@{이} 원래 노드에 남습니다
+        it is called at port %@ of the node that it runs on
+            실행 중인 노드의 포트 %@{으로} 호출됩니다
+        it is spread over %@, not over single nodes
+            노드가 아니라 %@ 기준으로 분산됩니다
+        its update is paused
+            업데이트가 일시 중지되었습니다
+        it is being updated
+            업데이트 중입니다
+        Tasks, one after the other
+            태스크 (차례로 진행)
+        Would have to move, and stay
+            이동해야 하지만 그대로 두는 서비스
+        %@ of %@ moved, each replacement runs first
+            %@/%@개 이동, 대체 태스크 먼저 실행
+        putting back what is under way
+            진행 중인 것을 되돌리는 중
+        %@ of %@ moved; what did not come to run was undone
+            %@/%@개 이동. 실행되지 못한 것은 되돌렸습니다
+        all has moved that had to: %@
+            필요한 이동을 모두 마쳤습니다: %@
+        given up: what has moved stays
+            중단함: 이미 이동한 것은 그대로입니다
+        Swarm moves nothing back by itself. Where a service has two tasks more on one node than on another, skep adds a replica and takes one away: Swarm takes it from the fullest node. A task that is alone on its node leaves by a constraint for a while.
+            Swarm은 스스로 되돌려 배치하지 않습니다. 서비스의 태스크가 한 노드에 둘 이상 더 많으면 skep은 레플리카를 하나 늘렸다가 줄입니다. Swarm은 가장 많은 노드에서 뺍니다. 노드에 하나뿐인 태스크는 잠시 제약을 걸어 옮깁니다.
+        The spec before it, to which a rollback returns, is then one with such a change.
+            롤백으로 돌아갈 이전 스펙은 이런 변경이 담긴 스펙이 됩니다.
+        Rebalance: move a task of %@
+            리밸런스: %@의 태스크 이동
+        Rebalance: restore %@
+            리밸런스: %@ 복원
+        a rebalance of %@ was left half done: rebalance puts it back
+            %@의 리밸런스가 도중에 끝났습니다. rebalance로 되돌립니다
+        rebalanced, but for %@
+            %@{을} 제외하고 리밸런스했습니다
+        rebalanced: %@ moved
+            리밸런스 완료: %@ 이동
+        rebalance given up
+            리밸런스를 중단했습니다
+        """#
+}

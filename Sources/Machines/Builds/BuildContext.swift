@@ -1,0 +1,193 @@
+package import Basics
+package import ContainerShell
+package import SwarmModel
+
+/// The files that a client sends along with a Dockerfile.
+package struct BuildContext: Sendable {
+    package private(set) var files = FileTree.empty
+    package let dockerfile: String
+
+    /// Unpacks a context and finds its Dockerfile.
+    ///
+    /// - Parameters:
+    ///   - archive: a tar archive, packed by gzip or not.
+    ///   - path: the Dockerfile's path in it; empty = `Dockerfile`.
+    ///   - now: the time.
+    /// - Throws: 400 in the engine's words.
+    package init(_ archive: [UInt8], dockerfile path: String, at now: WallTime) throws(EngineError)
+    {
+        let path = path.isEmpty ? "Dockerfile" : path
+        do throws(FileError) {
+            try files.extract(try Self.plain(archive), into: "/")
+        } catch {
+            throw .wrong("Error processing tar file: \(error.words)")
+        }
+        guard let entry = files.entry(at: "/" + path), case .file(let bytes) = entry.kind else {
+            throw .wrong("Cannot locate specified Dockerfile: \(path)")
+        }
+        if bytes.isEmpty {
+            throw .wrong("the Dockerfile (\(path)) cannot be empty")
+        }
+        dockerfile = String(decoding: bytes, as: UTF8.self)
+        dropIgnored(path, at: now)
+    }
+
+    private static func plain(_ archive: [UInt8]) throws(FileError) -> [UInt8] {
+        do throws(EngineError) {
+            return try Gunzip.unpacked(archive)
+        } catch {
+            throw .archive(error.message)
+        }
+    }
+
+    /// A client sends these two whatever it ignores; the engine then takes them out.
+    private mutating func dropIgnored(_ dockerfile: String, at now: WallTime) {
+        guard case .file(let bytes)? = files.entry(at: "/.dockerignore")?.kind else { return }
+        let patterns = String(decoding: bytes, as: UTF8.self).split(separator: "\n")
+            .map { String($0.drop(while: \.isWhitespace)) }.filter {
+                !$0.isEmpty && $0.first != "#"
+            }
+        for name in [dockerfile, ".dockerignore"] {
+            var isIgnored = false
+            for pattern in patterns {
+                let isException = pattern.first == "!"
+                let text = pattern.drop { "!/".contains($0) || $0.isWhitespace }
+                    .reversed().drop { $0 == "/" || $0.isWhitespace }.reversed()
+                let plain = String(text)
+                if plain == "**" || Glob.matches(name, plain) || name.hasPrefix(plain + "/") {
+                    isIgnored = !isException
+                }
+            }
+            if isIgnored { try? files.remove("/" + name, at: now) }
+        }
+    }
+
+    /// The paths that the sources of `COPY` mean, which may have stars in them.
+    private static func found(
+        _ source: String,
+        in files: FileTree
+    ) throws(EngineError) -> [String] {
+        let plain = ContainerPath.plain("/" + source)
+        guard plain.contains(where: { "*?".contains($0) }) else {
+            if files.entry(at: plain) != nil { return [plain] }
+            throw .wrong(
+                "COPY failed: file not found in build context or excluded by .dockerignore: stat \(source): file does not exist"
+            )
+        }
+        var paths = ["/"]
+        for part in plain.split(separator: "/").map(String.init) {
+            paths = paths.flatMap { path in
+                files.names(in: path).filter { Glob.matches($0, part) }
+                    .map { ContainerPath.absolute($0, from: path) }
+            }
+        }
+        if paths.isEmpty { throw .wrong("COPY failed: no source files were specified") }
+        return paths
+    }
+
+    /// What `COPY` and `ADD` copy.
+    package struct Copy: Sendable {
+        package var sources: [String]
+        /// Absolute; ends with a slash for a directory.
+        package var target: String
+        package var owner = FileTree.Actor()
+        package var mode: UInt16?
+        /// Whether archives are unpacked, as `ADD` does.
+        package var unpacks = false
+
+        package init(sources: [String], target: String) {
+            self.sources = sources
+            self.target = target
+        }
+
+        /// A sum that is another one when a file that would be copied is another.
+        package func sum(of files: FileTree) throws(EngineError) -> UInt64 {
+            var sum: UInt64 = 17
+            for source in sources {
+                for path in try BuildContext.found(source, in: files) {
+                    let content = StableDigits.sum(of: files.archiveWithoutTimes(of: path))
+                    sum = sum &* 31 &+ content
+                }
+            }
+            return sum
+        }
+
+        /// Copies from one tree into another.
+        package func carryOut(
+            from files: FileTree,
+            into tree: inout FileTree,
+            at now: WallTime
+        ) throws(EngineError) {
+            var paths: [String] = []
+            for source in sources { paths += try BuildContext.found(source, in: files) }
+            let isFolder = target.hasSuffix("/") || tree.entry(at: target)?.isDirectory == true
+            guard paths.count == 1 || isFolder else {
+                throw .wrong(
+                    "When using COPY with more than one source file, the destination must be a "
+                        + "directory and end with a /"
+                )
+            }
+            do throws(FileError) {
+                for path in paths { try copy(path, isFolder, files, &tree, now) }
+            } catch {
+                throw .wrong("COPY failed: \(error.words)")
+            }
+        }
+
+        private func copy(
+            _ path: String,
+            _ isFolder: Bool,
+            _ files: FileTree,
+            _ tree: inout FileTree,
+            _ now: WallTime
+        ) throws(FileError) {
+            guard let branch = files.branch(at: path) else { throw .notFound }
+            let place = ContainerPath.plain(target)
+            if branch.isDirectory {
+                try tree.makeDirectory(place, withParents: true, at: now)
+                try merge(path, files, place, &tree, now)
+                return
+            }
+            if unpacks, case .file(let bytes)? = files.entry(at: path)?.kind,
+                let archive = try? Gunzip.unpacked(bytes), Self.isArchive(archive)
+            {
+                try tree.makeDirectory(place, withParents: true, at: now)
+                return try tree.extract(archive, into: place)
+            }
+            let name =
+                isFolder ? ContainerPath.absolute(ContainerPath.name(of: path), from: place) : place
+            let parent = ContainerPath.parent(of: name)
+            if tree.entry(at: parent) == nil {
+                try tree.makeDirectory(parent, withParents: true, at: now)
+            }
+            try tree.graft(branch.owned(by: owner, at: now), at: name)
+            if let mode { try tree.setMode(name, mode) }
+        }
+
+        /// A directory's content joins what is there.
+        private func merge(
+            _ path: String,
+            _ files: FileTree,
+            _ place: String,
+            _ tree: inout FileTree,
+            _ now: WallTime
+        ) throws(FileError) {
+            for name in files.names(in: path) {
+                let (from, to) = (
+                    ContainerPath.absolute(name, from: path),
+                    ContainerPath.absolute(name, from: place)
+                )
+                guard let branch = files.branchItself(at: from) else { continue }
+                if branch.isDirectory, tree.entry(at: to)?.isDirectory == true {
+                    try merge(from, files, to, &tree, now)
+                } else {
+                    try tree.graft(branch.owned(by: owner, at: now), at: to)
+                }
+            }
+        }
+
+        private static func isArchive(_ bytes: [UInt8]) -> Bool {
+            bytes.count > 262 && bytes[257..<262].elementsEqual(Array("ustar".utf8))
+        }
+    }
+}

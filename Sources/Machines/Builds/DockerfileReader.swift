@@ -1,0 +1,209 @@
+package import SwarmModel
+
+/// One instruction of a Dockerfile.
+package struct DockerfileLine: Hashable, Sendable {
+    /// In capitals.
+    package let name: String
+    /// What stands behind the name and the flags.
+    package let text: String
+    /// The whole instruction on one line, as it is shown.
+    package let original: String
+    /// `--NAME=VALUE`, by name.
+    package var flags: [String: String] = [:]
+    package let number: Int
+
+    package init(
+        name: String,
+        text: String,
+        original: String,
+        flags: [String: String] = [:],
+        number: Int
+    ) {
+        self.name = name
+        self.text = text
+        self.original = original
+        self.flags = flags
+        self.number = number
+    }
+
+    /// The words of a list in JSON; `nil` for any other text.
+    package var list: [String]? {
+        guard text.first == "[", let value = try? JSONParser.parse(Array(text.utf8)),
+            case .array(let elements) = value
+        else { return nil }
+        let words = elements.compactMap(\.text)
+        return words.count == elements.count ? words : nil
+    }
+}
+
+/// Reads Dockerfiles as the classic builder does.
+///
+/// - Source: the Dockerfile reference; moby's vendored frontend/dockerfile/parser.
+package struct DockerfileReader {
+    private static let names: Set<String> = [
+        "ADD", "ARG", "CMD", "COPY", "ENTRYPOINT", "ENV", "EXPOSE", "FROM", "HEALTHCHECK", "LABEL",
+        "MAINTAINER", "ONBUILD", "RUN", "SHELL", "STOPSIGNAL", "USER", "VOLUME", "WORKDIR",
+    ]
+    private static let withFlags: Set<String> = ["ADD", "COPY", "FROM", "HEALTHCHECK", "RUN"]
+
+    /// The character that keeps a line going and takes the meaning of others away.
+    package private(set) var escape: Character = "\\"
+    package private(set) var lines: [DockerfileLine] = []
+
+    /// - Throws: 400 with the line that is no instruction.
+    package init(_ text: String) throws(EngineError) {
+        var open = ""
+        var start = 0
+        var mayDirect = true
+        let rows = text.split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }
+        for (index, row) in rows.enumerated() {
+            let trimmed = row.drop { $0.isWhitespace }
+            if trimmed.first == "#" {
+                if mayDirect { readDirective(trimmed.dropFirst()) }
+                continue
+            }
+            if trimmed.isEmpty { continue }
+            mayDirect = false
+            if open.isEmpty { start = index + 1 }
+            var line = String(open.isEmpty ? trimmed : row)
+            while line.last?.isWhitespace == true { line.removeLast() }
+            if line.last == escape {
+                open += line.dropLast()
+                continue
+            }
+            try add(open + line, start)
+            open = ""
+        }
+        if !open.isEmpty { try add(open, start) }
+    }
+
+    private mutating func readDirective(_ text: Substring) {
+        let parts = text.split(separator: "=").map { $0.filter { !$0.isWhitespace } }
+        if parts.count == 2, parts[0].lowercased() == "escape", let sign = parts[1].first {
+            escape = sign
+        }
+    }
+
+    private mutating func add(_ whole: String, _ number: Int) throws(EngineError) {
+        let word = whole.prefix { !$0.isWhitespace }
+        let name = word.uppercased()
+        guard Self.names.contains(name) else {
+            throw .wrong("dockerfile parse error line \(number): unknown instruction: \(name)")
+        }
+        var text = whole.dropFirst(word.count).drop { $0.isWhitespace }
+        var flags: [String: String] = [:]
+        while Self.withFlags.contains(name), text.hasPrefix("--") {
+            let flag = text.prefix { !$0.isWhitespace }
+            let parts = flag.dropFirst(2).split(separator: "=", maxSplits: 1)
+            flags[String(parts.first ?? "")] = parts.count > 1 ? String(parts[1]) : ""
+            text = text.dropFirst(flag.count).drop { $0.isWhitespace }
+        }
+        if text.isEmpty {
+            throw .wrong(
+                "dockerfile parse error line \(number): \(name) requires at least one argument"
+            )
+        }
+        lines.append(
+            DockerfileLine(
+                name: name,
+                text: String(text),
+                original: name + " " + whole.dropFirst(word.count).drop { $0.isWhitespace },
+                flags: flags,
+                number: number
+            )
+        )
+    }
+}
+
+/// Puts variables into the words of instructions, and takes quotes away.
+package struct DockerfileWords {
+    package var variables: [String: String]
+    package var escape: Character = "\\"
+
+    package init(_ variables: [String: String] = [:], escape: Character = "\\") {
+        self.variables = variables
+        self.escape = escape
+    }
+
+    /// A text as one word.
+    package func word(_ text: String) -> String { read(text, splits: false).first ?? "" }
+
+    /// A text as the words that spaces part.
+    package func words(_ text: String) -> [String] { read(text, splits: true) }
+
+    /// `NAME=VALUE …`, or in the old way `NAME VALUE`.
+    package func pairs(_ text: String) -> [(name: String, value: String)] {
+        let first = text.prefix { !$0.isWhitespace }
+        guard first.contains("=") else {
+            let rest = text.dropFirst(first.count).drop { $0.isWhitespace }
+            return [(word(String(first)), word(String(rest)))]
+        }
+        return words(text).map { word in
+            let name = word.prefix { $0 != "=" }
+            return (String(name), String(word.dropFirst(name.count + 1)))
+        }
+    }
+
+    private func read(_ text: String, splits: Bool) -> [String] {
+        var words: [String] = []
+        var word = ""
+        var isOpen = false
+        var quote: Character?
+        var rest = text[...]
+        while let sign = rest.popFirst() {
+            if sign == "'", quote != "\"" {
+                quote = quote == nil ? "'" : nil
+                isOpen = true
+            } else if sign == "\"", quote != "'" {
+                quote = quote == nil ? "\"" : nil
+                isOpen = true
+            } else if sign == escape, quote != "'", let next = rest.first {
+                rest.removeFirst()
+                // Within quotes it is for what would else mean something.
+                if quote == "\"", !["\"", "$", escape].contains(next) { word.append(sign) }
+                word.append(next)
+                isOpen = true
+            } else if sign == "$", quote != "'" {
+                word += value(&rest)
+                isOpen = true
+            } else if splits, quote == nil, sign.isWhitespace {
+                if isOpen { words.append(word) }
+                (word, isOpen) = ("", false)
+            } else {
+                word.append(sign)
+                isOpen = true
+            }
+        }
+        if isOpen { words.append(word) }
+        return words
+    }
+
+    /// What comes after a dollar sign.
+    private func value(_ rest: inout Substring) -> String {
+        let isName: (Character) -> Bool = {
+            $0.isASCII && ($0.isLetter || $0.isNumber) || $0 == "_"
+        }
+        guard rest.first == "{" else {
+            let name = rest.prefix(while: isName)
+            rest = rest.dropFirst(name.count)
+            return name.isEmpty ? "$" : variables[String(name)] ?? ""
+        }
+        // What is taken instead may have variables in braces, too.
+        var depth = 0
+        var last: Character = "{"
+        let inside = rest.dropFirst().prefix { sign in
+            if sign == "{", last == "$" { depth += 1 }
+            if sign == "}" { depth -= 1 }
+            last = sign
+            return depth >= 0
+        }
+        rest = rest.dropFirst(inside.count + 2)
+        let name = inside.prefix(while: isName)
+        let known = variables[String(name)] ?? ""
+        let change = inside.dropFirst(name.count)
+        let other = String(change.dropFirst(2))
+        if change.hasPrefix(":-") { return known.isEmpty ? word(other) : known }
+        if change.hasPrefix(":+") { return known.isEmpty ? "" : word(other) }
+        return known
+    }
+}

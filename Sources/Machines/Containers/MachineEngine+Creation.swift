@@ -1,0 +1,144 @@
+package import Basics
+import ContainerShell
+package import SwarmModel
+
+// `docker create`.
+extension MachineEngine {
+    /// What came of asking for a container.
+    package struct Creation: Sendable {
+        package let id: ContainerID
+        package var warnings: [String]
+    }
+
+    private static let logDrivers = ["json-file", "local", "journald", "syslog", "none"]
+    private static let leastMemory: Int64 = 6 * 1_048_576
+
+    /// Makes a container; it does not run yet.
+    ///
+    /// - Parameters:
+    ///   - name: what it shall be called; empty = the engine finds a name.
+    ///   - body: as `POST /containers/create` has it.
+    ///   - now: the time.
+    /// - Returns: its id, and what the client should know.
+    /// - Throws: in the engine's words: 404 for an image that is not there, 409 for a name that is
+    ///   taken, 400 for what no container can be.
+    package mutating func create(
+        _ name: String,
+        _ body: JSONValue,
+        at now: WallTime
+    ) throws(EngineError) -> Creation {
+        guard !body.members.isEmpty else {
+            throw .wrong("config cannot be empty in order to create a container")
+        }
+        let wanted = StoredJSON(body["HostConfig"] ?? [:])
+        try Self.check(wanted)
+        let image = try images.find(body["Image"]?.text ?? "")
+        let own = JSONValue.object(
+            body.members.filter {
+                !["hostconfig", "networkingconfig"].contains($0.key.lowercased())
+            }
+        )
+        var config = StoredJSON(ContainerForms.merged(own, into: image.config.value))
+        guard !(config.texts("Entrypoint") + config.texts("Cmd")).isEmpty else {
+            throw .wrong("no command specified")
+        }
+        let name = try freeName(name)
+        let id = ContainerID(using: &random)
+        var host = StoredJSON(wanted.value.filling(ContainerForms.host))
+        if host["LogConfig"]?["Type"]?.text ?? "" == "" {
+            host["LogConfig"] = [
+                "Type": "json-file", "Config": host["LogConfig"]?["Config"] ?? [:],
+            ]
+        }
+        if host["LogConfig"]?["Config"] ?? .null == .null {
+            host.value["LogConfig"]?["Config"] = [:]
+        }
+        if host["RestartPolicy"]?["Name"]?.text ?? "" == "" {
+            host["RestartPolicy"] = ["Name": "no", "MaximumRetryCount": 0]
+        }
+        if config.text("Hostname").isEmpty, host.text("UTSMode") != "host" {
+            config["Hostname"] = .string(host.text("NetworkMode") == "host" ? machine : id.short)
+        }
+        var container = SingleContainer(
+            id: id,
+            name: name,
+            createdAt: now,
+            imageID: image.id,
+            config: config,
+            host: host,
+            files: image.files,
+            base: image.files
+        )
+        container.endpoints = try endpoints(of: container, body["NetworkingConfig"])
+        var warnings: [String] = []
+        container.mounts = try mounts(of: container, &warnings, at: now)
+        container.files = try prepared(container, at: now)
+        containers[id] = container
+        tell("create", of: container, at: now)
+        return Creation(id: id, warnings: warnings)
+    }
+
+    private static func check(_ host: StoredJSON) throws(EngineError) {
+        try SingleRestartPolicy.check(host["RestartPolicy"])
+        let memory = host.number("Memory")
+        if memory != 0, memory < leastMemory { throw .wrong("Minimum memory limit allowed is 6MB") }
+        let policy = host["RestartPolicy"]?["Name"]?.text ?? ""
+        if host.flag("AutoRemove"), !["", "no"].contains(policy) {
+            throw .wrong("can't create 'AutoRemove' container with restart policy")
+        }
+        let driver = host["LogConfig"]?["Type"]?.text ?? ""
+        guard driver.isEmpty || logDrivers.contains(driver) else {
+            throw .wrong("logger: no log driver named '\(driver)' is registered")
+        }
+        let runtime = host.text("Runtime")
+        guard ["", "simulated", "runc"].contains(runtime) else {
+            throw .wrong("unknown or invalid runtime name: \(runtime)")
+        }
+        let isolation = host.text("Isolation")
+        guard ["", "default"].contains(isolation) else {
+            throw .wrong("invalid isolation '\(isolation)' on linux")
+        }
+    }
+
+    /// The name as it is kept, if nobody has it.
+    func freeName(_ wish: String) throws(EngineError) -> String {
+        let name = wish.hasPrefix("/") ? String(wish.dropFirst()) : wish
+        var random = random
+        if name.isEmpty {
+            return ContainerNames.next(
+                using: &random,
+                taken: Set(containers.values.map(\.name))
+            )
+        }
+        guard ContainerNames.isName(name) else {
+            throw .wrong(
+                "Invalid container name (\(wish)), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed"
+            )
+        }
+        if let other = containers.values.first(where: { $0.name == name }) {
+            throw .conflict(
+                "Conflict. The container name \"/\(name)\" is already in use by container "
+                    + "\"\(other.id)\". You have to remove (or rename) that container to be able to "
+                    + "reuse that name."
+            )
+        }
+        return name
+    }
+
+    /// The files of a new container: those of its image, and the folders that it begins with.
+    private func prepared(
+        _ container: SingleContainer,
+        at now: WallTime
+    ) throws(EngineError) -> FileTree {
+        var files = container.files
+        let folder = container.config.text("WorkingDir")
+        if !folder.isEmpty, files.entry(at: folder) == nil {
+            do throws(FileError) {
+                try files.makeDirectory(folder, withParents: true, at: now)
+            } catch {
+                throw .wrong("the working directory '\(folder)' is invalid: \(error.words)")
+            }
+        }
+        return files
+    }
+}

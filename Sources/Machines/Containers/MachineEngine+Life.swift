@@ -1,0 +1,324 @@
+package import Basics
+package import ContainerShell
+package import SwarmModel
+
+// What becomes of a container from its start to its end.
+extension MachineEngine {
+    /// Checks that a container can be started now.
+    ///
+    /// - Returns: whether it runs already, which is fine.
+    package func runsAlready(_ id: ContainerID) throws(EngineError) -> Bool {
+        guard let container = containers[id] else { throw .noContainer("\(id)") }
+        if container.run.phase == .paused {
+            throw .conflict("cannot start a paused container, try unpause instead")
+        }
+        return container.run.phase == .running
+    }
+
+    /// Gives a container its networks, ports and mounts, and notes that its process begins.
+    ///
+    /// - Parameters:
+    ///   - id: which one.
+    ///   - places: what the swarm has given it on its own networks.
+    ///   - taken: ports of the machine that the swarm publishes.
+    ///   - now: the time.
+    /// - Throws: in the engine's words; the container is then as it was, but for the error it shows.
+    package mutating func begin(
+        _ id: ContainerID,
+        _ places: [SwarmPlace] = [],
+        taken: Set<Int> = [],
+        at now: WallTime
+    ) throws(EngineError) {
+        guard let before = containers[id] else { throw .noContainer("\(id)") }
+        do throws(EngineError) {
+            try checkShared(before)
+            try connect(id, places, at: now)
+            let ports = try published(of: before, taken)
+            containers[id]?.ports = ports
+        } catch {
+            containers[id] = before
+            containers[id]?.run.error = error.message
+            containers[id]?.run.exitCode = 128
+            throw error
+        }
+        layMounts(id, at: now)
+        writeEngineFiles(id, at: now)
+        containers[id]?.run.phase = .running
+        containers[id]?.run.startedAt = now
+        containers[id]?.run.exitCode = 0
+        containers[id]?.run.error = ""
+        containers[id]?.run.isStopped = false
+        containers[id]?.run.process = Int32(truncatingIfNeeded: 2_000 + random.next() % 30_000)
+        let check = HealthCheckRule(before.config["Healthcheck"])
+        containers[id]?.health = check == nil ? nil : HealthRecord()
+        note("start", of: id, at: now)
+    }
+
+    /// Notes that a process could not be started.
+    package mutating func failed(
+        _ id: ContainerID,
+        _ code: Int32,
+        _ words: String,
+        at now: WallTime
+    ) {
+        release(id, at: now)
+        containers[id]?.run.phase = .created
+        containers[id]?.run.exitCode = code
+        containers[id]?.run.error = words
+        containers[id]?.run.process = 0
+    }
+
+    /// Notes that a container's process has ended.
+    ///
+    /// - Returns: how long until it is started again; `nil` = it is not.
+    package mutating func ended(_ id: ContainerID, _ code: Int32, at now: WallTime) -> Duration? {
+        guard let container = containers[id], container.isRunning else { return nil }
+        mountOut(id)
+        note("die", of: id, ["exitCode": "\(code)"], at: now)
+        release(id, at: now)
+        var run = container.run
+        run.phase = .exited
+        run.exitCode = code
+        run.endedAt = now
+        run.process = 0
+        let isWanted = !run.isStopped && container.restartPolicy.restarts(run)
+        if isWanted {
+            let time = now - (run.startedAt ?? now)
+            run.delay = SingleRestartPolicy.delay(after: run.delay, ranFor: time)
+            run.phase = .restarting
+            run.restarts += 1
+        }
+        containers[id]?.run = run
+        return isWanted ? run.delay : nil
+    }
+
+    /// Notes that the engine comes up again: what ran has ended with the machine.
+    ///
+    /// - Returns: those that their policy starts again, oldest first.
+    package mutating func cameUp(at now: WallTime) -> [ContainerID] {
+        var wanted: [ContainerID] = []
+        for container in listed.reversed() {
+            let id = container.id
+            if container.isRunning || container.run.phase == .restarting {
+                release(id, at: now)
+                containers[id]?.run.phase = .exited
+                containers[id]?.run.exitCode = container.isRunning ? 255 : container.run.exitCode
+                containers[id]?.run.endedAt = container.run.endedAt.map { max($0, now) } ?? now
+                containers[id]?.run.process = 0
+            }
+            if container.removesItself, container.run.startedAt != nil {
+                containers[id] = nil
+                continue
+            }
+            guard let run = containers[id]?.run, run.startedAt != nil else { continue }
+            // A container that was stopped stays so, but for one that always runs.
+            if container.restartPolicy.restarts(run) { wanted.append(id) }
+        }
+        return wanted
+    }
+
+    /// Gives addresses and ports back.
+    private mutating func release(_ id: ContainerID, at now: WallTime) {
+        guard let endpoints = containers[id]?.endpoints else { return }
+        for (index, endpoint) in endpoints.enumerated() where !endpoint.id.isEmpty {
+            tellMoves("disconnect", id, endpoint, at: now)
+            containers[id]?.endpoints[index].release()
+        }
+        containers[id]?.ports = []
+    }
+
+    /// The swarm's places that a container has while it runs.
+    package func attachments(of id: ContainerID) -> [TaskID] {
+        (containers[id]?.endpoints ?? []).compactMap(\.attachment)
+    }
+
+    // MARK: - Between start and end
+
+    /// - Throws: 409 for one that does not run, or is in that state already.
+    package mutating func pause(_ id: ContainerID, _ isOn: Bool, at now: WallTime)
+        throws(EngineError)
+    {
+        guard let container = containers[id] else { throw .noContainer("\(id)") }
+        guard container.isRunning else { throw .notRunning(id) }
+        if isOn, container.run.phase == .paused {
+            throw .conflict("Container \(id) is already paused")
+        }
+        if !isOn, container.run.phase == .running {
+            throw EngineError(status: 500, message: "Container \(id) is not paused")
+        }
+        containers[id]?.run.phase = isOn ? .paused : .running
+        note(isOn ? "pause" : "unpause", of: id, at: now)
+    }
+
+    /// Notes that a user ended it: its policy starts it no more.
+    package mutating func noteStop(_ id: ContainerID) {
+        containers[id]?.run.isStopped = true
+        noteLostRestart(id)
+    }
+
+    /// Notes that a container that waits for its next start does not get it.
+    package mutating func noteLostRestart(_ id: ContainerID) {
+        if containers[id]?.run.phase == .restarting { containers[id]?.run.phase = .exited }
+    }
+
+    package mutating func write(
+        _ bytes: [UInt8],
+        isError: Bool,
+        by id: ContainerID,
+        at now: WallTime
+    ) {
+        containers[id]?.output.append(bytes, isError: isError, at: now)
+    }
+
+    /// Takes in what a health check came to.
+    package mutating func record(_ probe: HealthRecord.Probe, of id: ContainerID) {
+        guard let container = containers[id], container.run.phase == .running,
+            let check = HealthCheckRule(container.config["Healthcheck"]),
+            var health = container.health
+        else { return }
+        let before = health.status
+        health.record(probe, check, startedAt: container.run.startedAt ?? probe.start)
+        containers[id]?.health = health
+        if before != health.status {
+            note("health_status: \(health.status)", of: id, at: probe.end)
+        }
+    }
+
+    /// Lets somebody change the files that a container sees, its mounts included.
+    ///
+    /// - Returns: what came of it; `nil` for a container that is gone.
+    package mutating func withFiles<Result, Failure: Error>(
+        of id: ContainerID,
+        _ change: (inout FileTree) throws(Failure) -> Result
+    ) throws(Failure) -> Result? {
+        mountIn(id)
+        defer { mountOut(id) }
+        guard let index = containers.index(forKey: id) else { return nil }
+        // In place: another copy of the tree would be one more to share with.
+        return try change(&containers.values[index].files)
+    }
+
+    // MARK: - Names, limits, the end
+
+    package mutating func rename(
+        _ id: ContainerID,
+        to wish: String,
+        at now: WallTime
+    ) throws(EngineError) {
+        guard let container = containers[id] else { throw .noContainer("\(id)") }
+        let name = wish.hasPrefix("/") ? String(wish.dropFirst()) : wish
+        if name.isEmpty { throw .wrong("Neither old nor new names may be empty") }
+        if name == container.name {
+            throw .wrong("Renaming a container with the same name as its current name")
+        }
+        do throws(EngineError) {
+            let free = try freeName(name)
+            containers[id]?.name = free
+        } catch {
+            throw EngineError(
+                status: error.status,
+                message: "Error when allocating new name: " + error.message
+            )
+        }
+        note("rename", of: id, ["oldName": "/" + container.name], at: now)
+    }
+
+    /// Changes limits and the restart policy, as `docker update` does.
+    package mutating func update(
+        _ id: ContainerID,
+        _ body: JSONValue,
+        at now: WallTime
+    ) throws(EngineError) {
+        guard let container = containers[id] else { throw .noContainer("\(id)") }
+        var host = container.host
+        for member in body.members where !member.value.isVoid && member.value != 0 {
+            guard member.key != "RestartPolicy" else { continue }
+            host[member.key] = member.value
+        }
+        if let policy = body["RestartPolicy"], !(policy["Name"]?.isVoid ?? true) {
+            try SingleRestartPolicy.check(policy)
+            if container.removesItself {
+                throw .conflict(
+                    "Restart policy cannot be updated because AutoRemove is enabled for the container"
+                )
+            }
+            host["RestartPolicy"] = policy.filling(["Name": "no", "MaximumRetryCount": 0])
+        }
+        containers[id]?.host = host
+        note("update", of: id, at: now)
+    }
+
+    /// Removes a container that does not run.
+    ///
+    /// - Throws: 409 for one that does.
+    package mutating func remove(
+        _ id: ContainerID,
+        withVolumes: Bool,
+        at now: WallTime
+    ) throws(EngineError) {
+        guard let container = containers[id] else { throw .noContainer("\(id)") }
+        if container.run.phase == .paused {
+            throw .conflict(
+                "You cannot remove a paused container \(id). Unpause and then stop the container "
+                    + "before attempting removal or force remove"
+            )
+        }
+        if container.isRunning || container.run.phase == .restarting {
+            throw .conflict(
+                "You cannot remove a \(container.run.phase.rawValue) container \(id). Stop the "
+                    + "container before attempting removal or force remove"
+            )
+        }
+        containers[id] = nil
+        for other in containers.values {
+            let links = other.host.texts("Links").filter { !$0.hasPrefix("/\(container.name):") }
+            if links.count != other.host.texts("Links").count {
+                containers[other.id]?.host["Links"] = JSONValue(links)
+            }
+        }
+        if withVolumes {
+            for mount in container.mounts where mount.isAnonymous {
+                try? removeVolume(mount.name, at: now)
+            }
+        }
+        tell("destroy", of: container, at: now)
+    }
+
+    /// Removes containers that do not run.
+    ///
+    /// - Returns: which ones, and how many bytes they had written.
+    package mutating func pruneContainers(
+        _ isWanted: (SingleContainer) -> Bool,
+        at now: WallTime
+    ) -> (removed: [ContainerID], size: Int) {
+        var (removed, size): ([ContainerID], Int) = ([], 0)
+        for container in listed where isWanted(container) {
+            let written = container.writtenSize
+            guard (try? remove(container.id, withVolumes: false, at: now)) != nil else { continue }
+            removed.append(container.id)
+            size += written
+        }
+        return (removed, size)
+    }
+
+    /// Takes a link away: `PARENT/ALIAS` names it.
+    package mutating func removeLink(_ reference: String) throws(EngineError) {
+        let parts = reference.split(separator: "/").map(String.init)
+        guard parts.count == 2 else {
+            throw EngineError(
+                status: 500,
+                message: "Conflict, cannot remove the default link name of the container"
+            )
+        }
+        guard let parent = try find(parts[0]) else {
+            throw EngineError(
+                status: 500,
+                message: "Cannot get parent /\(parts[0]) for link name /\(reference)"
+            )
+        }
+        let links = parent.host.texts("Links").filter {
+            !$0.hasSuffix("/" + parts[1]) && !$0.hasSuffix(":" + parts[1])
+        }
+        containers[parent.id]?.host["Links"] = JSONValue(links)
+    }
+}

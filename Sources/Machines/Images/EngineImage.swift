@@ -1,0 +1,122 @@
+package import Basics
+package import ClusterSession
+package import ContainerShell
+package import SwarmModel
+
+/// An image that a machine has: pulled, built, loaded, or made of a container.
+package struct EngineImage: Codable, Sendable {
+    /// What one step added.
+    package struct Layer: Codable, Hashable, Sendable {
+        /// The image that the step made.
+        package var image: String
+        package var createdBy: String
+        package var createdAt: WallTime
+        package var size: Int64
+        package var comment = ""
+        /// Whether it holds files; a change of the settings alone has none.
+        package var hasFiles = true
+    }
+
+    /// `sha256:` and sixty-four digits.
+    package let id: String
+    /// Familiar names with their tags.
+    package internal(set) var tags: [String] = []
+    /// `REPOSITORY@sha256:…`, as somebody pulled it.
+    package internal(set) var digests: [String] = []
+    package var parent = ""
+    package let createdAt: WallTime
+    package var author = ""
+    package var comment = ""
+    /// The `Config` of the API, whole.
+    package var config: StoredJSON
+    /// The oldest first.
+    package var layers: [Layer]
+    package var files: FileTree
+    /// The image of the catalogue whose programs it has; empty for none.
+    package var origin = ""
+    /// What the builder did to make it of its parent.
+    package var step = ""
+    package internal(set) var taggedAt: WallTime?
+
+    package var size: Int64 { layers.reduce(0) { $0 + $1.size } }
+    package var isDangling: Bool { tags.isEmpty }
+    package var labels: [String: String] { config.map("Labels") }
+
+    package init(
+        id: String,
+        createdAt: WallTime,
+        config: JSONValue,
+        layers: [Layer],
+        files: FileTree
+    ) {
+        self.id = id
+        self.createdAt = createdAt
+        self.config = StoredJSON(config)
+        self.layers = layers
+        self.files = files
+    }
+
+    private static let path = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+    private static let shells = ["alpine", "busybox"]
+
+    /// An image as the catalogue has it, simulated: its programs are not in its files.
+    package init(_ info: ImageInfo, at now: WallTime) {
+        let name = FamiliarName.tagged(info.reference)
+        let program = Self.program(of: name)
+        var config = ContainerForms.config
+        let hasPath = info.environment.contains { $0.hasPrefix("PATH=") }
+        config["Env"] = JSONValue((hasPath ? [] : [Self.path]) + info.environment)
+        config["Cmd"] = [.string(Self.shells.contains(program) ? "/bin/sh" : program)]
+        if !info.exposedPorts.isEmpty {
+            config["ExposedPorts"] = .object(info.exposedPorts.map { .init(key: $0, value: [:]) })
+        }
+        if !info.volumes.isEmpty {
+            config["Volumes"] = .object(info.volumes.map { .init(key: $0, value: [:]) })
+        }
+        if !info.healthTest.isEmpty { config["Healthcheck"] = ["Test": JSONValue(info.healthTest)] }
+        let id = ImageID.text(of: name)
+        self.init(
+            id: id,
+            createdAt: now,
+            config: config,
+            layers: [
+                Layer(
+                    image: id,
+                    createdBy: "",
+                    createdAt: now,
+                    size: info.sizeBytes,
+                    comment: "simulated by skep"
+                )
+            ],
+            files: FileTree.base(of: name)
+        )
+        tags = [name]
+        comment = "simulated by skep"
+        origin = name
+    }
+
+    /// The program that an image of the catalogue is there for, by its name.
+    private static func program(of name: String) -> String {
+        let last = name.split(separator: "/").last ?? ""
+        return String(last.prefix { $0 != ":" })
+    }
+
+    /// Whether a command means what the image is there for, which its catalogue acts out.
+    package func isOwnProgram(_ word: String) -> Bool {
+        let own = Self.program(of: origin)
+        let name = word.split(separator: "/").last.map(String.init) ?? word
+        guard !origin.isEmpty, !Self.shells.contains(own), !name.isEmpty else { return false }
+        return config.texts("Cmd").first == word || config.texts("Entrypoint").first == word
+            || name.hasPrefix(own) || own.hasPrefix(name)
+    }
+}
+
+extension EngineImage {
+    /// The same with some of its names only, for a list.
+    package func showing(_ tags: [String], _ digests: [String]) -> EngineImage {
+        var image = self
+        image.tags = tags
+        image.digests = digests
+        return image
+    }
+}

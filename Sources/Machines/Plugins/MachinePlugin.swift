@@ -1,0 +1,120 @@
+package import Basics
+package import SwarmModel
+import ContainerShell
+
+/// A plugin that a user made of a folder; no program of it runs.
+package struct MachinePlugin: Codable, Hashable, Sendable {
+    package let id: String
+    package let name: String
+    package internal(set) var isEnabled = false
+    /// Its `config.json`, whole.
+    package let config: StoredJSON
+    package internal(set) var environment: [String]
+}
+
+extension MachineEngine {
+    /// Makes a plugin of an archive with a `config.json` and a `rootfs`.
+    ///
+    /// - Throws: 400 for one without those, 409 for a name that is taken.
+    package mutating func createPlugin(
+        _ reference: String,
+        _ archive: [UInt8],
+        at now: WallTime
+    ) throws(EngineError) {
+        guard ImageReference(reference) != nil else {
+            throw .wrong("failed to parse reference \"\(reference)\": invalid reference format")
+        }
+        let name = FamiliarName.tagged(reference)
+        guard plugins[name] == nil else {
+            throw .conflict("plugin \"\(name)\" already exists")
+        }
+        var files = FileTree.empty
+        do throws(FileError) {
+            try files.extract(try Gunzip.unpacked(archive, words: "unexpected EOF"), into: "/")
+        } catch {
+            throw .wrong(error.words)
+        }
+        guard case .file(let bytes)? = files.entry(at: "/config.json")?.kind,
+            let config = try? JSONParser.parse(bytes)
+        else { throw .wrong("config.json not found") }
+        guard files.entry(at: "/rootfs")?.isDirectory == true else {
+            throw .wrong("rootfs not found")
+        }
+        let settings = (config["Env"]?.elements ?? []).compactMap { variable -> String? in
+            guard let name = variable["Name"]?.text else { return nil }
+            return "\(name)=\(variable["Value"]?.text ?? "")"
+        }
+        plugins[name] = MachinePlugin(
+            id: ContainerID(using: &random).description,
+            name: name,
+            config: StoredJSON(config),
+            environment: settings
+        )
+        tellPlugin("create", name, at: now)
+    }
+
+    package func plugin(_ reference: String) throws(EngineError) -> MachinePlugin {
+        let name = FamiliarName.tagged(reference)
+        if let plugin = plugins[name] ?? plugins.values.first(where: { $0.id.hasPrefix(reference) })
+        {
+            return plugin
+        }
+        throw EngineError(status: 404, message: "plugin \"\(reference)\" not found")
+    }
+
+    package mutating func enablePlugin(
+        _ reference: String,
+        _ isOn: Bool,
+        at now: WallTime
+    ) throws(EngineError) {
+        let plugin = try plugin(reference)
+        guard plugin.isEnabled != isOn else {
+            let state = isOn ? "enabled" : "disabled"
+            throw EngineError(status: 500, message: "plugin \(plugin.name) is already \(state)")
+        }
+        plugins[plugin.name]?.isEnabled = isOn
+        tellPlugin(isOn ? "enable" : "disable", plugin.name, at: now)
+    }
+
+    /// Sets variables of a plugin that is not enabled: `NAME=VALUE`.
+    package mutating func setPlugin(_ reference: String, _ lines: [String]) throws(EngineError) {
+        let plugin = try plugin(reference)
+        if plugin.isEnabled {
+            throw .conflict("cannot set on an active plugin, disable plugin before setting")
+        }
+        for line in lines {
+            let name = line.prefix { $0 != "=" }
+            guard let index = plugin.environment.firstIndex(where: { $0.hasPrefix(name + "=") })
+            else {
+                throw .wrong("setting \"\(name)\" not found in the plugin configuration")
+            }
+            plugins[plugin.name]?.environment[index] = line
+        }
+    }
+
+    package mutating func removePlugin(
+        _ reference: String,
+        isForced: Bool,
+        at now: WallTime
+    ) throws(EngineError) -> MachinePlugin {
+        let plugin = try plugin(reference)
+        if plugin.isEnabled, !isForced {
+            throw .conflict("plugin \(plugin.name) is enabled - disable it before removing")
+        }
+        plugins[plugin.name] = nil
+        tellPlugin("remove", plugin.name, at: now)
+        return plugin
+    }
+
+    private mutating func tellPlugin(_ action: String, _ name: String, at now: WallTime) {
+        tell(
+            MachineEvent(
+                type: "plugin",
+                action: action,
+                id: name,
+                attributes: ["name": name],
+                time: now
+            )
+        )
+    }
+}

@@ -1,0 +1,19 @@
+import Basics
+package import SwarmModel
+
+/// Sixty-four hexadecimal digits that depend on a text only: ids of what nobody has to look up.
+package enum StableDigits {
+    package static func text(of seed: String) -> String { id(of: seed).description }
+
+    package static func id(of seed: String) -> ContainerID {
+        var generator = SeededGenerator(seed: sum(of: Array(seed.utf8)))
+        return ContainerID(using: &generator)
+    }
+
+    /// A sum of bytes that tells contents apart, though not against somebody who wants two alike.
+    package static func sum(of bytes: [UInt8]) -> UInt64 {
+        var sum: UInt64 = 0xcbf2_9ce4_8422_2325
+        for byte in bytes { sum = (sum ^ UInt64(byte)) &* 0x100_0000_01b3 }
+        return sum
+    }
+}

@@ -1,0 +1,83 @@
+import Basics
+package import SwarmModel
+
+/// JSON as a client sent it, in a form that can be kept: as text.
+@dynamicMemberLookup
+package struct StoredJSON: Hashable, Sendable {
+    package var value: JSONValue
+
+    package init(_ value: JSONValue) { self.value = value }
+
+    package subscript(dynamicMember member: KeyPath<JSONValue, JSONValue?>) -> JSONValue? {
+        value[keyPath: member]
+    }
+
+    package subscript(key: String) -> JSONValue? {
+        get { value[key] }
+        set { value[key] = newValue }
+    }
+
+    /// A member that is a text; empty for any other.
+    package func text(_ key: String) -> String { value[key]?.text ?? "" }
+
+    package func flag(_ key: String) -> Bool { value[key]?.flag ?? false }
+
+    package func number(_ key: String) -> Int64 { value[key]?.integer ?? 0 }
+
+    /// A member that is a list of texts.
+    package func texts(_ key: String) -> [String] { value[key]?.words ?? [] }
+
+    /// A member that is an object of texts, as labels are.
+    package func map(_ key: String) -> [String: String] { value[key]?.texts ?? [:] }
+}
+
+extension StoredJSON: Codable {
+    package init(from decoder: any Decoder) throws {
+        let text = try decoder.singleValueContainer().decode(String.self)
+        self.init(try JSONParser.parse(Array(text.utf8)))
+    }
+
+    package func encode(to encoder: any Encoder) throws {
+        var place = encoder.singleValueContainer()
+        try place.encode(try OrderedJSON.compact(value))
+    }
+}
+
+extension JSONValue {
+    /// A list of texts, or one text as a list of its own: the engine reads both.
+    var words: [String] {
+        if let text { return [text] }
+        return elements.compactMap(\.text)
+    }
+
+    /// An object of texts.
+    var texts: [String: String] {
+        Dictionary(members.map { ($0.key, $0.value.text ?? "") }) { $1 }
+    }
+
+    /// Whether there is nothing in it.
+    var isVoid: Bool {
+        switch self {
+        case .null: true
+        case .string(let text): text.isEmpty
+        case .array(let elements): elements.isEmpty
+        case .object(let members): members.isEmpty
+        case .bool, .number: false
+        }
+    }
+
+    /// The members of a form in its order, each with this object's value where it has one; what the
+    /// form does not know comes last.
+    func filling(_ form: JSONValue) -> JSONValue {
+        let own = members.filter { $0.value != .null }
+        var members = form.members.map { member in
+            Member(
+                key: member.key,
+                value: self[member.key].flatMap { $0 == .null ? nil : $0 } ?? member.value
+            )
+        }
+        let known = Set(members.map { $0.key.lowercased() })
+        members += own.filter { !known.contains($0.key.lowercased()) }
+        return .object(members)
+    }
+}

@@ -1,0 +1,104 @@
+import NIOCore
+import NIOPosix
+
+/// Hands datagrams of a published port on to backends, and their answers back.
+///
+/// A client stays with its backend until neither has said anything for a while, as in the kernel's
+/// own load balancer. What nobody takes is lost, as datagrams may be.
+final class DatagramRelay: ChannelInboundHandler {
+    typealias InboundIn = AddressedEnvelope<ByteBuffer>
+
+    /// What one client and its backend have to do with each other.
+    private enum Flow {
+        case connecting([ByteBuffer])
+        case open(any Channel)
+    }
+
+    /// As long as the kernel remembers them.
+    ///
+    /// - Source: Linux, Documentation/networking/nf_conntrack-sysctl.rst:
+    ///   `nf_conntrack_udp_timeout_stream`.
+    private static let memory = TimeAmount.seconds(120)
+    private static let early = 16
+
+    private let round: BackendRound
+    private var flows: [SocketAddress: Flow] = [:]
+
+    init(_ round: BackendRound) { self.round = round }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        let datagram = unwrapInboundIn(data)
+        let client = datagram.remoteAddress
+        switch flows[client] {
+        case .open(let backend): backend.writeAndFlush(datagram.data, promise: nil)
+        case .connecting(let waiting):
+            guard waiting.count < Self.early else { return }
+            flows[client] = .connecting(waiting + [datagram.data])
+        case nil:
+            flows[client] = .connecting([datagram.data])
+            connect(client, context)
+        }
+    }
+
+    private func connect(_ client: SocketAddress, _ context: ChannelHandlerContext) {
+        guard let entry = round.next(besides: []) else { return flows[client] = nil }
+        let listener = context.channel
+        DatagramBootstrap(group: context.eventLoop)
+            .channelOption(.recvAllocator, value: Self.wholeDatagrams)
+            .channelInitializer { [round] channel in
+                channel.eventLoop.makeCompletedFuture {
+                    let answers = AnswerHandler(to: client, over: listener) {
+                        round.refused(entry)
+                    }
+                    let idle = IdleStateHandler(allTimeout: Self.memory)
+                    try channel.pipeline.syncOperations.addHandlers(idle, answers)
+                }
+            }
+            .connect(to: entry.address)
+            .assumeIsolated()
+            .whenComplete { result in
+                guard case .success(let backend) = result,
+                    case .connecting(let waiting)? = self.flows[client]
+                else { return self.flows[client] = nil }
+                self.flows[client] = .open(backend)
+                for bytes in waiting { backend.writeAndFlush(bytes, promise: nil) }
+                backend.closeFuture.assumeIsolated().whenComplete { _ in self.flows[client] = nil }
+            }
+    }
+
+    func channelInactive(context: ChannelHandlerContext) {
+        for case .open(let backend) in flows.values { backend.close(promise: nil) }
+    }
+
+    static let wholeDatagrams = FixedSizeRecvByteBufferAllocator(capacity: 65_535)
+}
+
+/// Sends a backend's answers to the client, from the port that it has asked.
+private final class AnswerHandler: ChannelInboundHandler {
+    typealias InboundIn = AddressedEnvelope<ByteBuffer>
+
+    private let client: SocketAddress
+    private let listener: any Channel
+    private let refuse: () -> Void
+
+    init(to client: SocketAddress, over listener: any Channel, refuse: @escaping () -> Void) {
+        self.client = client
+        self.listener = listener
+        self.refuse = refuse
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        let answer = AddressedEnvelope(remoteAddress: client, data: unwrapInboundIn(data).data)
+        listener.writeAndFlush(answer, promise: nil)
+    }
+
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        if event is IdleStateHandler.IdleStateEvent { context.close(promise: nil) }
+    }
+
+    /// Nobody listens there, as the backend's machine says.
+    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+        refuse()
+        context.close(promise: nil)
+    }
+}

@@ -1,0 +1,146 @@
+package import NIOCore
+import NIOPosix
+import SwarmModel
+import Synchronization
+
+/// Ports of this machine that are kept open, whoever answers there.
+package final class OpenPorts: Sendable {
+    package enum State: Hashable, Sendable {
+        case open
+        /// It is tried again until it is free; why it is not, in words for the user.
+        case refused(String)
+    }
+
+    /// What equips a new connection, on its event loop, before anything is read.
+    ///
+    /// UDP knows none: there it is the port itself.
+    package typealias Reception = @Sendable (ListeningPort, any Channel) throws -> Void
+
+    /// Nobody but this machine gets there.
+    package static let loopback = ["127.0.0.1", "::1"]
+
+    private struct Door {
+        let task: Task<Void, Never>
+        var isWanted = true
+    }
+
+    private let doors = Mutex<[ListeningPort: Door]>([:])
+    private let addresses: [String]
+    private let report: @Sendable (ListeningPort, State) -> Void
+    private let receive: Reception
+
+    /// - Parameters:
+    ///   - addresses: where it listens; one that this machine does not have is passed over.
+    ///   - report: is told when a port is opened, or cannot be yet.
+    ///   - receive: takes each new connection over.
+    package init(
+        at addresses: [String] = OpenPorts.loopback,
+        report: @escaping @Sendable (ListeningPort, State) -> Void,
+        receive: @escaping Reception
+    ) {
+        self.addresses = addresses
+        self.report = report
+        self.receive = receive
+    }
+
+    /// Opens those that are new, and closes those that are not named any more.
+    package func keep(_ ports: Set<ListeningPort>) {
+        doors.withLock { doors in
+            for (port, door) in doors where door.isWanted && !ports.contains(port) {
+                door.task.cancel()
+                doors[port]?.isWanted = false
+            }
+            for port in ports where doors[port]?.isWanted != true {
+                let former = doors[port]?.task
+                let listener = PortListener(port: port, addresses: addresses, receive: receive)
+                let task = Task { [report] in
+                    // It is taken by ourselves until then.
+                    await former?.value
+                    await listener.run { report(port, $0) }
+                }
+                doors[port] = Door(task: task)
+            }
+        }
+    }
+
+    /// Returns when all are closed; connections go on until they end.
+    package func close() async {
+        keep([])
+        for task in doors.withLock({ $0.values.map(\.task) }) { await task.value }
+    }
+}
+
+/// Listens on one port, as soon as nobody else does.
+private struct PortListener: Sendable {
+    /// The kernel tells nobody when a port is free again.
+    private static let pause = Duration.milliseconds(500)
+
+    let port: ListeningPort
+    let addresses: [String]
+    let receive: OpenPorts.Reception
+
+    /// Goes on until the task that runs this is canceled.
+    func run(_ report: (OpenPorts.State) -> Void) async {
+        var last: OpenPorts.State?
+        while !Task.isCancelled {
+            let state: OpenPorts.State
+            let (channels, refusal) = await open()
+            if let refusal {
+                state = .refused(refusal)
+            } else {
+                state = .open
+            }
+            if state != last, !Task.isCancelled { report(state) }
+            last = state
+            await withTaskCancellationHandler {
+                for channel in channels { try? await channel.closeFuture.get() }
+            } onCancel: {
+                for channel in channels { channel.close(promise: nil) }
+            }
+            if !Task.isCancelled { try? await Task.sleep(for: Self.pause) }
+        }
+    }
+
+    /// Listens at all addresses, or at none and says why.
+    private func open() async -> (channels: [any Channel], refusal: String?) {
+        var channels: [any Channel] = []
+        var refusal: String?
+        for address in addresses {
+            do {
+                let place = try SocketAddress(ipAddress: address, port: Int(port.number))
+                channels.append(try await bind(to: place))
+            } catch {
+                let trouble = PortTrouble(error)
+                if trouble == .noSuchAddress, addresses.count > 1 { continue }
+                refusal = trouble.words(for: port)
+                break
+            }
+        }
+        if refusal == nil, channels.isEmpty {
+            refusal = PortTrouble.noSuchAddress.words(for: port)
+        }
+        if refusal != nil {
+            for channel in channels { try? await channel.close() }
+            channels = []
+        }
+        return (channels, refusal)
+    }
+
+    private func bind(to place: SocketAddress) async throws -> any Channel {
+        let equip: @Sendable (any Channel) -> EventLoopFuture<Void> = { [port, receive] channel in
+            channel.eventLoop.makeCompletedFuture { try receive(port, channel) }
+        }
+        if port.transport == .udp {
+            return try await DatagramBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+                .channelOption(.recvAllocator, value: DatagramRelay.wholeDatagrams)
+                .channelInitializer(equip)
+                .bind(to: place).get()
+        }
+        return try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .serverChannelOption(.backlog, value: 1_024)
+            .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+            .childChannelOption(.allowRemoteHalfClosure, value: true)
+            .childChannelInitializer(equip)
+            .bind(to: place).get()
+    }
+}

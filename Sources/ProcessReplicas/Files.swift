@@ -1,0 +1,78 @@
+import CReplicaShim
+import Glibc
+
+/// The few calls about files that a runtime needs.
+enum Files {
+    /// Makes a folder and those above it that are missing, all with this mode.
+    static func makeFolder(_ path: String, mode: mode_t = 0o700) throws(ReplicaRefusal) {
+        if mkdir(path, mode) == 0 { return }
+        if errno == ENOENT, let slash = path.lastIndex(of: "/"), slash != path.startIndex {
+            try makeFolder(String(path[..<slash]), mode: mode)
+            if mkdir(path, mode) == 0 { return }
+        }
+        guard errno == EEXIST, isFolder(path) else { throw .last(path) }
+    }
+
+    static func isFolder(_ path: String) -> Bool {
+        var status = stat()
+        return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
+    }
+
+    static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
+
+    /// The names in a folder, in their order; none if there is no such folder.
+    static func names(in path: String) -> [String] {
+        guard let folder = opendir(path) else { return [] }
+        defer { closedir(folder) }
+        var names: [String] = []
+        while let entry = readdir(folder) {
+            let name = withUnsafePointer(to: &entry.pointee.d_name) {
+                $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
+            }
+            if name != ".", name != ".." { names.append(name) }
+        }
+        return names.sorted()
+    }
+
+    /// A small text; `nil` if there is none.
+    static func read(_ path: String) -> String? {
+        let file = open(path, O_RDONLY | O_CLOEXEC)
+        guard file >= 0 else { return nil }
+        defer { close(file) }
+        var bytes = [UInt8](repeating: 0, count: 65_536)
+        let count = Glibc.read(file, &bytes, bytes.count)
+        return count < 0 ? nil : String(decoding: bytes[..<count], as: UTF8.self)
+    }
+
+    /// Writes a file that was not there.
+    static func create(_ path: String, _ bytes: [UInt8], mode: mode_t = 0o600)
+        throws(ReplicaRefusal)
+    {
+        let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+        guard file >= 0 else { throw .last(path) }
+        defer { close(file) }
+        guard write(file, bytes, bytes.count) == bytes.count, fchmod(file, mode) == 0
+        else { throw .last(path) }
+    }
+
+    /// Writes a file whole or not at all, over the one that is there.
+    static func replace(_ path: String, with text: String) throws(ReplicaRefusal) {
+        let draft = path + ".draft"
+        unlink(draft)
+        try create(draft, Array(text.utf8))
+        guard rename(draft, path) == 0 else { throw .last(path) }
+    }
+
+    /// Writes into a file of the system's, such as a cgroup's.
+    @discardableResult
+    static func put(_ text: String, into path: String) -> Bool {
+        let file = open(path, O_WRONLY | O_CLOEXEC)
+        guard file >= 0 else { return false }
+        defer { close(file) }
+        let bytes = Array(text.utf8)
+        return write(file, bytes, bytes.count) == bytes.count
+    }
+
+    /// Removes a file, or a folder with all that is in it.
+    static func remove(_ path: String) { creplica_remove(path) }
+}

@@ -1,0 +1,83 @@
+import Glibc
+import Synchronization
+
+/// Tells who follows a log that there is more: inotify wakes it, and nobody looks in between.
+final class LogBell: Sendable {
+    private typealias Listeners = [Int: AsyncStream<Void>.Continuation]
+
+    private let file: Int32
+    /// By the number of the folder that is watched.
+    private let folders = Mutex<[Int32: Listeners]>([:])
+    private let numbers = Atomic(0)
+    private let watch: Mutex<PipeWatch?> = Mutex(nil)
+
+    init() {
+        file = inotify_init1(Int32(IN_NONBLOCK | IN_CLOEXEC))
+        guard file >= 0 else { return }
+        let watch = PipeWatch(file) { [weak self] in self?.ring($0) }
+        self.watch.withLock { $0 = watch }
+    }
+
+    deinit { watch.withLock { $0?.end() } }
+
+    /// One value for everything that was written in a folder since the last; ends with the folder.
+    func changes(in folder: String) -> AsyncStream<Void> {
+        let (stream, sink) = AsyncStream.makeStream(
+            of: Void.self,
+            bufferingPolicy: .bufferingNewest(1)
+        )
+        let mask = UInt32(IN_MODIFY) | UInt32(IN_CREATE) | UInt32(IN_DELETE_SELF)
+        let number = numbers.add(1, ordering: .relaxed).newValue
+        let folder = folders.withLock { folders -> Int32 in
+            let place = inotify_add_watch(file, folder, mask)
+            if place >= 0 { folders[place, default: [:]][number] = sink }
+            return place
+        }
+        guard folder >= 0 else {
+            sink.finish()
+            return stream
+        }
+        sink.onTermination = { [weak self] _ in self?.forget(number, in: folder) }
+        return stream
+    }
+
+    /// Ends what is told of a folder that is about to be removed.
+    ///
+    /// The kernel would not tell: for it a folder is there as long as somebody reads a file of it.
+    func end(_ folder: String) {
+        folders.withLock { folders in
+            if folders.isEmpty { return }
+            // The number that the folder has already, if somebody listens; what ends is told as gone.
+            let place = inotify_add_watch(file, folder, UInt32(IN_DELETE_SELF))
+            if place >= 0 { inotify_rm_watch(file, place) }
+        }
+    }
+
+    private func forget(_ number: Int, in folder: Int32) {
+        folders.withLock { folders in
+            guard folders[folder]?.removeValue(forKey: number) != nil else { return }
+            guard folders[folder]?.isEmpty == true else { return }
+            folders[folder] = nil
+            inotify_rm_watch(file, folder)
+        }
+    }
+
+    /// Reads events as inotify(7) has them: the folder's number, what happened, and a name.
+    private func ring(_ bytes: [UInt8]) {
+        var rest = bytes[...]
+        while rest.count >= 16 {
+            let words = rest.withUnsafeBytes { bytes in
+                (0..<4).map { bytes.loadUnaligned(fromByteOffset: $0 * 4, as: UInt32.self) }
+            }
+            let folder = Int32(bitPattern: words[0])
+            let isGone = words[1] & UInt32(IN_IGNORED) != 0
+            let listeners = folders.withLock { folders in
+                isGone ? folders.removeValue(forKey: folder) : folders[folder]
+            }
+            for sink in (listeners ?? [:]).values {
+                if isGone { sink.finish() } else { sink.yield() }
+            }
+            rest = rest.dropFirst(16 + Int(words[3]))
+        }
+    }
+}

@@ -1,0 +1,65 @@
+import CReplicaShim
+import Glibc
+import Replicas
+import SwarmModel
+
+/// The files of a replica that are kept in memory and are gone with it: its secrets and configs.
+struct MemoryFolder {
+    /// Of one replica; in it, files lie as they would below `/`.
+    let path: String
+
+    /// Where a system keeps files in memory for everybody, and for who is logged in.
+    static var place: String? {
+        let own = getenv("XDG_RUNTIME_DIR").map { String(cString: $0) }
+        return ["/dev/shm", own].compactMap { $0 }.first { place in
+            creplica_is_memory(place) != 0 && access(place, W_OK) == 0
+        }
+    }
+
+    /// The folder for a runtime's replicas: a name that anybody could have taken before.
+    static func shared(at place: String, name: String) throws(ReplicaRefusal) -> String {
+        let path = "\(place)/\(name)-\(geteuid())"
+        if mkdir(path, 0o711) != 0, errno != EEXIST { throw .last(path) }
+        var status = stat()
+        guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR,
+            status.st_uid == geteuid()
+        else { throw ReplicaRefusal("\(path) belongs to somebody else") }
+        // Who a replica runs as must get through to its own.
+        chmod(path, 0o711)
+        return path
+    }
+
+    /// Makes the folder with these files, whole or not at all; one that is there stays.
+    func fill(_ files: [ReplicaFile], for account: Account?) throws(ReplicaRefusal) {
+        if Files.isFolder(path) { return }
+        let draft = MemoryFolder(path: path + ".draft")
+        Files.remove(draft.path)
+        do throws(ReplicaRefusal) {
+            try Files.makeFolder(draft.path)
+            for file in files { try draft.write(file) }
+            if let account, geteuid() == 0 { chown(draft.path, account.user, account.group) }
+            guard rename(draft.path, path) == 0 else { throw .last(path) }
+        } catch {
+            Files.remove(draft.path)
+            throw error
+        }
+    }
+
+    private func write(_ file: ReplicaFile) throws(ReplicaRefusal) {
+        let place = try place(of: file.path)
+        guard let slash = place.lastIndex(of: "/") else { return }
+        try Files.makeFolder(String(place[..<slash]), mode: 0o755)
+        try Files.create(place, file.data, mode: mode_t(file.target.mode & 0o777))
+        guard geteuid() == 0 else { return }
+        chown(place, uid_t(file.target.uid) ?? 0, gid_t(file.target.gid) ?? 0)
+    }
+
+    /// Where something lies that a container would have at this path.
+    func place(of target: String) throws(ReplicaRefusal) -> String {
+        let parts = target.split(separator: "/").filter { $0 != "." }
+        guard !parts.isEmpty, !parts.contains("..") else {
+            throw ReplicaRefusal("\(target) is no place for a file")
+        }
+        return path + "/" + parts.joined(separator: "/")
+    }
+}

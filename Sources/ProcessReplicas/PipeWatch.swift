@@ -1,0 +1,104 @@
+import CReplicaShim
+import Glibc
+import Synchronization
+
+/// Reads a pipe whenever there is something in it, and sleeps otherwise.
+struct PipeWatch: Sendable {
+    private let number: UInt64
+
+    /// - Parameters:
+    ///   - file: a reading end that does not block; closed in the end.
+    ///   - take: gets what is read; nothing, as the last, when all writers are gone.
+    init(_ file: Int32, take: @escaping @Sendable ([UInt8]) -> Void) {
+        number = PipeLoop.shared.add(file, take)
+    }
+
+    func end() { PipeLoop.shared.remove(number) }
+}
+
+/// The one thread that waits for all pipes.
+///
+/// Dispatch's sources have crashed where the last writer went while a source was being canceled.
+private final class PipeLoop: Sendable {
+    static let shared = PipeLoop()
+
+    private struct Pipe {
+        var file: Int32
+        var take: @Sendable ([UInt8]) -> Void
+    }
+
+    private struct State {
+        /// By a number that is never used again, so that what comes late for one meets no other.
+        var pipes: [UInt64: Pipe] = [:]
+        var last: UInt64 = 0
+    }
+
+    private let state = Mutex(State())
+    /// Written to when there are other pipes than before.
+    private let bell: (reading: Int32, writing: Int32)
+
+    private init() {
+        var ends: [Int32] = [-1, -1]
+        let result = creplica_pipe(&ends)
+        precondition(result == 0, "no pipe: \(String(cString: strerror(errno)))")
+        for end in ends { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
+        bell = (ends[0], ends[1])
+        var thread = pthread_t()
+        // It begins when `shared` is there.
+        pthread_create(&thread, nil, { _ in PipeLoop.shared.run() }, nil)
+        pthread_detach(thread)
+    }
+
+    func add(_ file: Int32, _ take: @escaping @Sendable ([UInt8]) -> Void) -> UInt64 {
+        defer { ring() }
+        return state.withLock { state in
+            state.last += 1
+            state.pipes[state.last] = Pipe(file: file, take: take)
+            return state.last
+        }
+    }
+
+    func remove(_ number: UInt64) {
+        let isKnown = state.withLock { state in
+            guard let pipe = state.pipes.removeValue(forKey: number) else { return false }
+            // Nobody reads it meanwhile: that is done under the lock as well.
+            close(pipe.file)
+            return true
+        }
+        if isKnown { ring() }
+    }
+
+    /// A bell that is full rings already.
+    private func ring() { _ = write(bell.writing, [1], 1) }
+
+    private func run() -> Never {
+        while true {
+            let pipes = state.withLock { $0.pipes.map { (number: $0.key, file: $0.value.file) } }
+            var places = [pollfd(fd: bell.reading, events: Int16(POLLIN), revents: 0)]
+            places += pipes.map { pollfd(fd: $0.file, events: Int16(POLLIN), revents: 0) }
+            guard poll(&places, nfds_t(places.count), -1) > 0 else { continue }
+            if places[0].revents != 0 {
+                var strokes = [UInt8](repeating: 0, count: 256)
+                _ = read(bell.reading, &strokes, strokes.count)
+            }
+            for (pipe, place) in zip(pipes, places.dropFirst()) where place.revents != 0 {
+                serve(pipe.number)
+            }
+        }
+    }
+
+    private func serve(_ number: UInt64) {
+        var bytes = [UInt8](repeating: 0, count: 4_096)
+        let (take, count) = state.withLock { state -> ((@Sendable ([UInt8]) -> Void)?, Int) in
+            guard let pipe = state.pipes[number] else { return (nil, 0) }
+            let count = read(pipe.file, &bytes, bytes.count)
+            if count < 0, errno == EAGAIN || errno == EINTR { return (nil, 0) }
+            if count <= 0 {
+                state.pipes[number] = nil
+                close(pipe.file)
+            }
+            return (pipe.take, count)
+        }
+        take?(Array(bytes.prefix(max(0, count))))
+    }
+}

@@ -1,0 +1,35 @@
+import Basics
+import Replicas
+import SwarmModel
+
+extension ProcessRuntime {
+    /// Checks a running replica's health from now on, if it has a check and nobody does yet.
+    func watchHealth(of replica: Replica) {
+        guard let resident = residents[replica.task], resident.health == nil,
+            case .running(let start) = resident.stage,
+            let before = HealthCount(replica.container.healthCheck, isWell: resident.folder.isWell),
+            var order = try? check(before.words, of: replica, in: resident, pid: start.pid)
+        else { return }
+        order.add("timeout", max(1, before.timeout.nanoseconds / 1_000_000))
+        let probe = ReplicaProbe(program: settings.shim, order: order, timeout: before.timeout)
+        residents[replica.task]?.health = Task { [weak self] in
+            var count = before
+            while true {
+                let pause = count.pause(after: WallTime.now - start.time)
+                guard (try? await Task.sleep(for: pause)) != nil else { return }
+                let age = WallTime.now - start.time
+                let answer = await probe.run()
+                guard !Task.isCancelled else { return }
+                guard count.take(succeeded: answer.isWell, after: age), let isWell = count.isWell
+                else { continue }
+                await self?.note(replica.task, isWell: isWell, output: answer.output)
+            }
+        }
+    }
+
+    private func note(_ task: TaskID, isWell: Bool, output: String) {
+        guard let resident = residents[task], case .running = resident.stage else { return }
+        resident.folder.isWell = isWell
+        tell(task, .health(isWell: isWell, output: output))
+    }
+}

@@ -1,0 +1,186 @@
+package import Basics
+import Glibc
+package import Replicas
+package import SwarmModel
+
+/// Runs replicas as processes of this machine.
+///
+/// Each has a shim, which outlives this program and keeps on record what becomes of the process.
+/// All that this program knows it has from those records, whether it has just started a replica or
+/// finds one of an earlier run.
+///
+/// What holds everywhere: nothing that a replica starts outlives it, also in other sessions; its
+/// secrets are in memory; its log is bounded. What depends on the machine: limits of processors,
+/// memory and processes need a cgroup of version 2 with these controllers (``heldLimits``), another
+/// user needs root, and files at their own paths need namespaces, without which the environment
+/// says where they are. What is not there: an image, a network of its own, capabilities, sysctls.
+package actor ProcessRuntime: ReplicaRuntime {
+    let settings: ProcessSettings
+    let groups: ControlGroups?
+    /// Where files are kept in memory; `nil` = nowhere.
+    let memory: String?
+    let signs: AsyncStream<LifeSign>.Continuation
+    let bell = LogBell()
+
+    var residents: [TaskID: Resident] = [:]
+    var book = AddressBook()
+    private var listener: AsyncStream<ReplicaReport>.Continuation?
+    /// Refusals that nobody has heard: they are on no record.
+    private var unheard: [ReplicaReport] = []
+
+    /// Finds what an earlier run has left.
+    ///
+    /// - Throws: a ``ReplicaRefusal`` if the folder cannot be had.
+    package init(_ settings: ProcessSettings) throws {
+        self.settings = settings
+        try Files.makeFolder(settings.folder + "/replicas")
+        chmod(settings.folder, 0o700)
+        // Tells what is this runtime's from others', where all share a place.
+        let name = "skep-" + String(Self.number(of: settings.folder), radix: 36)
+        let place = settings.memory ?? MemoryFolder.place
+        memory = try place.map { place throws(ReplicaRefusal) in
+            try MemoryFolder.shared(at: place, name: name)
+        }
+        let base = settings.cgroup ?? ControlGroups.base ?? ""
+        groups = base.isEmpty ? nil : ControlGroups(under: base, name: name)
+        let (stream, signs) = AsyncStream.makeStream(of: LifeSign.self)
+        self.signs = signs
+        for name in Files.names(in: settings.folder + "/replicas") {
+            let folder = ReplicaFolder(path: "\(settings.folder)/replicas/\(name)")
+            guard let task = TaskID(name), let home = folder.home else {
+                // It was never finished, or has been left by half.
+                Files.remove(folder.path)
+                continue
+            }
+            var resident = Resident(folder: folder, home: home)
+            resident.adopt(task, signs)
+            residents[task] = resident
+            book.note(home)
+        }
+        Task { [weak self] in
+            for await sign in stream { await self?.take(sign) }
+        }
+    }
+
+    /// The same for the same folder, in every process.
+    private static func number(of folder: String) -> UInt64 {
+        folder.utf8.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
+    }
+
+    /// What this machine holds replicas to, of `cpu`, `memory` and `pids`; `nil` without cgroups.
+    ///
+    /// Without them a process can survive in one case: it has wiped its environment, and somebody
+    /// kills the shim.
+    package var heldLimits: Set<String>? { groups?.controllers }
+
+    // MARK: - Goals
+
+    package func bring(_ replica: Replica, to goal: ReplicaGoal) async {
+        switch goal {
+        case .ready:
+            if residents[replica.task] == nil, make(replica) { tell(replica.task, .ready) }
+        case .running:
+            if residents[replica.task] == nil, !make(replica) { return }
+            start(replica)
+        case .stopped(let signal, let grace):
+            let number = SignalNames.number(signal) ?? UInt8(SIGTERM)
+            stop(replica.task, .init(signal: number, grace: grace))
+        }
+    }
+
+    package func remove(_ task: TaskID) async {
+        guard residents[task] != nil else { return }
+        stop(task, .init(signal: UInt8(SIGKILL), grace: .zero))
+        guard residents[task]?.isAtRest == true else {
+            await withCheckedContinuation { residents[task]?.leaving.append($0) }
+            return
+        }
+        forget(task)
+    }
+
+    package func known() async -> [TaskID] { residents.keys.sorted() }
+
+    package func leave() async {
+        for resident in residents.values {
+            resident.watch?.end()
+            resident.health?.cancel()
+        }
+        signs.finish()
+        listener?.finish()
+    }
+
+    package func removeEverything() async {
+        let tasks = residents.keys.sorted()
+        for task in tasks { stop(task, .init(signal: UInt8(SIGKILL), grace: .zero)) }
+        for task in tasks { await remove(task) }
+        await leave()
+        groups?.removeAll()
+        Files.remove(settings.folder)
+        if let memory { Files.remove(memory) }
+    }
+
+    // MARK: - Output
+
+    package func lines(
+        of task: TaskID,
+        follow: Bool,
+        tail: Int?
+    ) async -> AsyncStream<[ReplicaLine]> {
+        guard let folder = residents[task]?.folder else { return AsyncStream { $0.finish() } }
+        let changes = follow ? bell.changes(in: folder.path) : nil
+        let reader = ReplicaLogReader(folder.logPath, tail: tail, changes: changes)
+        return AsyncStream { await reader.next() }
+    }
+
+    // MARK: - Reports
+
+    package func reports() async -> AsyncStream<ReplicaReport> {
+        listener?.finish()
+        let (stream, sink) = AsyncStream.makeStream(of: ReplicaReport.self)
+        listener = sink
+        for task in residents.keys.sorted() {
+            for report in standing(of: task) { sink.yield(report) }
+        }
+        for report in unheard { sink.yield(report) }
+        unheard = []
+        return stream
+    }
+
+    func tell(_ task: TaskID, _ event: ReplicaReport.Event, at time: WallTime? = nil) {
+        let report = ReplicaReport(task: task, event: event, time: time ?? .now)
+        if let listener {
+            listener.yield(report)
+        } else if case .refused = event {
+            unheard.append(report)
+        }
+    }
+
+    private func standing(of task: TaskID) -> [ReplicaReport] {
+        guard let resident = residents[task] else { return [] }
+        let start = resident.folder.start.map { start in
+            ReplicaReport(task: task, event: resident.started(start, task), time: start.time)
+        }
+        switch resident.stage {
+        case .ready: return [ReplicaReport(task: task, event: .ready, time: .now)]
+        case .starting: return []
+        case .running:
+            let health = resident.folder.isWell.map {
+                ReplicaReport(task: task, event: .health(isWell: $0, output: ""), time: .now)
+            }
+            return [start, health].compactMap { $0 }
+        case .ended(let end):
+            let event = ReplicaReport.Event.ended(code: end.code, error: end.words)
+            return [start, ReplicaReport(task: task, event: event, time: end.time)].compactMap {
+                $0
+            }
+        }
+    }
+}
+
+extension WallTime {
+    static var now: WallTime {
+        var time = timespec()
+        clock_gettime(CLOCK_REALTIME, &time)
+        return WallTime(nanoseconds: Int64(time.tv_sec) * 1_000_000_000 + Int64(time.tv_nsec))
+    }
+}

@@ -1,0 +1,143 @@
+import Basics
+import Glibc
+import SwarmModel
+
+/// What is on record about one replica, by files that its shim and the runtime write.
+///
+/// Nothing secret is among them: no environment and no file of the service's.
+struct ReplicaFolder: Sendable {
+    let path: String
+
+    /// When a process has begun, and which it is.
+    struct Start: Equatable {
+        var pid: Int32
+        /// In the kernel's ticks: a process with this number and another start is somebody else's.
+        var ticks: UInt64
+        var time: WallTime
+        var boot: String
+    }
+
+    struct End: Equatable {
+        var code: Int32
+        var time: WallTime
+        var words: String
+    }
+
+    var logPath: String { path + "/log" }
+    private var claimPath: String { path + "/claim" }
+
+    /// Makes the folder with the pipes through which a runtime and a shim talk.
+    func make(_ home: ReplicaHome) throws(ReplicaRefusal) {
+        try Files.makeFolder(path)
+        for pipe in ["life", "orders"] where mkfifo("\(path)/\(pipe)", 0o600) != 0 {
+            guard errno == EEXIST else { throw .last("\(path)/\(pipe)") }
+        }
+        // The last, since a folder without it was never finished.
+        try Files.replace(path + "/home", with: home.text)
+    }
+
+    var home: ReplicaHome? { Files.read(path + "/home").flatMap(ReplicaHome.init(text:)) }
+
+    /// Whether a shim has taken the replica, alive or not.
+    var isClaimed: Bool { Files.exists(claimPath) }
+
+    /// Takes it, so that no shim will.
+    func claim() -> Bool { (try? Files.create(claimPath, [])) != nil }
+
+    var start: Start? {
+        guard let text = Files.read(path + "/started") else { return nil }
+        let words = text.split(whereSeparator: \.isWhitespace)
+        guard words.count == 4, let pid = Int32(words[0]), let ticks = UInt64(words[1]),
+            let time = Int64(words[2])
+        else { return nil }
+        let moment = WallTime(nanoseconds: time)
+        return Start(pid: pid, ticks: ticks, time: moment, boot: String(words[3]))
+    }
+
+    var end: End? {
+        guard let text = Files.read(path + "/ended") else { return nil }
+        let words = text.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
+        guard words.count == 3, let code = Int32(words[0]), let time = Int64(words[1])
+        else { return nil }
+        let error = words[2].hasSuffix("\n") ? words[2].dropLast() : words[2]
+        return End(code: code, time: WallTime(nanoseconds: time), words: String(error))
+    }
+
+    func record(_ end: End) throws(ReplicaRefusal) {
+        let text = "\(end.code) \(end.time.nanoseconds) \(end.words)\n"
+        try Files.replace(path + "/ended", with: text)
+    }
+
+    /// Writes a line of the runtime's own into the log, before there is a shim to do so.
+    func note(_ words: String) {
+        let file = open(logPath, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
+        guard file >= 0 else { return }
+        defer { close(file) }
+        let line = Array("\(WallTime.now.nanoseconds) e \(words)\n".utf8)
+        write(file, line, line.count)
+    }
+
+    /// How the last check went that changed anything; `nil` = none has.
+    var isWell: Bool? {
+        get { Files.read(path + "/health").map { $0 == "well\n" } }
+        nonmutating set {
+            guard let newValue else { return }
+            try? Files.replace(path + "/health", with: newValue ? "well\n" : "unwell\n")
+        }
+    }
+
+    /// Tells the shim to end its process.
+    func order(stopWith signal: UInt8, grace: Duration) {
+        // Who can read as well is not killed by a pipe that has lost its other reader.
+        let pipe = open(path + "/orders", O_RDWR | O_NONBLOCK | O_CLOEXEC)
+        guard pipe >= 0 else { return }
+        defer { close(pipe) }
+        let words = Array("stop \(signal) \(max(0, grace.nanoseconds / 1_000_000))\n".utf8)
+        write(pipe, words, words.count)
+    }
+}
+
+/// Where a replica is found as long as it is there.
+struct ReplicaHome: Equatable, Sendable {
+    var node: String
+    /// A loopback address of its own.
+    var address: String
+    /// For each port that it listens on the one that is its own on this machine.
+    var ports: [Port]
+
+    struct Port: Equatable, Sendable {
+        var port: UInt32
+        var localPort: UInt32
+    }
+
+    init(node: String, address: String, ports: [Port]) {
+        self.node = node
+        self.address = address
+        self.ports = ports
+    }
+
+    var text: String {
+        let lines = ports.map { "port \($0.port) \($0.localPort)" }
+        return (["node \(node)", "address \(address)"] + lines).map { $0 + "\n" }.joined()
+    }
+
+    init?(text: String) {
+        self.init(node: "", address: "", ports: [])
+        for line in text.split(separator: "\n") {
+            let words = line.split(separator: " ", maxSplits: 2).map(String.init)
+            switch words.first {
+            case "node": node = words.dropFirst().joined(separator: " ")
+            case "address" where words.count == 2: address = words[1]
+            case "port" where words.count == 3:
+                guard let port = UInt32(words[1]), let local = UInt32(words[2]) else { return nil }
+                ports.append(Port(port: port, localPort: local))
+            default: return nil
+            }
+        }
+        if address.isEmpty { return nil }
+    }
+
+    var endpoints: [ReplicaReport.Endpoint] {
+        ports.map { .init(port: $0.port, address: address, localPort: $0.localPort) }
+    }
+}

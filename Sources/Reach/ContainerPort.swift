@@ -1,0 +1,238 @@
+import EngineClient
+import FoundationEssentials
+import NIOCore
+import NIOPosix
+import SwarmModel
+
+/// A port of one container, and the way there.
+///
+/// Engines have no call for it, so something on the other side has to hand the bytes on: a program in the
+/// container, which also reaches what listens on its own loopback; else ssh to the container's address.
+/// Where the container runs on this machine and answers at that address, nobody else is needed.
+struct ContainerPort: Sendable {
+    /// What carries the bytes.
+    enum Way: Sendable {
+        case end(ContainerEnd)
+        case tunnel(SSHTunnel)
+        /// Simulated containers answer requests, and know no bytes; by the name of the replica.
+        case simulated(String)
+    }
+
+    /// To be asked for anew at each use, since idle ones are closed.
+    var engine: EngineConnection
+    let container: String
+    let port: Int
+    let way: Way
+    /// What that is called: `perl`, `ssh`.
+    let name: String
+    /// Whether anybody listens; `nil` where that cannot be seen.
+    let isListening: Bool?
+
+    /// Finds out which way there is.
+    ///
+    /// - Throws: what is missing.
+    static func find(
+        _ port: Int,
+        of container: String,
+        by engine: EngineConnection
+    ) async throws(EngineError) -> ContainerPort {
+        let answer = try await engine.send(EngineRequest(.get, "/containers/\(container)/json"))
+        guard let inspection = try? JSONValue(bytes: answer) else {
+            throw EngineError(status: 0, message: "the engine's answer cannot be read")
+        }
+        guard inspection["State"]?["Running"]?.flag == true else {
+            throw EngineError(status: 409, message: "its container does not run")
+        }
+        func found(_ way: Way, _ name: String, _ isListening: Bool? = nil) -> ContainerPort {
+            ContainerPort(
+                engine: engine,
+                container: container,
+                port: port,
+                way: way,
+                name: name,
+                isListening: isListening
+            )
+        }
+        if inspection["Driver"]?.text == "simulated" {
+            let name = inspection["Config"]?["Labels"]?["com.docker.swarm.task.name"]?.text ?? ""
+            let replica = name.split(separator: ".").dropLast().joined(separator: ".")
+            return found(.simulated(replica), "simulated")
+        }
+        let isHere = Self.isHere(container, inspection)
+        let address = try await Self.address(of: container, inspection, by: engine)
+        if isHere, let address, await LocalPort.answers(address, port) {
+            return found(.end(.address(address, port: port)), address, true)
+        }
+        let looked = try await engine.output(of: RelayProgram.search(port), in: container)
+        let words = looked.split(whereSeparator: \.isWhitespace).map(String.init)
+        if let program = words.lazy.compactMap({ RelayProgram(rawValue: $0) }).first {
+            let end = ContainerEnd.command(program.command(to: port), container: container)
+            return found(.end(end), program.name, words.contains("listening"))
+        }
+        if let address, let tunnel = SSHTunnel(by: engine, to: address, port: port) {
+            return found(.tunnel(tunnel), "ssh")
+        }
+        if isHere, let address {
+            return found(.end(.address(address, port: port)), address)
+        }
+        let programs = "socat, perl, python3, nc or bash"
+        throw EngineError(
+            status: 501,
+            message: "its image has no shell with one of \(programs), and \(engine.target.address) "
+                + "is not reached by ssh: reach the node by ssh://, or publish the port"
+        )
+    }
+
+    /// Where the container's machine reaches it.
+    ///
+    /// Tasks on overlay networks hang on `docker_gwbridge` as well, which only lists them itself.
+    private static func address(
+        of container: String,
+        _ inspection: JSONValue,
+        by engine: EngineConnection
+    ) async throws(EngineError) -> String? {
+        if inspection["HostConfig"]?["NetworkMode"]?.text == "host" { return "127.0.0.1" }
+        let networks = inspection["NetworkSettings"]?["Networks"]
+        if let own = plain(networks?["bridge"]?["IPAddress"]) { return own }
+        guard
+            let answer = try? await engine.send(
+                EngineRequest(.get, "/networks/docker_gwbridge")
+            ),
+            let bridge = try? JSONValue(bytes: answer)
+        else { return nil }
+        return plain(bridge["Containers"]?[container]?["IPv4Address"])
+    }
+
+    /// An address without the length of its prefix; `nil` for anything else.
+    private static func plain(_ value: JSONValue?) -> String? {
+        let text = value?.text?.prefix { $0 != "/" } ?? ""
+        let parts = text.split(separator: ".")
+        return parts.count == 4 && parts.allSatisfy { UInt8($0) != nil } ? String(text) : nil
+    }
+
+    /// Whether the container's process is one of this machine's, and its bridge one of its interfaces.
+    private static func isHere(_ container: String, _ inspection: JSONValue) -> Bool {
+        guard let process = inspection["State"]?["Pid"]?.integer, process > 0,
+            let groups = FileManager.default.contents(atPath: "/proc/\(process)/cgroup"),
+            String(decoding: groups, as: UTF8.self).contains(container)
+        else { return false }
+        return ["docker_gwbridge", "docker0"].contains {
+            FileManager.default.fileExists(atPath: "/sys/class/net/\($0)")
+        }
+    }
+}
+
+/// Ports that this machine reaches by itself.
+private enum LocalPort {
+    private static let patience = TimeAmount.milliseconds(500)
+
+    static func answers(_ address: String, _ port: Int) async -> Bool {
+        let bootstrap = ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .connectTimeout(patience)
+        guard let channel = try? await bootstrap.connect(host: address, port: port).get() else {
+            return false
+        }
+        try? await channel.close()
+        return true
+    }
+}
+
+/// A program that many images have and that connects its input and output with a port.
+///
+/// Those come first that hand on the end of one direction while the other goes on.
+enum RelayProgram: String, CaseIterable {
+    case socat, perl, python3, netcat = "nc-N", nc, bash
+
+    var name: String { self == .netcat ? "nc" : rawValue }
+
+    /// Says which of them a container has, and whether somebody listens on the port.
+    static func search(_ port: Int) -> [String] {
+        let digits = String(port, radix: 16, uppercase: true)
+        let hex = String(repeating: "0", count: 4 - digits.count) + digits
+        let script = """
+            for p in socat perl python3; do command -v $p >/dev/null 2>&1 && echo $p; done
+            if command -v nc >/dev/null 2>&1; then
+            nc -h 2>&1 | grep -q -- '-N.*EOF' && echo nc-N; echo nc; fi
+            command -v bash >/dev/null 2>&1 && echo bash
+            cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep -q ":\(hex) [0:]* 0A" && echo listening
+            true
+            """
+        return ["sh", "-c", script]
+    }
+
+    /// What is started in the container.
+    ///
+    /// Once a client has said all, the other side has an hour to do so, but with `nc`: nothing else
+    /// ends a command whose client has gone.
+    func command(to port: Int) -> [String] {
+        switch self {
+        case .socat: ["socat", "-t", "3600", "-", "TCP4:127.0.0.1:\(port)"]
+        case .perl: ["perl", "-e", Self.perlText, "\(port)"]
+        case .python3: ["python3", "-c", Self.pythonText, "\(port)"]
+        case .netcat: ["nc", "-N", "127.0.0.1", "\(port)"]
+        case .nc: ["nc", "127.0.0.1", "\(port)"]
+        case .bash: ["bash", "-c", Self.bashText, "bash", "\(port)"]
+        }
+    }
+
+    private static let perlText = #"""
+        use Socket;
+        socket(S, PF_INET, SOCK_STREAM, 0) or die "$!\n";
+        connect(S, sockaddr_in($ARGV[0], INADDR_LOOPBACK)) or die "$!\n";
+        sub carry {
+            my ($from, $to, $b, $n, $o) = @_;
+            while (sysread($from, $b, 65536)) {
+                for ($o = 0; $o < length $b; $o += $n) {
+                    $n = syswrite($to, $b, length($b) - $o, $o) or return;
+                }
+            }
+        }
+        my $me = $$;
+        my $p = fork;
+        if (!$p) {
+            carry(*STDIN, *S);
+            shutdown(S, 1);
+            sleep 3600;
+            kill 9, $me if getppid == $me;
+            exit;
+        }
+        carry(*S, *STDOUT);
+        kill 9, $p;
+        wait;
+        """#
+
+    private static let pythonText = #"""
+        os, socket, sys, threading, time = map(__import__, "os socket sys threading time".split())
+        try: s = socket.create_connection(("127.0.0.1", int(sys.argv[1])))
+        except OSError as e: sys.exit(e.strerror)
+        def send():
+            while True:
+                b = os.read(0, 65536)
+                if not b: break
+                s.sendall(b)
+            s.shutdown(socket.SHUT_WR)
+            time.sleep(3600)
+            os._exit(1)
+        threading.Thread(target=send, daemon=True).start()
+        while True:
+            b = s.recv(65536)
+            if not b: break
+            while b: b = b[os.write(1, b):]
+        os._exit(0)
+        """#
+
+    /// It cannot hand on the end of its input alone, so it ends a while after that.
+    private static let bashText = #"""
+        exec 3<>/dev/tcp/127.0.0.1/$1 4<&0 || exit 1
+        cat <&3 & r=$!
+        {
+            trap 'kill $(jobs -p); wait; exit' TERM
+            cat <&4 >&3 & wait $!
+            sleep 10 & wait $!
+            kill $r
+        } >/dev/null 2>&1 & w=$!
+        wait $r
+        kill $w 2>/dev/null
+        wait
+        """#
+}

@@ -1,0 +1,55 @@
+/// Lets so many begin at a time; who takes long gives its place to the next.
+///
+/// Beginning costs both machines something, waiting costs nobody anything. Who came last goes first: it is
+/// what is on the screen now.
+actor OpeningTurns {
+    private var free: Int
+    private let patience: Duration
+    private var next = 0
+    private var waiting: [(number: Int, go: CheckedContinuation<Bool, Never>)] = []
+    private var holders: Set<Int> = []
+
+    init(atOnce count: Int, patience: Duration = .milliseconds(500)) {
+        free = count
+        self.patience = patience
+    }
+
+    /// Does something when its turn has come; `nil` when nobody wants it any more by then.
+    func take<Value: Sendable>(_ body: @Sendable () async -> Value) async -> Value? {
+        next += 1
+        let number = next
+        guard await turn(of: number) else { return nil }
+        holders.insert(number)
+        let timer = Task { [patience] in
+            guard (try? await Task.sleep(for: patience)) != nil else { return }
+            give(back: number)
+        }
+        let value = await body()
+        timer.cancel()
+        give(back: number)
+        return value
+    }
+
+    private func turn(of number: Int) async -> Bool {
+        if Task.isCancelled { return false }
+        if free > 0 {
+            free -= 1
+            return true
+        }
+        return await withTaskCancellationHandler {
+            await withCheckedContinuation { waiting.append((number, $0)) }
+        } onCancel: {
+            Task { await leave(number) }
+        }
+    }
+
+    private func leave(_ number: Int) {
+        guard let index = waiting.firstIndex(where: { $0.number == number }) else { return }
+        waiting.remove(at: index).go.resume(returning: false)
+    }
+
+    private func give(back number: Int) {
+        guard holders.remove(number) != nil else { return }
+        if let last = waiting.popLast() { last.go.resume(returning: true) } else { free += 1 }
+    }
+}

@@ -1,0 +1,95 @@
+import EngineClient
+import FoundationEssentials
+
+#if canImport(Glibc)
+import Glibc
+#elseif canImport(Musl)
+import Musl
+#else
+import Darwin
+#endif
+
+/// The hosts that a user's `ssh` settings name.
+struct SSHNames {
+    /// Names without patterns.
+    private(set) var hosts: Set<String> = []
+
+    /// The settings that `ssh` itself reads, whatever `HOME` says.
+    static let usualFile = home + "/.ssh/config"
+
+    private static let home = getpwuid(getuid()).map { String(cString: $0.pointee.pw_dir) } ?? ""
+    private static let deepest = 4
+
+    init(file: String = usualFile) { read(file, depth: 0) }
+
+    private mutating func read(_ path: String, depth: Int) {
+        guard depth < Self.deepest, let data = FileManager.default.contents(atPath: path) else {
+            return
+        }
+        for line in String(decoding: data, as: UTF8.self).split(whereSeparator: \.isNewline) {
+            let words = line.split { $0 == " " || $0 == "\t" || $0 == "=" }
+                .map { $0.filter { $0 != "\"" } }
+            switch words.first?.lowercased() {
+            case "host":
+                for name in words.dropFirst() where !name.contains(where: { "*?!".contains($0) }) {
+                    hosts.insert(name)
+                }
+            case "include":
+                for pattern in words.dropFirst() {
+                    for file in Self.files(pattern, beside: path) { read(file, depth: depth + 1) }
+                }
+            default: break
+            }
+        }
+    }
+
+    /// The files of an `Include`, which begins in the folder of the settings.
+    private static func files(_ pattern: String, beside path: String) -> [String] {
+        var pattern = pattern
+        if pattern.hasPrefix("~/") { pattern = home + pattern.dropFirst() }
+        if !pattern.hasPrefix("/") {
+            let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
+            pattern = folder + pattern
+        }
+        var found = glob_t()
+        defer { globfree(&found) }
+        guard glob(pattern, 0, nil, &found) == 0 else { return [] }
+        return (0..<Int(found.gl_pathc)).compactMap { index in
+            found.gl_pathv[index].map { String(cString: $0) }
+        }
+    }
+}
+
+/// The addresses of the machine that skep runs on.
+enum OwnAddresses {
+    static func contain(_ address: String) -> Bool {
+        var first: UnsafeMutablePointer<ifaddrs>?
+        guard getifaddrs(&first) == 0 else { return false }
+        defer { freeifaddrs(first) }
+        var next = first
+        while let entry = next {
+            if entry.pointee.ifa_addr.flatMap(text) == address { return true }
+            next = entry.pointee.ifa_next
+        }
+        return false
+    }
+
+    private static func text(_ address: UnsafeMutablePointer<sockaddr>) -> String? {
+        let length: Int
+        switch Int32(address.pointee.sa_family) {
+        case AF_INET: length = MemoryLayout<sockaddr_in>.size
+        case AF_INET6: length = MemoryLayout<sockaddr_in6>.size
+        default: return nil
+        }
+        var name = [CChar](repeating: 0, count: Int(NI_MAXHOST))
+        let end = socklen_t(name.count)
+        guard getnameinfo(address, socklen_t(length), &name, end, nil, 0, NI_NUMERICHOST) == 0
+        else {
+            return nil
+        }
+        return String(
+            decoding: name.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) },
+            as: UTF8.self
+        )
+    }
+}

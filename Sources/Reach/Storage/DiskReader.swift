@@ -1,0 +1,120 @@
+import Basics
+import ClusterSession
+import Console
+import EngineClient
+import Glibc
+import SwarmModel
+
+/// Finds out how full the disk is that an engine keeps its things on.
+///
+/// The Engine API has no word for it. Some storage drivers tell (`docker info`); of an engine on this
+/// machine the system does; else a running container is asked, since its root lies on the same disk.
+struct DiskReader {
+    /// So many containers are tried: not every image has a `df`.
+    private static let attempts = 3
+    private static let patience = Duration.seconds(3)
+
+    let engine: EngineConnection
+
+    func space(_ holdings: NodeHoldings, runsCommands: Bool) async -> DiskSpace? {
+        guard let answer = try? await engine.send(EngineRequest(.get, "/info")),
+            let info = try? JSONValue(bytes: answer)
+        else { return nil }
+        if let space = DiskSpace(driverStatus: info["DriverStatus"]) ?? local(info) { return space }
+        guard runsCommands else { return nil }
+        var tried: Set<String> = []
+        for container in holdings.containers where container.state == "running" {
+            guard tried.count < Self.attempts, !Task.isCancelled else { break }
+            guard tried.insert(container.image).inserted else { continue }
+            if let space = await askContainer(container.id) { return space }
+        }
+        return nil
+    }
+
+    /// The folder of an engine whose machine is this one.
+    private func local(_ info: JSONValue) -> DiskSpace? {
+        guard case .socket = engine.target.address, let folder = info["DockerRootDir"]?.text else {
+            return nil
+        }
+        var name = [CChar](repeating: 0, count: 256)
+        guard gethostname(&name, name.count - 1) == 0 else { return nil }
+        let host = name.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }
+        guard info["Name"]?.text == String(decoding: host, as: UTF8.self) else { return nil }
+        var disk = statvfs()
+        guard statvfs(folder, &disk) == 0 else { return nil }
+        return DiskSpace(disk)
+    }
+
+    private func askContainer(_ id: String) async -> DiskSpace? {
+        let size = TerminalExtent(columns: 200, rows: 24)
+        let terminal = try? await engine.openTerminal(
+            in: id,
+            command: ["df", "-Pk", "/"],
+            size: size
+        )
+        guard let terminal else { return nil }
+        let clock = Task {
+            try await Task.sleep(for: Self.patience)
+            await terminal.close()
+        }
+        var output: [UInt8] = []
+        for await piece in terminal.output where output.count < 1 << 16 { output += piece }
+        clock.cancel()
+        await terminal.close()
+        return DiskSpace(df: String(decoding: output, as: UTF8.self))
+    }
+}
+
+extension DiskSpace {
+    /// `nil` for a file system that has no end, or says so: some in user space do.
+    init?(_ disk: statvfs) {
+        func bytes(_ blocks: some BinaryInteger) -> Int64? {
+            let (bytes, isTooMuch) = UInt64(blocks)
+                .multipliedReportingOverflow(by: UInt64(disk.f_frsize))
+            return isTooMuch || bytes > UInt64(Self.most) ? nil : Int64(bytes)
+        }
+        guard let total = bytes(disk.f_blocks), let free = bytes(disk.f_bavail) else { return nil }
+        self.init(total: total, free: free)
+    }
+
+    /// More than any disk has, and little enough for the sum of all nodes that a screen asks.
+    static let most: Int64 = 1 << 55
+
+    /// Reads what `docker info` says of a storage driver.
+    ///
+    /// - Source: moby `daemon/graphdriver/devmapper` and `zfs`: `Status`.
+    init?(driverStatus rows: JSONValue?) {
+        var facts: [String: String] = [:]
+        for row in rows?.elements ?? [] where row.elements.count == 2 {
+            facts[row.elements[0].text ?? ""] = row.elements[1].text
+        }
+        func size(_ name: String) -> Int64? { facts[name].flatMap { Self.bytes($0) } }
+        if let total = size("Data Space Total"), let free = size("Data Space Available") {
+            self.init(total: total, free: free)
+        } else if let free = size("Space Available"), let used = size("Space Used By Parent") {
+            self.init(total: free + used, free: free)
+        } else {
+            return nil
+        }
+    }
+
+    /// `107.4 GB` as docker writes it, or a plain number.
+    private static func bytes(_ text: String) -> Int64? {
+        let digits = text.prefix { $0.isNumber || $0 == "." }
+        let units = ["": 1.0, "b": 1, "kb": 1e3, "mb": 1e6, "gb": 1e9, "tb": 1e12, "pb": 1e15]
+        let unit = text.dropFirst(digits.count).filter { $0 != " " }.lowercased()
+        guard let number = Double(digits), let factor = units[unit], number * factor <= Double(most)
+        else { return nil }
+        return Int64(exactly: (number * factor).rounded())
+    }
+
+    /// Reads `df -Pk /`: the last three numbers before the root's line ends are what counts.
+    init?(df text: String) {
+        let lines = text.split(whereSeparator: \.isNewline).map { $0.split(separator: " ") }
+        guard let line = lines.last(where: { $0.count >= 6 && $0.last == "/" }),
+            let total = Int64(line[line.count - 5]), let free = Int64(line[line.count - 3]),
+            total > 0, free >= 0, total <= Self.most >> 10, free <= total
+        else { return nil }
+        self.init(total: total << 10, free: free << 10)
+    }
+}

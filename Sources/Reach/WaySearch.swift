@@ -1,0 +1,163 @@
+import Console
+import EngineClient
+import SwarmModel
+import Synchronization
+
+/// Tries the ways to a node's engine until one leads there.
+///
+/// The next way is begun when the one before it has failed, or is silent for a moment: what is behind a
+/// firewall costs no more than that.
+struct WaySearch: Sendable {
+    let node: Node
+    /// After so long nobody is waited for any more.
+    var patience = Duration.seconds(5)
+    var moment = Duration.seconds(1)
+    /// Who is still busy with ways that nobody needs any more.
+    var leftovers = Leftovers()
+
+    private enum News: Sendable {
+        case reached(Int, EngineConnection)
+        case failed(Int, FailedWay)
+        case silent(Int)
+        case late
+    }
+
+    func first(of ways: [EngineTarget]) async -> Result<NodeLink, UnreachedNode> {
+        let (news, post) = AsyncStream.makeStream(of: News.self)
+        var timers = [timer(patience, .late, post)]
+        defer { for timer in timers { timer.cancel() } }
+        var attempts: [Task<Void, Never>] = []
+        var failures: [Int: FailedWay] = [:]
+        func tryNext() {
+            let index = attempts.count
+            guard index < ways.count else { return }
+            attempts.append(attempt(index, ways[index], post))
+            timers.append(timer(moment, .silent(index), post))
+        }
+        tryNext()
+        search: for await event in news {
+            switch event {
+            case .reached(let index, let connection):
+                end(news, post, attempts)
+                let tried = (0..<index).compactMap { failures[$0] }
+                return .success(NodeLink(connection: connection, tried: tried))
+            case .failed(let index, let failure):
+                failures[index] = failure
+                if index == attempts.count - 1 { tryNext() }
+                if failures.count == ways.count { break search }
+            case .silent(let index): if index == attempts.count - 1 { tryNext() }
+            case .late: break search
+            }
+        }
+        end(news, post, attempts)
+        let told = attempts.indices.map { index in
+            failures[index]
+                ?? FailedWay(
+                    .unreachable("", "no answer within \(patience.components.seconds) s"),
+                    on: ways[index]
+                )
+        }
+        return .failure(UnreachedNode(told))
+    }
+
+    /// Calls all attempts off; whoever has succeeded meanwhile is not needed.
+    private func end(
+        _ news: AsyncStream<News>,
+        _ post: AsyncStream<News>.Continuation,
+        _ attempts: [Task<Void, Never>]
+    ) {
+        post.finish()
+        for attempt in attempts { attempt.cancel() }
+        Task {
+            for await case .reached(_, let connection) in news { await connection.close() }
+        }
+    }
+
+    private func timer(
+        _ time: Duration,
+        _ news: News,
+        _ post: AsyncStream<News>.Continuation
+    ) -> Task<Void, Never> {
+        Task {
+            guard (try? await Task.sleep(for: time)) != nil else { return }
+            post.yield(news)
+        }
+    }
+
+    private func attempt(
+        _ index: Int,
+        _ target: EngineTarget,
+        _ post: AsyncStream<News>.Continuation
+    ) -> Task<Void, Never> {
+        leftovers.task(isAwaited: target.address.kind == .ssh) {
+            do throws(FailedWay) {
+                let connection = try await open(target)
+                // Another way was faster.
+                if case .terminated = post.yield(.reached(index, connection)) {
+                    await connection.close()
+                }
+            } catch {
+                post.yield(.failed(index, error))
+            }
+        }
+    }
+
+    /// A connection to the engine of this very node.
+    private func open(_ target: EngineTarget) async throws(FailedWay) -> EngineConnection {
+        let connection: EngineConnection
+        do throws(AttachFailure) {
+            connection = try await EngineConnection.open(target, isQuick: true)
+        } catch {
+            throw FailedWay(error, on: target)
+        }
+        let reason: String
+        do throws(EngineError) {
+            let found = try await EngineFacts(of: connection).node
+            // A simulated machine was asked for by its name; a real one has to be in the swarm.
+            if found == node.id || found == nil && target.machine != nil { return connection }
+            let isOther = found != nil
+            reason = isOther ? "another node answers there" : "its engine is locked or in no swarm"
+        } catch {
+            await connection.close()
+            throw FailedWay(address: "\(target.address)", reason: error.message)
+        }
+        await connection.close()
+        throw FailedWay(
+            address: "\(target.address)",
+            reason: reason,
+            help: "name the address of \(node.displayName): nodes: in config.yml"
+        )
+    }
+}
+
+/// What is under way; attempts by `ssh` and forwarded ports have files to take away before
+/// the program ends.
+final class Leftovers: Sendable {
+    private let tasks = Mutex<[Int: Task<Void, Never>]>([:])
+    private let last = Mutex(0)
+
+    func task(
+        isAwaited: Bool,
+        _ body: @escaping @Sendable () async -> Void
+    ) -> Task<Void, Never> {
+        let number = last.withLock { last in
+            last += 1
+            return last
+        }
+        return tasks.withLock { tasks in
+            let task = Task {
+                await body()
+                _ = self.tasks.withLock { $0.removeValue(forKey: number) }
+            }
+            if isAwaited { tasks[number] = task }
+            return task
+        }
+    }
+
+    /// Calls all off, and waits until nothing is left of them.
+    func end() async {
+        let rest = tasks.withLock { Array($0.values) }
+        for task in rest { task.cancel() }
+        for task in rest { await task.value }
+    }
+}

@@ -1,0 +1,84 @@
+import Agents
+import Basics
+import ContainerShell
+import SwarmModel
+import SwarmStore
+
+// What commands in containers ask of the cluster, answered as it stands at that moment.
+extension World {
+    /// How often commands may ask in one moment before the rest has to wait for the next one.
+    private static let roundsMaximum = 16
+
+    mutating func answerCommands() {
+        for _ in 0..<Self.roundsMaximum {
+            let questions = agents.takeQuestions()
+            if questions.isEmpty { return }
+            // Looked for once for all echoes of a moment.
+            var owners: [String: Bool] = [:]
+            for question in questions {
+                let output = answer(question, &owners)
+                agents.answer(question, with: output, now: now)
+            }
+        }
+    }
+
+    private mutating func answer(
+        _ question: Agents.CommandQuestion,
+        _ owners: inout [String: Bool]
+    ) -> ShellOutput {
+        do throws(EngineError) {
+            switch question.question {
+            case .lookUp(let name):
+                let answer = try answer(to: NameQuery(name, from: question.task))
+                return ShellAnswers.lookUp(name, answer)
+            case .address(let host):
+                let answer = try answer(to: NameQuery(host, from: question.task))
+                return ShellAnswers.address(host, answer)
+            case .echo(let address):
+                let isThere =
+                    OutsideWorld.has(address)
+                    ? true : owners[address] ?? store.hasOwner(ofAddress: address)
+                owners[address] = isThere
+                return ShellOutput(code: isThere ? 0 : 1)
+            case .fetch(let fetch): return try page(fetch, for: question.task)
+            case .secret(let id):
+                // A cluster's own time line holds secrets sealed; whoever runs `docker exec` sees them.
+                let isThere = store.secret(id) != nil
+                return isThere
+                    ? .out("(simulated) sealed\n") : .error("cat: the secret is gone\n", code: 1)
+            case .signalFirst: return ShellOutput()
+            }
+        } catch {
+            return .error(error.message + "\n", code: 1)
+        }
+    }
+
+    private mutating func page(
+        _ fetch: ShellFetch,
+        for task: TaskID
+    ) throws(EngineError) -> ShellOutput {
+        let target = store.requestTarget(host: fetch.host, port: fetch.port, from: task)
+        guard let report = try request(target, count: 1).requests else {
+            return ShellOutput(code: 1)
+        }
+        if case .unknownName = report.failure, let page = OutsideWorld.page(fetch) { return page }
+        let image = report.traces.first.flatMap { store.task($0.task)?.image } ?? ""
+        let path = fetch.path.prefix { $0 != "?" }
+        let answer = agents.catalog.profile(of: image)?.answers.first { $0.path == path }
+        return ShellAnswers.fetch(fetch, report, body: answer?.body.source)
+    }
+
+    /// Takes over what a command that was run in a container did to its files.
+    mutating func changeFiles(
+        of task: TaskID,
+        _ changes: [UInt8]
+    ) throws(EngineError) -> CommandOutcome {
+        guard let edits = try? BinaryCoder.decode(FileTree.Edits.self, from: changes) else {
+            throw EngineError(status: 400, message: "the changes of the files cannot be read")
+        }
+        guard agents.changeFiles(of: task, edits) else {
+            throw EngineError(status: 404, message: "No such container: \(task)")
+        }
+        return CommandOutcome()
+    }
+}

@@ -1,0 +1,77 @@
+import Console
+import EngineClient
+import Synchronization
+
+/// Commands in containers that their user has left running.
+final class LeftShells: Sendable {
+    struct Entry: Sendable {
+        let shell: LeftShell
+        let terminal: KeptTerminal
+    }
+
+    private struct State {
+        var entries: [Entry] = []
+        var last = 0
+    }
+
+    private let state = Mutex(State())
+    private let feed: AsyncStream<NodeReply>.Continuation
+    /// All of them, each time that one comes or goes.
+    let changes: AsyncStream<NodeReply>
+
+    init() { (changes, feed) = AsyncStream.makeStream(of: NodeReply.self) }
+
+    /// A number that no other command has.
+    func number() -> Int {
+        state.withLock { state in
+            state.last += 1
+            return state.last
+        }
+    }
+
+    func keep(_ entry: Entry) {
+        change { $0.append(entry) }
+        // It may have ended just then.
+        if entry.terminal.hasEnded { forget(entry.shell.number) }
+    }
+
+    /// A command has ended, left or not.
+    func forget(_ number: Int) {
+        change(isEnd: true) { $0.removeAll { $0.shell.number == number } }
+    }
+
+    /// Hands one out, which is left no more.
+    func take(where isMeant: (LeftShell) -> Bool) -> Entry? {
+        change { entries in
+            entries.firstIndex { isMeant($0.shell) }.map { entries.remove(at: $0) }
+        }
+    }
+
+    /// Tells shells that nobody types any more, and closes all.
+    func close() async {
+        let entries = change { entries in
+            defer { entries = [] }
+            return entries
+        }
+        feed.finish()
+        for entry in entries {
+            await entry.terminal.terminal.type([4])
+            await entry.terminal.terminal.close()
+        }
+    }
+
+    @discardableResult
+    private func change<Value: Sendable>(
+        isEnd: Bool = false,
+        _ body: (inout [Entry]) -> Value
+    ) -> Value {
+        state.withLock { state in
+            let before = state.entries.map(\.shell)
+            let value = body(&state.entries)
+            let now = state.entries.map(\.shell)
+            let gone = before.first { !now.contains($0) }
+            if now != before { feed.yield(.shells(now, ended: isEnd ? gone : nil)) }
+            return value
+        }
+    }
+}

@@ -1,0 +1,97 @@
+import Basics
+import Classroom
+import Cells
+import Console
+import ConsoleLoop
+import Curses
+import EngineClient
+import EngineServer
+import Localization
+
+// The trainer's side of a class.
+extension ConsoleRun {
+    /// Shows how far the learners are, until the trainer leaves.
+    func watch(_ folder: ClassFolder) async throws {
+        do {
+            try folder.open()
+        } catch {
+            throw Failure("\(folder.path) cannot be made: \(error)")
+        }
+        var board = ClassBoard()
+        let gate = ClassGate(folder: folder)
+        if let listen = options.serving.listen {
+            let address = try ServeAddress.parse(listen, isSecured: true)
+            do {
+                board.invitation = try await gate.start(at: address).line
+            } catch {
+                throw Failure(error)
+            }
+        }
+        do {
+            while let learner = try await choice(on: &board, of: folder) {
+                var run = self
+                run.options.view.isReadOnly = true
+                do {
+                    let session = try await EngineChoice(folder.socket(of: learner)).attach()
+                    try await run.open([session])
+                } catch {
+                    board.notice = "\(learner.name): \(error)"
+                }
+            }
+        } catch {
+            await gate.stop()
+            throw error
+        }
+        await gate.stop()
+    }
+
+    /// Shows the board until a learner's cluster is wanted; `nil` = the trainer leaves.
+    private func choice(
+        on board: inout ClassBoard,
+        of folder: ClassFolder
+    ) async throws -> ClassBoard.Learner? {
+        let screen = try openScreen(theme: try loadTheme(for: "class"))
+        defer { screen.close() }
+        // Learners come and go as files do.
+        let (events, sink) = AsyncStream.makeStream(of: InputEvent?.self)
+        let keys = Task { for await event in screen.events { sink.yield(event) } }
+        let clock = Task {
+            while (try? await Task.sleep(for: .seconds(1))) != nil { sink.yield(nil) }
+        }
+        defer {
+            keys.cancel()
+            clock.cancel()
+        }
+        board.learners = folder.learners()
+        show(board, on: screen)
+        for await event in events {
+            switch event {
+            case .key(let key)?:
+                switch board.press(key) {
+                case .open(let learner)?: return learner
+                case .quit?: return nil
+                case .sendEverybody(let learner)?:
+                    do {
+                        try folder.send(everybodyTo: learner)
+                        board.notice =
+                            "everybody goes to step \(learner.step + 1) of \(learner.lesson)"
+                    } catch {
+                        board.notice = "\(error)"
+                    }
+                case nil: break
+                }
+            case .endOfInput?: return nil
+            default: break
+            }
+            board.learners = folder.learners()
+            show(board, on: screen)
+        }
+        return nil
+    }
+
+    private func show(_ board: ClassBoard, on screen: CursesScreen) {
+        Wording.$language.withValue(language) {
+            screen.show(board.view(size: screen.size, at: .current))
+        }
+    }
+}

@@ -1,0 +1,76 @@
+import Basics
+import Cells
+import Console
+import ConsoleLoop
+import FoundationEssentials
+import Hosting
+import Lessons
+import Localization
+
+/// A lesson as a page for a handout: its texts, and the screens as text.
+struct LessonPage {
+    private let lesson: Lesson
+    private let language: Language
+    private static let size = Size(columns: 100, rows: 24)
+
+    init(_ lesson: Lesson, language: Language) {
+        self.lesson = lesson
+        self.language = language
+    }
+
+    /// The whole page, in Markdown.
+    ///
+    /// - Throws: why the lesson's cluster cannot be made.
+    func text() async throws -> String {
+        let folder =
+            FileManager.default.temporaryDirectory.path + "/skep-lesson-\(UUID().uuidString)"
+        defer { try? FileManager.default.removeItem(atPath: folder) }
+        let stage = try await LessonStage.open(lesson, folder: folder, isUnseen: true)
+        var text = "# \(words(lesson.title))\n\n\(words(lesson.about))\n\n"
+        text += await screen(of: stage)
+        for (number, step) in lesson.steps.enumerated() {
+            text += "## \(number + 1)\n\n\(words(step.text))\n\n"
+            for line in step.solution.docker {
+                if case .shell(let line) = line { text += "    \(line)\n" }
+            }
+            try await stage.run(step.solution.docker)
+            await stage.host.skip(.seconds(20))
+            text += "\n" + (await screen(of: stage)) + "\(words(step.explanation))\n\n"
+        }
+        if let question = lesson.question {
+            text += "## ?\n\n\(words(question.text))\n\n"
+            for (number, answer) in question.answers.enumerated() {
+                text += "\(number + 1). \(words(answer.text))\n"
+            }
+        }
+        await stage.session.close()
+        return text
+    }
+
+    private func words(_ text: LessonText) -> String {
+        let words = text.text(in: language.rawValue)
+        // Lessons come from other people, and the page is printed on a terminal.
+        return words.reversed().drop { $0.isWhitespace }.reversed().split(
+            omittingEmptySubsequences: false,
+            whereSeparator: \.isNewline
+        ).map { SafeText(sanitizing: String($0)).string }.joined(separator: "\n")
+    }
+
+    /// The deck as it is now, indented as a block of text.
+    private func screen(of stage: LessonStage) async -> String {
+        let environment = SystemEnvironment(session: stage.session, screen: nil, theme: "")
+        var settings = ConsoleSettings()
+        settings.language = language
+        var console = UnseenConsole(
+            session: stage.session,
+            environment: environment,
+            settings: settings,
+            size: Self.size
+        )
+        await console.pass()
+        await console.pass()
+        let rows = console.picture.text.split(separator: "\n", omittingEmptySubsequences: false)
+        await console.end()
+        return rows.map { "    \($0)\n" }.joined() + "\n"
+    }
+}

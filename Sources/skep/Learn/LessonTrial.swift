@@ -1,0 +1,176 @@
+import Basics
+import Cells
+import ClusterSession
+import Console
+import ConsoleLoop
+import FoundationEssentials
+import Hosting
+import LessonFile
+import Lessons
+
+/// Goes through a lesson as learners would: each solution by docker lines and by keys, and each wrong turn.
+struct LessonTrial {
+    /// How long, in time of the cluster, a goal may take to be reached.
+    private static let patience = Duration.seconds(600)
+
+    let lesson: Lesson
+    /// What learners have been told before.
+    let earlier: [Lesson]
+    private let stage: LessonStage
+    private var console: UnseenConsole
+    private(set) var problems: [String] = []
+
+    /// - Throws: why the cluster that it begins with cannot be made.
+    init(_ lesson: Lesson, after earlier: [Lesson]) async throws {
+        self.lesson = lesson
+        self.earlier = earlier
+        let folder =
+            FileManager.default.temporaryDirectory.path + "/skep-lesson-\(UUID().uuidString)"
+        do {
+            stage = try await LessonStage.open(lesson, folder: folder, isUnseen: true)
+        } catch {
+            try? FileManager.default.removeItem(atPath: folder)
+            throw error
+        }
+        let environment = SystemEnvironment(
+            session: stage.session,
+            screen: nil,
+            theme: "",
+            stage: stage
+        )
+        _ = environment.changeFolder(to: folder)
+        console = UnseenConsole(session: stage.session, environment: environment)
+        await console.pass()
+    }
+
+    mutating func run() async {
+        await console.send(.lesson(.begin(lesson, step: 0)))
+        for (index, step) in lesson.steps.enumerated() {
+            await tryOut(step)
+            await console.press(.function(4))
+            await passUntil { !$0.isLessonAtWork }
+            if index + 1 < lesson.steps.count, console.model.lessonStanding == .none { break }
+        }
+        await answerQuestion()
+        await console.end()
+        await stage.session.close()
+        try? FileManager.default.removeItem(atPath: stage.folder)
+    }
+
+    private mutating func tryOut(_ step: LessonStep) async {
+        func complain(_ words: String) { problems.append("\(step.name): \(words)") }
+        if console.model.lessonStanding == .reached {
+            complain("the goal holds before anything is done")
+            return
+        }
+        for (number, turn) in step.wrongTurns.enumerated() {
+            await take(turn, number: number, of: step)
+            await startAgain()
+        }
+        // By docker's lines.
+        do {
+            try await stage.run(step.solution.docker)
+        } catch {
+            complain("the docker lines of the solution fail: \(error)")
+        }
+        await passUntil { $0.lessonStanding == .reached }
+        if console.model.lessonStanding != .reached {
+            complain("the docker lines of the solution do not reach the goal: \(missing)")
+        }
+        await startAgain()
+        // By keys, as the console shows them.
+        let known = console.model.lessonWords.count
+        await console.press(.function(2), .character("s"))
+        await passUntil { !$0.isLessonAtWork }
+        await passUntil { $0.lessonStanding == .reached }
+        if console.model.lessonStanding != .reached {
+            complain("the keys of the solution do not reach the goal: \(missing)")
+        }
+        for word in untaught(console.model.lessonWords.dropFirst(known), until: step) {
+            complain("the keys use `\(word)`, which no text has told in backquotes before")
+        }
+    }
+
+    private mutating func take(_ turn: WrongTurn, number: Int, of step: LessonStep) async {
+        let name = "\(step.name): wrong turn \(number + 1)"
+        // A wrong turn may well end in a refusal.
+        var trouble = ""
+        do {
+            try await stage.run(turn.lines)
+        } catch {
+            trouble = ", which ends with: \(error)"
+            await console.send(.lesson(.refused("\(error)")))
+        }
+        await passUntil(.seconds(60)) {
+            $0.lessonWrongTurn == number || $0.lessonStanding == .reached
+        }
+        if console.model.lessonStanding == .reached {
+            problems.append("\(name) reaches the goal")
+        } else if console.model.lessonWrongTurn != number {
+            problems.append("\(name) is not recognized after what `try` does\(trouble)")
+        }
+    }
+
+    private mutating func answerQuestion() async {
+        guard let question = lesson.question else { return }
+        guard console.model.lessonStanding == .question else {
+            return problems.append("the closing question does not come")
+        }
+        let right = question.answers.firstIndex(where: \.isRight) ?? 0
+        await console.press(.character(Character("\(right + 1)")))
+        await passUntil { !$0.isLessonAtWork && $0.lessonVerdict.holds }
+        if !console.model.lessonVerdict.holds {
+            problems.append("the outcome of the closing question does not come about: \(missing)")
+        }
+    }
+
+    private var missing: String {
+        console.model.lessonVerdict.findings.filter { !$0.holds }.map(\.english)
+            .joined(separator: ", ")
+    }
+
+    /// Keys and commands that the learner was not told of, in some language.
+    private func untaught(_ words: ArraySlice<String>, until last: LessonStep) -> [String] {
+        guard lesson.kind == .course else { return [] }
+        var missing: [String] = []
+        for language in lesson.languages.isEmpty ? ["en"] : lesson.languages {
+            var taught = TaughtWords(before: lesson, after: earlier, in: language)
+            for step in lesson.steps {
+                taught.learn(step.text, in: language)
+                if step.name == last.name { break }
+                taught.learn(solutionOf: step, in: language)
+            }
+            for word in words where !missing.contains(word) {
+                if word.hasPrefix(":docker") {
+                    if let part = taught.missing(in: String(word.dropFirst())) {
+                        missing.append(part)
+                    }
+                } else if !taught.covers(String(word.prefix { $0 != " " })) {
+                    missing.append(word)
+                }
+            }
+        }
+        return missing
+    }
+
+    private mutating func startAgain() async {
+        await console.press(.function(2), .character("a"))
+        await passUntil { !$0.isLessonAtWork }
+    }
+
+    /// Lets time pass here and in the cluster, until something holds.
+    private mutating func passUntil(
+        _ limit: Duration = patience,
+        _ holds: (ConsoleModel) -> Bool
+    ) async {
+        var passed = Duration.zero
+        while !holds(console.model), passed < limit {
+            // What was asked for is answered in time of this machine.
+            if console.model.isLessonAtWork { try? await Task.sleep(for: .milliseconds(1)) }
+            let step: Duration = console.model.isLessonAtWork ? .milliseconds(100) : .seconds(1)
+            await stage.host.skip(step)
+            await console.pass(step)
+            passed += step
+        }
+    }
+}

@@ -1,0 +1,66 @@
+import Basics
+import ClusterSession
+import Console
+import ConsoleLoop
+import Curses
+import EngineServer
+import Hosting
+
+extension ConsoleRun {
+    /// Opens the console on a cluster whose replicas run for real.
+    func open(_ local: LocalCluster, nodes: Int) async throws {
+        if options.view.isPlain { return try await tell(local, nodes: nodes) }
+        let theme = try loadTheme(for: LocalCluster.name)
+        // First, so that nothing is started for a terminal that cannot show it.
+        let screen = try openScreen(theme: theme)
+        do {
+            let opened = try await local.open(options.cluster, nodes: nodes)
+            let session = HostSession(opened.host)
+            let serving = try await serve(session)
+            var start = await start(
+                session,
+                on: screen,
+                notes: opened.host.notes + (serving?.notes ?? [])
+            ) {
+                await serving?.server.stop()
+                await opened.close()
+            }
+            start.watch = { [watch = start.watch] post in
+                async let troubles: Void = {
+                    for await words in opened.troubles {
+                        post(.notice(SafeText(sanitizing: words), .warning))
+                    }
+                }()
+                await watch(post)
+                await troubles
+            }
+            await run([start], on: screen)
+        } catch {
+            screen.close()
+            throw Failure(error)
+        }
+    }
+
+    private func tell(_ local: LocalCluster, nodes: Int) async throws {
+        let opened = try await local.open(options.cluster, nodes: nodes)
+        let session = HostSession(opened.host)
+        let serving: Serving?
+        do {
+            serving = try await serve(session)
+        } catch {
+            await opened.close()
+            throw error
+        }
+        let telling = Task {
+            for await words in opened.troubles {
+                print(words)
+                StandardOutput.flush()
+            }
+        }
+        let failure = await PlainRun(session: session).run()
+        telling.cancel()
+        await serving?.server.stop()
+        await opened.close()
+        if let failure { throw failure }
+    }
+}

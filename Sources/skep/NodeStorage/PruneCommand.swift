@@ -1,0 +1,200 @@
+import ArgumentParser
+import Basics
+import ClusterSession
+import Console
+import Reach
+import SwarmModel
+import SwarmStore
+import Synchronization
+
+/// `skep prune`: frees the disks of all nodes.
+struct PruneCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "prune",
+        abstract: "Remove from all nodes what nobody needs.",
+        discussion: """
+            Shows first what would go and how much it frees: images, stopped containers, the build \
+            cache. What runs stays, and the images that a rollback goes back to. Volumes go only if \
+            they are named, and nothing mounts them.
+            """
+    )
+
+    @Flag(name: .customLong("dry-run"), help: "Say what would go, and remove nothing.")
+    var isDryRun = false
+
+    @Option(
+        name: .customLong("volume"),
+        parsing: .singleValue,
+        help: ArgumentHelp("Remove this volume, too; may be repeated.", valueName: "name")
+    )
+    var volumes: [String] = []
+
+    @Flag(help: "Do not ask.")
+    var force = false
+
+    @Option(help: ArgumentHelp("So many nodes are pruned at the same time (4).", valueName: "n"))
+    var parallel: Int?
+
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    func validate() throws {
+        guard parallel ?? 1 > 0 else { throw ValidationError("--parallel must be at least 1") }
+    }
+
+    func run() async throws {
+        let progress = output.progress
+        try await ScriptRun(target: target, progress: progress).run { session in
+            if !isDryRun {
+                try UserConfig.refuseIfReadOnly(await session.snapshot().source.name)
+            }
+            let work = PruneWork(session: session, progress: progress)
+            let (found, silent) = try await work.plan(volumes: volumes)
+            var plan = found
+            if let parallel { plan.parallelism = parallel }
+            let store = await session.snapshot().store
+            try output.print(PruneAnswer(plan: plan, store: store).answer, after: progress)
+            for (node, reason) in silent { progress.warn("skep: \(node) did not tell: \(reason)") }
+            for name in plan.missing { progress.warn("skep: no node has a volume \(name)") }
+            let end: CommandEnd = silent.isEmpty && plan.missing.isEmpty ? .done : .failed
+            if isDryRun || plan.isEmpty { return end }
+            guard try force || agrees(to: plan) else {
+                progress.note("nothing was removed")
+                return .failed
+            }
+            return try await work.carryOut(plan, in: store) ? end : .failed
+        }
+    }
+
+    /// Asks once; the names of volumes have to be typed, as their data is lost for good.
+    private func agrees(to plan: PrunePlan) throws -> Bool {
+        guard OutputTerminal.standardInput.isTerminal else {
+            throw Failure("nobody is there to be asked: --force removes it without a question")
+        }
+        let names = plan.volumeNames.joined(separator: " ")
+        let question = names.isEmpty ? "Remove it? [y/N]" : "Type \(names) to remove it:"
+        try StandardOutput.write(SafeText(sanitizing: question).string + " ")
+        let answer = readLine() ?? ""
+        return names.isEmpty ? ["y", "yes"].contains(answer.lowercased()) : answer == names
+    }
+}
+
+/// What goes, as a table and as data.
+struct PruneAnswer {
+    let plan: PrunePlan
+    let store: Store
+
+    static func words(of nodes: Int) -> String { nodes == 1 ? "1 node" : "\(nodes) nodes" }
+
+    var answer: Answer {
+        var answer = Answer(
+            schema: "skep.prune/1",
+            list: "Items",
+            titles: plan.isEmpty ? [] : ["NODE", "KIND", "SIZE", "NAME"]
+        )
+        answer.facts = [.init(key: "Size", value: JSONValue(plan.size))]
+        for share in plan.shares {
+            let node = store.node(share.node)?.displayName ?? share.node.description
+            answer.rows += share.items.map { item in
+                Answer.Row(
+                    name: item.name,
+                    json: [
+                        "Node": .string(node), "Kind": .string(item.kind.rawValue),
+                        "Name": .string(item.name), "ID": .string(item.id),
+                        "Size": JSONValue(item.size),
+                    ],
+                    cells: [
+                        .init(node), .init(item.kind.rawValue),
+                        .init(PrunePlan.words(forSize: item.size)), .init(item.name),
+                    ]
+                )
+            }
+            answer.remarks += share.spared.map {
+                .init("\($0.name) stays on \(node): \($0.reason.english)", .dim)
+            }
+        }
+        answer.remarks.append(
+            plan.isEmpty
+                ? .init("nothing is there that nobody needs", .good)
+                : .init(
+                    "\(PrunePlan.words(forSize: plan.size)) can be freed on "
+                        + Self.words(of: plan.nodes.count),
+                    .accent
+                )
+        )
+        return answer
+    }
+}
+
+/// Finds out what may go, and removes it.
+struct PruneWork: Sendable {
+    let session: any ClusterSession
+    let progress: ProgressLine
+
+    /// Asks all nodes.
+    ///
+    /// - Returns: what may go, and the nodes that did not tell, with their reasons.
+    /// - Throws: that the work was called off.
+    func plan(
+        volumes: [String]
+    ) async throws -> (plan: PrunePlan, silent: [(node: String, reason: String)]) {
+        let store = await session.snapshot().store
+        let nodes = store.nodes.filter { $0.status.state == .ready }.map(\.id)
+        let told = Mutex<[NodeID: Result<NodeHoldings, EngineError>]>([:])
+        let query = StorageQuery(
+            nodes: nodes,
+            measuresVolumes: !volumes.isEmpty,
+            runsCommands: false
+        )
+        let engines = NodeEngines.ofUser(session)
+        await engines.ask(.storage(.list(query))) { [progress] reply in
+            guard case .storage(.holdings(let node, let result)) = reply else { return }
+            let count = told.withLock { told in
+                told[node] = result
+                return told.count
+            }
+            progress.show("\(count) of \(nodes.count) nodes have told what they have")
+        }
+        await engines.close()
+        try Task.checkCancellation()
+        let answers = told.withLock { $0 }
+        // The nodes have taken their time, and tell of tasks that were not there before.
+        let present = await session.snapshot().store
+        let plan = PrunePlan(
+            answers.compactMapValues { try? $0.get() },
+            volumes: volumes,
+            in: present
+        )
+        let silent = nodes.compactMap { node -> (node: String, reason: String)? in
+            guard case .failure(let error)? = answers[node] else { return nil }
+            return (store.node(node)?.displayName ?? "", error.message)
+        }
+        return (plan, silent)
+    }
+
+    /// - Returns: whether all of it is gone.
+    /// - Throws: that the work was called off.
+    func carryOut(_ plan: PrunePlan, in store: Store) async throws -> Bool {
+        let outcomes = Mutex<[NodeID: PruneOutcome]>([:])
+        let engines = NodeEngines.ofUser(session)
+        let total = plan.nodes.count
+        await engines.ask(.storage(.prune(plan))) { [progress] reply in
+            guard case .storage(.pruned(let node, let outcome)) = reply else { return }
+            let count = outcomes.withLock { outcomes in
+                outcomes[node] = outcome
+                return outcomes.count
+            }
+            progress.show("\(count) of \(total) nodes are pruned")
+        }
+        await engines.close()
+        try Task.checkCancellation()
+        let all = outcomes.withLock { $0 }
+        for node in plan.nodes {
+            let name = store.node(node)?.displayName ?? ""
+            for failure in all[node]?.failures ?? [] { progress.warn("\(name): \(failure)") }
+        }
+        let freed = all.values.reduce(0) { $0 + $1.freed }
+        progress.note("\(PrunePlan.words(forSize: freed)) freed on \(PruneAnswer.words(of: total))")
+        return all.count == total && all.values.allSatisfy { $0.failures.isEmpty }
+    }
+}

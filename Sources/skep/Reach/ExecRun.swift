@@ -1,0 +1,89 @@
+import ClusterSession
+import Dispatch
+import EngineAPI
+import EngineClient
+import Glibc
+import SwarmModel
+import Synchronization
+
+/// A command in a container, joined to what skep itself reads from and writes to.
+struct ExecRun: Sendable {
+    let wish: ExecWish
+    /// Those that leave it running.
+    let keys: DetachKeys
+
+    /// - Returns: the command's exit code.
+    /// - Throws: why it could not be started; that its user has left it.
+    func run(_ container: (engine: EngineConnection, id: String)) async throws -> Int32 {
+        if wish.isDetached {
+            try await container.engine.startDetached(wish, in: container.id)
+            return 0
+        }
+        let process = try await container.engine.start(wish, in: container.id)
+        if wish.hasTerminal, let extent = TerminalRelay.extent {
+            await process.resize(to: extent)
+            if wish.takesInput {
+                let relay = TerminalRelay(shell: KeptTerminal(process), size: extent, keys: keys)
+                let end = await Self.blocking { relay.run() }
+                guard end == .ended else { throw Failure("read escape sequence") }
+                return try await process.exitCode()
+            }
+        }
+        if wish.takesInput { Task { await Self.type(to: process) } }
+        await write(process)
+        return try await process.exitCode()
+    }
+
+    private func write(_ process: EngineTerminal) async {
+        let frames = Mutex(LogFrames())
+        await process.read { piece in
+            if wish.hasTerminal { return await Self.write(piece, to: STDOUT_FILENO) }
+            for frame in frames.withLock({ $0.feed(piece) }) {
+                let output = frame.stream == 2 ? STDERR_FILENO : STDOUT_FILENO
+                guard await Self.write(frame.payload, to: output) else { return false }
+            }
+            return true
+        }
+    }
+
+    /// Hands on what skep can read, as fast as the command takes it.
+    private static func type(to process: EngineTerminal) async {
+        while true {
+            let bytes = await blocking {
+                var buffer = [UInt8](repeating: 0, count: 32 << 10)
+                var count = 0
+                repeat {
+                    count = read(STDIN_FILENO, &buffer, buffer.count)
+                } while count < 0 && errno == EINTR
+                return Array(buffer.prefix(max(0, count)))
+            }
+            guard !bytes.isEmpty else { return await process.endInput() }
+            await process.type(bytes)
+        }
+    }
+
+    /// Whether there is a reader still.
+    private static func write(_ bytes: [UInt8], to output: Int32) async -> Bool {
+        await blocking {
+            var start = 0
+            while start < bytes.count {
+                let count = bytes[start...].withUnsafeBytes {
+                    Glibc.write(output, $0.baseAddress, $0.count)
+                }
+                if count < 0, errno == EINTR { continue }
+                guard count > 0 else { return false }
+                start += count
+            }
+            return true
+        }
+    }
+
+    /// Does something that may take for ever, where nobody else has to wait for it.
+    private static func blocking<Value: Sendable>(
+        _ body: @escaping @Sendable () -> Value
+    ) async -> Value {
+        await withCheckedContinuation { continuation in
+            DispatchQueue.global().async { continuation.resume(returning: body()) }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+import Ciphers
+import ProgramKit
+import Testing
+
+@testable import Classroom
+
+@Suite struct ClassCodeTests {
+    private static let code = ClassCode(
+        certificate: SHA256.digest(of: [1]),
+        secret: SHA256.digest(of: [2])
+    )
+
+    @Test func `a code is read however it is grouped`() throws {
+        let text = Self.code.description
+        #expect(text.count == 44)
+        #expect(ClassCode(text) == Self.code)
+        #expect(ClassCode(text.uppercased().replacing("-", with: " ")) == Self.code)
+        #expect(Self.code.isTrainers(SHA256.digest(of: [1])))
+        #expect(!Self.code.isTrainers(SHA256.digest(of: [2])))
+    }
+
+    @Test func `a wrong letter is found without asking anybody`() {
+        let letters = Array(Self.code.description)
+        for index in letters.indices where letters[index] != "-" {
+            var changed = letters
+            changed[index] = letters[index] == "7" ? "1" : "7"
+            #expect(ClassCode(String(changed)) == nil)
+            changed.remove(at: index)
+            #expect(ClassCode(String(changed)) == nil)
+        }
+        #expect(ClassCode("") == nil)
+    }
+
+    @Test func `a class keeps its code, and another one has another`() throws {
+        let (one, other) = (try ScratchFolder("class"), try ScratchFolder("class"))
+        let first = try ClassKey(in: ClassFolder(path: one.path)).code
+        #expect(try ClassKey(in: ClassFolder(path: one.path)).code == first)
+        #expect(try ClassKey(in: ClassFolder(path: other.path)).code != first)
+    }
+
+    @Test func `learners are told an address that leads to the trainer's machine`() {
+        let devices = [
+            ("lo", "127.0.0.1"), ("docker0", "172.17.0.1"), ("eth0", "fe80::1"),
+            ("eth0", "192.168.1.5"), ("eth0", "2001:db8::5"),
+        ]
+        #expect(ClassInvitation.reachableHost("0.0.0.0", among: devices) == "192.168.1.5")
+        #expect(ClassInvitation.reachableHost("::", among: devices) == "2001:db8::5")
+        let name = "trainer.example"
+        #expect(ClassInvitation.reachableHost(name, among: devices) == name)
+        #expect(ClassInvitation.reachableHost("::", among: []) == nil)
+    }
+
+    @Test func `a key that is none is named`() throws {
+        let folder = try ScratchFolder("class")
+        let path = folder.path + "/class.pem"
+        try "nothing".write(toFile: path)
+        #expect(throws: ClassFailure.uselessKey(path)) {
+            try ClassKey(in: ClassFolder(path: folder.path))
+        }
+    }
+}

@@ -1,0 +1,200 @@
+import Basics
+import ConsoleLoop
+import Foundation
+import NIOCore
+import ProgramKit
+import Testing
+
+@testable import Classroom
+
+/// A trainer and learners who have nothing but a port of loopback in common.
+@Suite struct ClassGateTests {
+    @Test func `a learner appears as those of this machine do, and is gone after leaving`()
+        async throws
+    {
+        let trainer = try await TestClass()
+        let mina = try TestLearner("mina", in: trainer.invitation)
+        #expect(await eventually { mina.link.news() == .joined })
+        // Nobody is shown who has no lesson open.
+        #expect(trainer.folder.learners().isEmpty)
+        try mina.reach(2)
+        #expect(await eventually { trainer.learner("mina")?.step == 2 })
+        #expect(trainer.learner("mina")?.lesson == "secrets")
+        try mina.reach(3)
+        #expect(await eventually { trainer.learner("mina")?.step == 3 })
+        mina.leave()
+        #expect(await eventually { trainer.learner("mina") == nil })
+        await trainer.gate.stop()
+    }
+
+    @Test func `the trainer sends everybody on, but not those who come later`() async throws {
+        let trainer = try await TestClass()
+        let mina = try TestLearner("mina", in: trainer.invitation)
+        try mina.reach(1)
+        #expect(await eventually { trainer.learner("mina") != nil })
+        #expect(mina.folder.summons() == nil)
+        try trainer.folder.send(everybodyTo: try #require(trainer.learner("mina")))
+        #expect(await eventually { mina.folder.summons()?.step == 1 })
+        let joon = try TestLearner("joon", in: trainer.invitation)
+        try joon.reach(0)
+        #expect(await eventually { trainer.learner("joon") != nil })
+        // The second thing that is heard of the trainer is no news, either.
+        try joon.reach(2)
+        #expect(await eventually { trainer.learner("joon")?.step == 2 })
+        #expect(joon.folder.summons() == nil)
+        await trainer.gate.stop()
+    }
+
+    @Test func `connections to a learner's clusters go the way round, each to its own`()
+        async throws
+    {
+        let trainer = try await TestClass()
+        let mina = try TestLearner("mina", in: trainer.invitation)
+        let first = try await mina.answer(at: "lesson-1.sock", with: "first")
+        let second = try await mina.answer(at: "lesson-2.sock", with: "second")
+        try mina.reach(0, socket: "lesson-1.sock")
+        #expect(await eventually { trainer.learner("mina") != nil })
+        let one = trainer.folder.socket(of: try #require(trainer.learner("mina")))
+        try mina.reach(0, socket: "lesson-2.sock")
+        #expect(
+            await eventually { trainer.learner("mina").map(trainer.folder.socket(of:)) != one }
+        )
+        let other = trainer.folder.socket(of: try #require(trainer.learner("mina")))
+        let text = String(repeating: "x", count: 900)
+        #expect(try await reply(at: one, to: ["hello"]) == ["first", "hello"])
+        #expect(try await reply(at: other, to: [text]) == ["second", text])
+        let replies = await withTaskGroup(of: [String]?.self) { group in
+            for number in 0..<20 {
+                group.addTask { try? await reply(at: one, to: ["\(number)"]) }
+            }
+            var all: Set<String> = []
+            for await reply in group { if let word = reply?.last { all.insert(word) } }
+            return all
+        }
+        #expect(replies.count == 20)
+        try await first.close()
+        try await second.close()
+        // Who is not there any more is no riddle: the connection ends.
+        #expect(try await reply(at: one, to: ["hello"]) == nil)
+        await trainer.gate.stop()
+    }
+
+    @Test func `a name belongs to who has it`() async throws {
+        let trainer = try await TestClass()
+        let mina = try TestLearner("mina", in: trainer.invitation)
+        try mina.reach(1)
+        #expect(await eventually { trainer.learner("mina") != nil })
+        #expect(trainer.folder.isTaken("mina"))
+        let other = try TestLearner("mina", in: trainer.invitation)
+        try other.reach(4)
+        #expect(await eventually { other.link.news() == .refused(.nameTaken) })
+        #expect(trainer.learner("mina")?.step == 1)
+        mina.leave()
+        #expect(await eventually { trainer.learner("mina")?.step == 4 })
+        await trainer.gate.stop()
+    }
+
+    @Test func `learners go on without their trainer, and are seen again`() async throws {
+        let trainer = try await TestClass()
+        let mina = try TestLearner("mina", in: trainer.invitation)
+        try mina.reach(1)
+        #expect(await eventually { trainer.learner("mina") != nil })
+        #expect(await eventually { mina.link.news() == .joined })
+        await trainer.gate.stop()
+        #expect(trainer.folder.learners().isEmpty)
+        #expect(await eventually { mina.link.news() == .unreachable })
+        try mina.reach(3)
+        // The next day, in the same folder.
+        let next = try await TestClass(in: trainer.place, port: trainer.invitation.port)
+        #expect(next.invitation == trainer.invitation)
+        #expect(await eventually { next.learner("mina")?.step == 3 })
+        #expect(mina.link.news() == .joined)
+        await next.gate.stop()
+    }
+
+    @Test func `a learner who vanishes without a word is gone after a while`() async throws {
+        let trainer = try await TestClass(silence: .seconds(5))
+        let wire = try await trainer.guest("mina", seat: "a")
+        defer { wire.close() }
+        let since = try #require(trainer.learner("mina")).since
+        #expect(WallTime.current - since > .seconds(59))
+        #expect(await eventually { trainer.learner("mina") == nil })
+        await trainer.gate.stop()
+    }
+
+    @Test func `a console that is open on a learner's cluster finds it again`() async throws {
+        let trainer = try await TestClass()
+        func door(of name: String, seat: String) async throws -> String {
+            let wire = try await trainer.guest(name, seat: seat)
+            let learner = try #require(trainer.learner(name))
+            wire.close()
+            #expect(await eventually { trainer.learner(name) == nil })
+            return learner.socket
+        }
+        let first = try await door(of: "mina", seat: "a")
+        #expect(try await door(of: "joon", seat: "b") != first)
+        #expect(try await door(of: "mina", seat: "a") == first)
+        // Somebody else, whatever the name.
+        #expect(try await door(of: "mina", seat: "c") != first)
+        await trainer.gate.stop()
+    }
+
+    @Test func `nobody else gets in`() async throws {
+        let (trainer, elsewhere) = (try await TestClass(), try await TestClass())
+        // With the code of another class: the trainer's certificate is another one.
+        let lost = ClassInvitation(
+            host: "127.0.0.1",
+            port: trainer.invitation.port,
+            code: elsewhere.invitation.code
+        )
+        let joon = try TestLearner("joon", in: lost)
+        try joon.reach(1)
+        #expect(await eventually { joon.link.news() == .stranger })
+        let secret = elsewhere.invitation.code.secret
+        let guest = try await trainer.stranger("skep-class-1", secret, "join", "joon", "seat")
+        #expect(await guest.words(within: .seconds(10)) == ["no", "uninvited"])
+        let visitor = try await trainer.stranger("skep-class-1", secret, "show", "token")
+        #expect(await visitor.words(within: .seconds(10)) == ["no", "uninvited"])
+        let newer = try await trainer.stranger("skep-class-2", secret, "join", "joon", "seat")
+        #expect(await newer.words(within: .seconds(10)) == ["no", "version"])
+        #expect(trainer.folder.learners().isEmpty)
+        await trainer.gate.stop()
+        await elsewhere.gate.stop()
+    }
+
+    @Test(arguments: [
+        ["GET", "/", "HTTP/1.1\r"], [String(repeating: "x", count: 5_000)],
+        ["skep-class-1", "SECRET", "show", "token"],
+        ["skep-class-1", "SECRET", "join", "../mina", "seat"],
+        ["skep-class-1", "SECRET", "join", "mina"],
+    ])
+    func `whatever else is said at the port ends the connection`(words: [String]) async throws {
+        let trainer = try await TestClass()
+        let secret = trainer.invitation.code.secret
+        let wire = try await trainer.stranger()
+        wire.say(words.map { $0 == "SECRET" ? secret : $0 })
+        while let answer = await wire.words(within: .seconds(10)) { #expect(answer.first == "no") }
+        #expect(try FileManager.default.contentsOfDirectory(atPath: trainer.place.path).count == 1)
+        await trainer.gate.stop()
+    }
+
+    @Test func `what a killed trainer left is taken away`() async throws {
+        let place = try ScratchFolder("class")
+        let folder = ClassFolder(path: place.path)
+        for (name, socket) in [("mina", "mina.3.sock"), ("joon", "joon-7.sock")] {
+            try folder.tell(
+                ClassBoard.Learner(
+                    name: name,
+                    lesson: "secrets",
+                    step: 1,
+                    steps: 5,
+                    since: .current,
+                    socket: socket
+                )
+            )
+        }
+        let trainer = try await TestClass(in: place)
+        #expect(folder.learners().map(\.name) == ["joon"])
+        await trainer.gate.stop()
+    }
+}

@@ -1,0 +1,161 @@
+import Basics
+import ConsoleLoop
+import EngineServer
+import Foundation
+import NIOCore
+import NIOPosix
+import ProgramKit
+import TLS
+
+@testable import Classroom
+
+extension String {
+    func write(toFile path: String) throws {
+        try write(toFile: path, atomically: true, encoding: .utf8)
+    }
+}
+
+/// Looks until something is so; `false` when it never is.
+func eventually(_ isSo: () async -> Bool) async -> Bool {
+    for _ in 0..<1_000 {
+        if await isSo() { return true }
+        try? await Task.sleep(for: .milliseconds(20))
+    }
+    return false
+}
+
+/// A trainer's class on a port of loopback.
+struct TestClass {
+    let place: ScratchFolder
+    let folder: ClassFolder
+    let gate: ClassGate
+    let invitation: ClassInvitation
+
+    init(
+        in place: ScratchFolder? = nil,
+        port: Int = 0,
+        silence: TimeAmount = ClassGate.silence
+    ) async throws {
+        self.place = try place ?? ScratchFolder("class")
+        folder = ClassFolder(path: self.place.path)
+        gate = ClassGate(folder: folder, silence: silence)
+        invitation = try await gate.start(at: .tcp(host: "127.0.0.1", port: port))
+    }
+
+    func learner(_ name: String) -> ClassBoard.Learner? {
+        folder.learners().first { $0.name == name }
+    }
+
+    /// Somebody who speaks TLS, and says what is told.
+    func stranger(_ words: String...) async throws -> Wire {
+        let context = try TLSContext(
+            .client(verifies: false),
+            authority: nil,
+            certificate: nil,
+            key: nil
+        )
+        let wire = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .channelOption(ChannelOptions.autoRead, value: false)
+            .connect(host: "127.0.0.1", port: invitation.port) { channel in
+                channel.eventLoop.makeCompletedFuture {
+                    try channel.pipeline.syncOperations.addHandler(TLSHandler(context))
+                    return try Wire(on: channel)
+                }
+            }
+        if !words.isEmpty { wire.say(words) }
+        return wire
+    }
+
+    /// Somebody who was let in and has told a place once; tries again as learners do, where a busy machine was too
+    /// slow for a greeting.
+    func guest(_ name: String, seat: String) async throws -> Wire {
+        for _ in 0..<20 {
+            let secret = invitation.code.secret
+            let wire = try await stranger("skep-class-1", secret, "join", name, seat)
+            wire.say(["at", "secrets", "1", "5", "60", "lesson-1.sock"])
+            let answers = [
+                await wire.words(within: .seconds(20)), await wire.words(within: .seconds(20)),
+            ]
+            if answers == [["welcome"], ["here"]] { return wire }
+            wire.close()
+        }
+        throw ChannelError.ioOnClosedChannel
+    }
+}
+
+/// A learner on another machine, as far as the class can see.
+final class TestLearner: Sendable {
+    let place: ScratchFolder
+    let folder: ClassFolder
+    let name: String
+    let link: ClassLink
+    private let membership: Task<Void, Never>
+
+    init(_ name: String, in invitation: ClassInvitation) throws {
+        place = try ScratchFolder("learner")
+        folder = ClassFolder(path: place.path)
+        self.name = name
+        let link = ClassLink(invitation, as: name, folder: folder)
+        self.link = link
+        membership = Task { await link.run() }
+    }
+
+    func reach(_ step: Int, of lesson: String = "secrets", socket: String = "lesson-1.sock") throws
+    {
+        try folder.tell(
+            ClassBoard.Learner(
+                name: name,
+                lesson: lesson,
+                step: step,
+                steps: 5,
+                since: .current,
+                socket: socket
+            )
+        )
+    }
+
+    func leave() { membership.cancel() }
+
+    /// Answers at a socket of the learner's with a word and what was said.
+    func answer(at socket: String, with word: String) async throws -> any Channel {
+        try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .childChannelInitializer { channel in
+                channel.eventLoop.makeCompletedFuture {
+                    try channel.pipeline.syncOperations.addHandler(Parrot(word))
+                }
+            }
+            .bind(unixDomainSocketPath: "\(folder.path)/\(socket)").get()
+    }
+
+    deinit { membership.cancel() }
+}
+
+/// Repeats what it is told, after a word of its own.
+private final class Parrot: ChannelInboundHandler {
+    typealias InboundIn = ByteBuffer
+    typealias OutboundOut = ByteBuffer
+
+    private let word: String
+
+    init(_ word: String) { self.word = word }
+
+    func channelActive(context: ChannelHandlerContext) {
+        context.writeAndFlush(wrapOutboundOut(ByteBuffer(string: "\(word) ")), promise: nil)
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        context.writeAndFlush(data, promise: nil)
+    }
+}
+
+/// What comes back from a unix socket to a line.
+func reply(at path: String, to words: [String]) async throws -> [String]? {
+    let wire = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+        .channelOption(ChannelOptions.autoRead, value: false)
+        .connect(unixDomainSocketPath: path) { channel in
+            channel.eventLoop.makeCompletedFuture { try Wire(on: channel) }
+        }
+    defer { wire.close() }
+    wire.say(words)
+    return await wire.words(within: .seconds(10))
+}

@@ -1,0 +1,58 @@
+import Basics
+import Cells
+import SwarmModel
+import Testing
+
+@testable import Console
+
+/// The page of checks, and how one comes there.
+struct CheckScreenTests {
+    private func trouble() -> DemoCluster {
+        var demo = DemoCluster()
+        demo.builder.change(demo.nodes[4]) { $0.status.state = .down }
+        demo.builder.change(demo.worker) { $0.spec.task.container.image = "acme/worker" }
+        return demo
+    }
+
+    @Test func `the key for trouble looks at rows in tables, and at the swarm elsewhere`() {
+        var driver = ConsoleDriver(trouble().builder)
+        driver.command("services")
+        driver.type("^z")
+        #expect(driver.model.surface == .services)
+        driver.type("<f12>")
+        #expect(driver.model.surface == .checks)
+        #expect(driver.text.contains("Images by a tag that moves"))
+        #expect(driver.text.contains("Way out"))
+        driver.type("<esc>")
+        driver.command("messages")
+        driver.type("^z")
+        #expect(driver.model.surface == .checks)
+    }
+
+    @Test func `no frame costs a look, and what has changed is seen two seconds later`() {
+        var demo = trouble()
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("checks")
+        #expect(driver.text.contains("node5: down"))
+        #expect(driver.model.nextCheck == nil)
+        demo.builder.change(demo.nodes[4]) { $0.status.state = .ready }
+        demo.builder.pass(.seconds(1))
+        driver.show(demo.builder)
+        #expect(driver.text.contains("node5: down"))
+        #expect(driver.model.nextCheck != nil)
+        driver.pass(.seconds(1))
+        #expect(!driver.text.contains("node5: down"))
+        #expect(driver.model.nextCheck == nil)
+    }
+
+    @Test func `the page of checks`() throws {
+        for (columns, rows) in Golden.sizes {
+            var driver = ConsoleDriver(
+                trouble().builder,
+                size: Size(columns: columns, rows: rows)
+            )
+            driver.command("checks")
+            try Golden.check(driver.grid(), "checks")
+        }
+    }
+}

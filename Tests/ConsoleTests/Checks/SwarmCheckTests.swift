@@ -1,0 +1,216 @@
+import Basics
+import ClusterSession
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+/// What each check finds, and that it finds nothing where all is well.
+struct SwarmCheckTests {
+    private static let day = Duration.seconds(86_400)
+
+    /// Three managers and two workers, with a service that nothing is to be said against.
+    private func swarm(managers: Int = 3) -> (ClusterBuilder, [NodeID], ServiceID) {
+        var builder = ClusterBuilder()
+        var nodes = (1...managers).map {
+            builder.node("node\($0)", role: .manager, leader: $0 == 1)
+        }
+        nodes += (managers + 1...managers + 2).map { builder.node("node\($0)") }
+        let web = builder.service("web", replicas: 2, image: "shop/web:4")
+        for slot in 1...2 { builder.task(web, slot: slot, on: nodes[slot]) }
+        return (builder, nodes, web)
+    }
+
+    /// `web: window 2.0 s, delay 5.0 s`, of each object that a check has found.
+    private func found(_ check: SwarmCheck, in builder: ClusterBuilder) -> [String] {
+        let ground = CheckGround(ClusterState(builder.snapshot, receivedAt: builder.wall))
+        return (check.look(ground)?.subjects ?? []).map {
+            $0.detail.isEmpty ? $0.name : "\($0.name): \($0.detail)"
+        }
+    }
+
+    @Test func `a swarm without fault has nothing that stands out`() {
+        let (builder, _, _) = swarm()
+        let checks = SwarmChecks(builder.snapshot, at: builder.wall)
+        #expect(checks.all == [])
+        #expect(checks.answer == "Nothing stands out in this swarm")
+    }
+
+    @Test func `an even number of managers`() {
+        #expect(found(.evenManagers, in: swarm().0) == [])
+        #expect(found(.evenManagers, in: swarm(managers: 4).0).count == 4)
+    }
+
+    @Test func `all managers in one zone, as labels tell it`() {
+        var (builder, nodes, _) = swarm()
+        for (index, node) in nodes.enumerated() {
+            builder.change(node) { $0.spec.labels["zone"] = index < 3 ? "a" : "b" }
+        }
+        #expect(found(.oneZone, in: builder) == ["node1: a", "node2: a", "node3: a"])
+        builder.change(nodes[2]) { $0.spec.labels["zone"] = "b" }
+        #expect(found(.oneZone, in: builder) == [])
+        // Where some nodes say nothing, nothing is known.
+        builder.change(nodes[2]) { $0.spec.labels["zone"] = "a" }
+        builder.change(nodes[4]) { $0.spec.labels = [:] }
+        #expect(found(.oneZone, in: builder) == [])
+    }
+
+    @Test func `engines that cannot speak to the others over encrypted networks`() {
+        var (builder, nodes, _) = swarm()
+        builder.change(nodes[3]) { $0.description.engineVersion = "29.1.3" }
+        #expect(found(.encryptedNetworks, in: builder) == [])
+        builder.network("safe") { $0.driver.options["encrypted"] = "" }
+        #expect(found(.encryptedNetworks, in: builder) == ["node4: 29.1.3"])
+        for version in ["29.2.1", "28.5.2", "20.10.24+dfsg1"] {
+            builder.change(nodes[3]) { $0.description.engineVersion = version }
+            #expect(found(.encryptedNetworks, in: builder) == [])
+        }
+        for node in nodes { builder.change(node) { $0.description.engineVersion = "29.0.0" } }
+        #expect(found(.encryptedNetworks, in: builder) == [])
+    }
+
+    @Test func `a version is read as far as it has numbers`() {
+        #expect(EngineRelease("29.1.3") == EngineRelease(29, 1, 3))
+        #expect(EngineRelease("28.0.0-rc.1") == EngineRelease(28, 0, 0))
+        #expect(EngineRelease("20.10") == EngineRelease(20, 10, 0))
+        #expect(EngineRelease("simulated") == nil && EngineRelease("") == nil)
+    }
+
+    @Test func `certificates that run out while a node is away`() {
+        var (builder, nodes, _) = swarm()
+        builder.change(nodes[4]) { $0.status.state = .down }
+        builder.pass(Self.day * 10)
+        #expect(found(.certificates, in: builder) == [])
+        builder.pass(Self.day * 10)
+        #expect(found(.certificates, in: builder) == ["node5: away for 20d, valid for 90d at most"])
+        builder.pass(Self.day * 80)
+        #expect(found(.certificates, in: builder) == ["node5: away for 100d: it has run out"])
+    }
+
+    @Test func `nodes that were drained and forgotten`() {
+        var (builder, nodes, _) = swarm()
+        builder.change(nodes[4]) { $0.spec.availability = .drain }
+        #expect(found(.forgottenNodes, in: builder) == [])
+        builder.pass(Self.day * 3)
+        #expect(found(.forgottenNodes, in: builder) == ["node5: availability drain for 3d"])
+        // What a check says with more reason is not said twice.
+        let checks = SwarmChecks(builder.snapshot, at: builder.wall)
+        #expect(checks.all.map(\.check) == ["forgotten-nodes"])
+    }
+
+    @Test func `no limit on a node whose memory is given away`() {
+        var (builder, nodes, _) = swarm()
+        let db = builder.service("db") { $0.task.resources.reservations.memoryBytes = 7 << 30 }
+        builder.task(db, slot: 1, on: nodes[1])
+        #expect(found(.unlimitedMemory, in: builder) == [])
+        builder.task(db, slot: 2, on: nodes[1])
+        #expect(found(.unlimitedMemory, in: builder) == ["db: on node2", "web: on node2"])
+    }
+
+    @Test func `networks without a free address, and nearly so`() {
+        var (builder, nodes, _) = swarm()
+        let network = builder.network("small")
+        var net = builder.store.network(network)
+        net?.subnets = [Subnet(subnet: "10.9.0.0/28", gateway: "10.9.0.1")]
+        if let net { builder.put(net) }
+        let api = builder.service("api", replicas: 12) {
+            $0.task.networks = [NetworkAttachmentSpec(target: network)]
+        }
+        for slot in 1...12 {
+            let id = builder.task(api, slot: slot, on: nodes[0])
+            builder.change(id) {
+                $0.networks = [
+                    NetworkAttachment(network: network, addresses: ["10.9.0.\(slot + 1)/28"])
+                ]
+            }
+        }
+        #expect(found(.crowdedNetworks, in: builder) == ["small: 12 of 13 addresses are in use"])
+        #expect(found(.fullNetworks, in: builder) == [])
+        builder.change(api) {
+            $0.endpoint = Endpoint(
+                virtualIPs: [.init(network: network, address: "10.9.0.14/28")]
+            )
+        }
+        #expect(found(.crowdedNetworks, in: builder) == [])
+        #expect(found(.fullNetworks, in: builder) == ["small: 13 of 13 addresses are in use"])
+    }
+
+    @Test func `a restart window no longer than the delay`() {
+        var (builder, _, web) = swarm()
+        func set(_ window: Duration?, attempts: UInt64 = 3) {
+            builder.change(web) {
+                $0.spec.task.restart = RestartPolicy(
+                    delay: .seconds(5),
+                    maxAttempts: attempts,
+                    window: window
+                )
+            }
+        }
+        set(.seconds(5))
+        #expect(found(.restartWindow, in: builder) == ["web: window 5.0 s, delay 5.0 s"])
+        set(.seconds(120))
+        #expect(found(.restartWindow, in: builder) == [])
+        set(nil)
+        #expect(found(.restartWindow, in: builder) == [])
+        set(.seconds(5), attempts: 0)
+        #expect(found(.restartWindow, in: builder) == [])
+    }
+
+    @Test func `start-first with no room for one more`() {
+        var (builder, _, web) = swarm()
+        builder.change(web) {
+            $0.spec.update = UpdateConfig(order: .startFirst)
+            $0.spec.task.placement.maxReplicas = 1
+            $0.spec.mode = .replicated(replicas: 5)
+        }
+        #expect(found(.startFirst, in: builder) == ["web: 5 replicas, 1 on a node, 5 fit"])
+        builder.change(web) { $0.spec.mode = .replicated(replicas: 4) }
+        #expect(found(.startFirst, in: builder) == [])
+        builder.change(web) {
+            $0.spec.mode = .global
+            let port = PortConfig(targetPort: 80, publishedPort: 80, publishMode: .host)
+            $0.spec.endpoint = EndpointSpec(ports: [port])
+        }
+        #expect(found(.startFirst, in: builder) == ["web: port 80 of each node"])
+        builder.change(web) { $0.spec.update?.order = .stopFirst }
+        #expect(found(.startFirst, in: builder) == [])
+    }
+
+    @Test func `images by a tag that moves`() {
+        var (builder, _, web) = swarm()
+        let digest = "@sha256:" + String(repeating: "a", count: 64)
+        for (image, isFound) in [
+            ("nginx", true), ("nginx:latest", true), ("nginx:1.27", false),
+            ("nginx:latest" + digest, false), ("registry:5000/web", true),
+        ] {
+            builder.change(web) { $0.spec.task.container.image = image }
+            #expect(found(.movingTag, in: builder).isEmpty != isFound, "\(image)")
+        }
+    }
+
+    @Test func `tasks on nodes that are gone`() {
+        var (builder, nodes, _) = swarm()
+        #expect(found(.ghostTasks, in: builder) == [])
+        builder.removeNode(nodes[1])
+        #expect(found(.ghostTasks, in: builder) == ["web: 1 task"])
+    }
+
+    @Test func `waiting tasks that only a forced update wakes`() {
+        var (builder, _, web) = swarm()
+        builder.task(web, slot: 3, on: nil, .pending, error: "no suitable node")
+        #expect(found(.passedOver, in: builder) == [])
+        builder.update(web) { $0.mode = .replicated(replicas: 3) }
+        #expect(found(.passedOver, in: builder) == ["web: 1 task"])
+    }
+
+    @Test func `the worst comes first, and the sentence names it`() {
+        var (builder, nodes, web) = swarm(managers: 4)
+        builder.change(web) { $0.spec.task.container.image = "nginx" }
+        builder.change(nodes[5]) { $0.status.state = .down }
+        let checks = SwarmChecks(builder.snapshot, at: builder.wall)
+        #expect(checks.all.map(\.check) == ["node", "even-managers", "moving-tag"])
+        #expect(checks.answer.english == "1 thing wrong, 1 to mind; first: node6: down")
+        #expect(checks.all.allSatisfy { !$0.words.english.isEmpty })
+    }
+}

@@ -1,0 +1,106 @@
+import Basics
+import Cells
+import ClusterSession
+import SwarmModel
+import Testing
+
+@testable import Console
+
+/// Ports of tasks' containers on this machine, and the page that lists them.
+struct ForwardTests {
+    private func call(_ driver: inout ConsoleDriver) throws -> (PortForward, NodeCallID) {
+        for case .askNodes(.forward(let forward), let id) in driver.takeEffects() {
+            return (forward, id)
+        }
+        return try #require(nil)
+    }
+
+    @Test func `a port is opened, listed, copied and closed`() throws {
+        var driver = ConsoleDriver()
+        driver.command("forward shop_web.1 80")
+        let (forward, id) = try call(&driver)
+        #expect(forward.port == 80)
+        #expect(forward.localPort == nil)
+        #expect(driver.text.contains("looking for a way there …"))
+        driver.send(.nodes(id, .forward(.success(ForwardedPort(localPort: 8_080, way: "perl")))))
+        #expect(driver.text.contains("localhost:8080"))
+        #expect(driver.text.contains("→ shop_web.1:80"))
+        driver.type("<enter>")
+        #expect(driver.takeEffects().contains(.copy("http://localhost:8080")))
+        driver.type("^d")
+        #expect(driver.takeEffects() == [.stopAsking(id)])
+        #expect(driver.text.contains("no port is open"))
+    }
+
+    @Test func `the keys act on the one under the cursor, and others stay open elsewhere`() throws {
+        var driver = ConsoleDriver()
+        driver.command("forward shop_web.1 8081:80")
+        let first = try call(&driver)
+        #expect(first.0.localPort == 8_081)
+        driver.command("forward shop_web.2 80 8082")
+        let second = try call(&driver)
+        #expect(second.0.localPort == 8_082)
+        driver.type("<esc>")
+        #expect(driver.takeEffects().isEmpty)
+        driver.command("forwards")
+        driver.type("j^d")
+        #expect(driver.takeEffects() == [.stopAsking(second.1)])
+        #expect(driver.text.contains("shop_web.1:80"))
+    }
+
+    @Test func `a port that cannot be opened says why`() throws {
+        var driver = ConsoleDriver()
+        driver.command("forward shop_web.1 80 8080")
+        let error = EngineError(status: 409, message: "port 8080 of this machine is taken")
+        driver.send(.nodes(try call(&driver).1, .forward(.failure(error))))
+        #expect(driver.text.contains("port 8080 of this machine is taken"))
+    }
+
+    @Test(arguments: [
+        ("forward shop_web.1", "a port is missing: forward shop_web.1 PORT"),
+        ("forward shop_web.1 http", "http is no port: it must be from 1 to 65535"),
+        ("forward shop_web.1 1:2:3", "1:2:3 is no port: it must be PORT or LOCALPORT:PORT"),
+        ("forward shop_web.1 80 70000", "70000 is no port: it must be from 1 to 65535"),
+        ("forward nobody 80", "task nobody not found"),
+    ])
+    func `what is no port or task is refused`(line: String, words: String) {
+        var driver = ConsoleDriver()
+        driver.command(line)
+        #expect(driver.prompt?.error == words)
+        #expect(driver.takeEffects().isEmpty)
+    }
+
+    @Test func `a key begins the line for the task under the cursor`() {
+        var driver = ConsoleDriver()
+        driver.command("tasks shop_web")
+        driver.type("f")
+        #expect(driver.prompt?.editor.text.hasPrefix("forward shop_web.") == true)
+    }
+
+    @Test func `a console that changes nothing may forward`() throws {
+        var settings = ConsoleSettings(themeNames: ["dark"], version: "0.1")
+        settings.isReadOnly = true
+        var driver = ConsoleDriver(settings: settings)
+        driver.command("forward shop_web.1 80")
+        _ = try call(&driver)
+    }
+
+    @Test func `the page of forwarded ports`() throws {
+        for (columns, rows) in Golden.sizes {
+            var driver = ConsoleDriver(size: Size(columns: columns, rows: rows))
+            driver.command("forward shop_web.1 80")
+            let first = try call(&driver).1
+            driver.command("forward shop_web.2 5432")
+            let second = try call(&driver).1
+            driver.command("forward shop_api.1 8080")
+            var port = ForwardedPort(localPort: 8_080, way: "perl")
+            port.open = 2
+            port.total = 17
+            driver.send(.nodes(first, .forward(.success(port))))
+            let error = EngineError(status: 409, message: "its container does not run")
+            driver.send(.nodes(second, .forward(.failure(error))))
+            driver.pass(.seconds(60))
+            try Golden.check(driver.grid(), "forwards")
+        }
+    }
+}

@@ -1,0 +1,239 @@
+import Basics
+import Cells
+import ClusterSession
+import DockerCommands
+import Lessons
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+/// A lesson of two steps on a live cluster: what the strip says, and what its keys do.
+@Suite struct LessonStripTests {
+    private static func text(_ words: String) -> LessonText {
+        LessonText(["en": words, "ko": words])
+    }
+
+    private static func step(_ name: String, _ goal: [LessonCondition], keys: String) -> LessonStep
+    {
+        var step = LessonStep()
+        step.name = name
+        step.text = text("Make `\(name)` run.")
+        step.goal = goal
+        step.hints = ["nudge", "help", "nearly all"].map(text)
+        step.solution.docker = [.shell("docker service create --name \(name) nginx")]
+        step.solution.keys = [.keys(keys)]
+        step.explanation = text("It runs: that is \(name).")
+        return step
+    }
+
+    private static func service(_ name: String, _ properties: LessonProperty...) -> LessonCondition
+    {
+        .object(ObjectPattern(.service, .named(name), properties))
+    }
+
+    private static let lesson: Lesson = {
+        var lesson = Lesson()
+        lesson.name = "first"
+        lesson.number = 1
+        lesson.title = text("The title")
+        let goal = service("web", LessonProperty("running", .number(.all)))
+        lesson.steps = [
+            step("web", [goal], keys: "s"),
+            step(
+                "more",
+                [service("web", LessonProperty("replicas", .number(.within(3...3))))],
+                keys: "s^u3<enter>"
+            ),
+        ]
+        var turn = WrongTurn()
+        turn.conditions = [service("wob")]
+        turn.answer = text("That one is called wob.")
+        var taken = WrongTurn()
+        taken.conditions = [.refused("*already in use*")]
+        taken.answer = text("Somebody has that port.")
+        lesson.steps[0].wrongTurns = [turn, taken]
+        var question = LessonQuestion()
+        question.text = text("What comes next?")
+        for words in ["nothing", "all"] {
+            var answer = LessonQuestion.Answer()
+            answer.text = text(words)
+            answer.isRight = words == "all"
+            answer.reply = text("You said \(words).")
+            question.answers.append(answer)
+        }
+        question.lines = [.wait(.seconds(1))]
+        lesson.question = question
+        return lesson
+    }()
+
+    private static func spec(_ name: String, replicas: UInt64 = 1) -> ServiceSpec {
+        var spec = ServiceSpec(name: name, mode: .replicated(replicas: replicas))
+        spec.task.container = ContainerSpec(image: "nginx:1.27")
+        return spec
+    }
+
+    private static func open(_ size: Size = Size(columns: 80, rows: 24)) throws -> LiveCluster {
+        var live = try LiveCluster(workers: 1, size: size)
+        live.send(.lesson(.begin(lesson, step: 0)))
+        return live
+    }
+
+    @Test func `the strip says live how the goal stands, and what to do about a wrong turn`() throws
+    {
+        var live = try Self.open()
+        #expect(live.words.contains("1 The title step 1 of 2 Make web run."))
+        #expect(live.words.contains("◐ there is no service web"))
+        try live.perform(.createService(Self.spec("wob")))
+        live.run(.seconds(2))
+        #expect(live.words.contains("That one is called wob."))
+        try live.perform(.createService(Self.spec("web", replicas: 2)))
+        live.run(.milliseconds(100))
+        #expect(live.words.contains("◐ web: 2 wanted, 0 running, 2 starting"))
+        live.run(.seconds(20))
+        #expect(live.words.contains("It runs: that is web."))
+        #expect(live.words.contains("✔ reached F4 go on"))
+        #expect(live.wishes == [.note(step: "web", of: "first")])
+    }
+
+    @Test func `what docker refused is answered, until something is done`() throws {
+        var live = try Self.open()
+        let id = OperationID(number: 900)
+        let words = "Error response from daemon: port '80' is already in use by service 'a'\n"
+        live.send(.dockerOutput(id, [.init(text: words, isError: true)], status: 1))
+        #expect(live.words.contains("Somebody has that port."))
+        live.send(.dockerOutput(OperationID(number: 901), [], status: 0))
+        #expect(!live.words.contains("Somebody has that port."))
+    }
+
+    @Test func `who wants it sees a clock, and keeps the time without help`() throws {
+        var live = try Self.open()
+        live.type("<f2>c")
+        live.run(.seconds(3))
+        #expect(live.words.contains("step 1 of 2 00:03"))
+        try live.perform(.createService(Self.spec("web", replicas: 3)))
+        live.run(.seconds(20))
+        live.type("<f4><f4>2")
+        live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), refusal: nil)))
+        live.type("<f4>")
+        guard case .note(nil, "first", let took?)? = live.wishes.last else {
+            Issue.record("no time is kept")
+            return
+        }
+        #expect((20..<30).contains(took.components.seconds))
+    }
+
+    @Test func `hints come one by one, also in the middle of a line`() throws {
+        var live = try Self.open()
+        live.type("<f3>")
+        #expect(live.words.contains("hint 1: nudge Make web run."))
+        live.type(":docker<f3>")
+        #expect(live.words.contains("hint 2: help hint 1: nudge"))
+        #expect(live.words.contains(":docker"))
+    }
+
+    @Test func `keys ask for undo, again and skip, and wait until it is done`() throws {
+        var live = try Self.open()
+        live.type("<f2>u")
+        let began = try #require(live.driver.model.lesson).began
+        #expect(live.wishes == [.undo(since: began)])
+        live.type("<f2>a")
+        #expect(live.wishes.count == 1)
+        live.send(.lesson(.carriedOut(.undo(since: began), refusal: "nothing was done")))
+        #expect(live.words.contains("nothing was done"))
+        live.type("<f2>a<f2>a")
+        live.send(.lesson(.carriedOut(.back(to: began), refusal: nil)))
+        live.type("<f4>")
+        #expect(live.wishes.last == .skip(Self.lesson.steps[0].solution.docker, from: began))
+        live.send(.lesson(.carriedOut(try #require(live.wishes.last), refusal: nil)))
+        #expect(live.words.contains("step 2 of 2"))
+    }
+
+    @Test func `a solution is typed before one's eyes, and a key stops it`() throws {
+        var live = try Self.open()
+        try live.perform(.createService(Self.spec("web")))
+        live.run(.seconds(20))
+        live.type("<f4><f2>s")
+        let began = try #require(live.driver.model.lesson).began
+        live.send(.lesson(.carriedOut(.back(to: began), refusal: nil)))
+        #expect(live.words.contains("this is how it is done; a key of yours stops it"))
+        live.run(.seconds(10))
+        #expect(live.store.service(named: "web")?.spec.mode.replicas == 3)
+        #expect(live.words.contains("that is more"))
+        #expect(live.driver.model.lessonWords == ["s"])
+        live.type("<f2>s")
+        live.send(.lesson(.carriedOut(.back(to: began), refusal: nil)))
+        live.type("<down>")
+        #expect(!live.driver.model.isLessonAtWork)
+    }
+
+    @Test func `the closing question is answered by its number, and then it happens`() throws {
+        var live = try Self.open()
+        try live.perform(.createService(Self.spec("web", replicas: 3)))
+        live.run(.seconds(20))
+        live.type("<f4><f4>")
+        #expect(live.words.contains("What comes next? 1: nothing 2: all"))
+        live.type("2")
+        #expect(live.wishes.last == .happen([.wait(.seconds(1))]))
+        #expect(live.words.contains("it is happening now: watch …"))
+        live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), refusal: nil)))
+        #expect(live.words.contains("You said all."))
+        live.type("<f4>")
+        #expect(live.wishes.last == .note(step: nil, of: "first"))
+        #expect(live.words.contains("That was the whole lesson."))
+        var second = Self.lesson
+        second.name = "second"
+        live.driver.model.settings.lessons = [Self.lesson, second].map {
+            LessonEntry($0, reached: 0, isFinished: false)
+        }
+        live.type("<f4>")
+        #expect(live.tabRequests.last == .exchange("lesson:second"))
+    }
+
+    @Test func `letters behind F2 are said to be that, and lines in the box are not said twice`()
+        throws
+    {
+        var lesson = Self.lesson
+        let line = "docker service create --name web nginx"
+        lesson.steps[0].solution.docker = [.shell(line)]
+        lesson.steps[0].solution.keys = [.keys(":\(line)<enter>"), .keys("<enter>")]
+        var live = try LiveCluster(workers: 1, size: Size(columns: 80, rows: 24))
+        live.send(.lesson(.begin(lesson, step: 0)))
+        #expect(live.words.contains("F2 then s solution u undo"))
+        try live.perform(.createService(Self.spec("web")))
+        live.run(.seconds(20))
+        #expect(live.words.contains("docker \(line)"))
+        #expect(!live.words.contains("keys"))
+    }
+
+    /// The last row stays the console's, and no row is drawn twice.
+    @Test(arguments: [
+        Size(columns: 80, rows: 24), Size(columns: 120, rows: 40), Size(columns: 40, rows: 12),
+    ])
+    func `the console has at least half of the screen`(size: Size) throws {
+        let live = try Self.open(size)
+        let layout = live.driver.model.layout
+        #expect(layout.lesson.rows <= size.rows / 2)
+        #expect(layout.content.rows >= 4)
+        #expect(layout.lesson.endRow == layout.content.row)
+    }
+
+    @Test func `lessons are listed with what was reached`() throws {
+        var settings = ConsoleSettings(themeNames: ["dark"], version: "0.1")
+        settings.lessons = [LessonEntry(Self.lesson, reached: 1, isFinished: false)]
+        var driver = ConsoleDriver(settings: settings)
+        driver.command("lessons")
+        #expect(driver.text.contains("◐  1  The title  1/2  :learn first"))
+        for (columns, rows) in Golden.sizes {
+            driver.send(.input(.resize(Size(columns: columns, rows: rows))))
+            try Golden.check(driver.grid(), "lessons")
+        }
+        driver.command("learn 1")
+        #expect(driver.effects.last == .tab(.attach("lesson:first")))
+        driver.command("learn nothing")
+        #expect(driver.text.contains("there is no lesson nothing; :lessons lists them"))
+        driver.type("<esc><f3>")
+        #expect(driver.text.contains("no lesson is open; skep learn lists them"))
+    }
+}

@@ -1,0 +1,242 @@
+import Basics
+import Cells
+import ClusterSession
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+/// Images, volumes and disks of the nodes, on the screen.
+@Suite struct NodeStorageTests {
+    private let demo = DemoCluster()
+
+    /// What a node has: the images of the demonstration and one that nobody needs.
+    private func holdings(_ index: Int, free: Int64 = 20 << 30) -> NodeHoldings {
+        NodeHoldings(
+            images: [
+                .init(id: "sha256:1", tags: ["shop/web:4"], size: 200 << 20),
+                .init(id: "sha256:2", tags: ["shop/web:3"], size: 190 << 20),
+                .init(id: "sha256:3", tags: ["nginx:1.27"], size: 180 << 20),
+            ],
+            containers: [
+                .init(
+                    id: "c1",
+                    name: "shop_db.1.x",
+                    image: "sha256:9",
+                    state: "running",
+                    volumes: ["shop_data"]
+                ),
+                .init(id: "c2", name: "old", image: "sha256:2", state: "exited", size: 1 << 20),
+            ],
+            volumes: index == 3
+                ? [.init(name: "shop_data", size: 5 << 30), .init(name: "junk")] : [],
+            disk: DiskSpace(total: 40 << 30, free: free)
+        )
+    }
+
+    private func calls(_ driver: inout ConsoleDriver) -> [(call: StorageCall, id: NodeCallID)] {
+        driver.takeAllEffects().compactMap {
+            if case .askNodes(.storage(let call), let id) = $0 { return (call, id) }
+            return nil
+        }
+    }
+
+    private func answer(
+        _ driver: inout ConsoleDriver,
+        _ id: NodeCallID,
+        free: Int64 = 20 << 30
+    ) {
+        for (index, node) in demo.nodes.enumerated() {
+            let told = holdings(index, free: free)
+            driver.send(.nodes(id, .storage(.holdings(node, .success(told)))))
+        }
+        driver.send(.nodes(id, .storage(.ended)))
+    }
+
+    @Test func `the page of disks asks the nodes, and stops when it is left`() throws {
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("disks")
+        let (call, id) = try #require(calls(&driver).first)
+        #expect(call == .list(StorageQuery(nodes: demo.nodes)))
+        driver.type("<esc>")
+        let stopped = driver.takeEffects().compactMap { effect -> NodeCallID? in
+            if case .stopAsking(let id) = effect { id } else { nil }
+        }
+        #expect(stopped == [id])
+    }
+
+    @Test func `the page of disks looks as it did`() throws {
+        for (columns, rows) in Golden.sizes {
+            var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
+            driver.command("disks")
+            let id = try #require(calls(&driver).first).id
+            answer(&driver, id)
+            try Golden.check(driver.grid(), "disks")
+        }
+    }
+
+    @Test func `who has which image, how large, and who mounts a volume`() throws {
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("disks")
+        let id = try #require(calls(&driver).first).id
+        for (index, node) in demo.nodes.dropLast().enumerated() {
+            driver.send(.nodes(id, .storage(.holdings(node, .success(holdings(index))))))
+        }
+        let refusal = EngineError(status: 503, message: "node5 is not this machine")
+        driver.send(.nodes(id, .storage(.holdings(demo.nodes[4], .failure(refusal)))))
+        let text = driver.text
+        #expect(text.contains("4 of 5 nodes have told"))
+        #expect(text.contains("node5  node5 is not this machine"))
+        #expect(text.contains("shop_db.1.x"))
+        #expect(text.contains("20G"))
+        driver.command("images")
+        #expect(driver.text.contains("4/4"))
+    }
+
+    @Test func `a pull is asked about, goes on beside the screen and tells its end`() throws {
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("pull postgres:17")
+        // Only one node has the label that the database wants.
+        #expect(driver.text.contains("On 1 node, 4 at a time: node4"))
+        driver.type("<enter>")
+        let (call, id) = try #require(calls(&driver).first)
+        let node = demo.nodes[3]
+        #expect(call == .pull(PullOrder(image: "postgres:17", nodes: [node], service: demo.db)))
+        driver.send(.nodes(id, .storage(.pull(node, .pulling(done: 25, total: 100)))))
+        #expect(driver.text.contains("25% of 100B"))
+        driver.send(.nodes(id, .storage(.pull(node, .there(isNew: true)))))
+        driver.send(.nodes(id, .storage(.ended)))
+        #expect(driver.text.contains("All nodes have postgres:17"))
+    }
+
+    /// Presses `Pull first` in the box of an image; gives what is asked of the nodes then.
+    private func pullFirst(_ driver: inout ConsoleDriver) throws -> (PullOrder, NodeCallID) {
+        driver.command("image shop_web shop/web:5")
+        #expect(driver.text.contains("Pull first"))
+        for _ in 0..<4 where driver.dialog?.focus != .alternative { driver.type("<tab>") }
+        driver.type("<enter>")
+        for (call, id) in calls(&driver) { if case .pull(let order) = call { return (order, id) } }
+        throw CommandRefusal("nothing is pulled")
+    }
+
+    @Test func `a new image may be pulled before its update begins`() throws {
+        var driver = ConsoleDriver(demo.builder)
+        let (order, id) = try pullFirst(&driver)
+        #expect(order.nodes.count == 5 && order.service == demo.web)
+        for node in order.nodes {
+            driver.send(.nodes(id, .storage(.pull(node, .there(isNew: true)))))
+        }
+        #expect(driver.takeCommands().isEmpty)
+        driver.send(.nodes(id, .storage(.ended)))
+        let commands = driver.takeCommands()
+        guard case .updateService(demo.web, _, let spec)? = commands.first else {
+            Issue.record("no update was sent: \(commands)")
+            return
+        }
+        #expect(spec.task.container.image == "shop/web:5")
+    }
+
+    @Test func `no update follows a pull that has failed`() throws {
+        var driver = ConsoleDriver(demo.builder)
+        let (_, id) = try pullFirst(&driver)
+        driver.send(.nodes(id, .storage(.pull(demo.nodes[0], .failed("manifest unknown")))))
+        driver.send(.nodes(id, .storage(.ended)))
+        #expect(driver.takeCommands().isEmpty)
+        #expect(driver.dialog?.notice == ["not all nodes have pulled shop/web:5"])
+    }
+
+    @Test func `an image that would fill a disk is warned of`() throws {
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("image shop_web shop/web:5")
+        let id = try #require(calls(&driver).first).id
+        #expect(!driver.text.contains("the image takes about"))
+        answer(&driver, id, free: 100 << 20)
+        #expect(driver.text.contains("node1 has 100M left, and the image takes about 200M"))
+    }
+
+    @Test func `a prune shows what goes, then asks once`() throws {
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("prune")
+        let id = try #require(calls(&driver).first).id
+        #expect(driver.text.contains("Asking: 0 of 5 nodes have told"))
+        answer(&driver, id)
+        #expect(driver.text.contains("What runs stays, and what a rollback needs."))
+        for _ in 0..<3 where driver.dialog?.focus != .accept { driver.type("<tab>") }
+        driver.type("<enter><enter>")
+        guard case (.prune(let plan), let work)? = calls(&driver).last else {
+            Issue.record("nothing is pruned")
+            return
+        }
+        // The container, and the image that only it had.
+        #expect(plan.shares.allSatisfy { $0.items.map(\.name) == ["old", "shop/web:3"] })
+        #expect(!plan.shares.flatMap(\.spared).isEmpty)
+        for node in demo.nodes {
+            let outcome = PruneOutcome(freed: 191 << 20, removed: 2)
+            driver.send(.nodes(work, .storage(.pruned(node, outcome))))
+        }
+        driver.send(.nodes(work, .storage(.ended)))
+        #expect(driver.text.contains("freed on 5 nodes"))
+    }
+
+    @Test func `volumes go by name only, and never while a service mounts them`() {
+        let store = demo.builder.store
+        let held = [demo.nodes[3]: holdings(3)]
+        #expect(PrunePlan(held, in: store).volumeNames == [])
+        let plan = PrunePlan(held, volumes: ["junk", "shop_data", "nowhere"], in: store)
+        #expect(plan.volumeNames == ["junk"] && plan.missing == ["nowhere"])
+        #expect(plan.shares.flatMap(\.spared).contains { $0.name == "shop_data" })
+    }
+
+    @Test func `what a rollback goes back to stays`() {
+        var demo = demo
+        demo.beginUpdate()
+        let digest = "nginx@sha256:" + String(repeating: "a", count: 64)
+        let held = NodeHoldings(images: [
+            .init(id: "a", tags: ["shop/web:4"]), .init(id: "b", tags: ["shop/web:5"]),
+            .init(id: "c", digests: [digest]),
+        ])
+        let plan = PrunePlan([demo.nodes[0]: held], in: demo.builder.store)
+        #expect(plan.shares.flatMap(\.items).map(\.id) == ["c"])
+    }
+
+    @Test func `an image stays that a container mounts`() {
+        var user = NodeHoldings.Container(id: "c", name: "c", image: "a", state: "running")
+        user.mountedImages = ["docs"]
+        let held = NodeHoldings(
+            images: [.init(id: "b", tags: ["docs:latest"])],
+            containers: [user]
+        )
+        #expect(PrunePlan([demo.nodes[0]: held], in: demo.builder.store).isEmpty)
+    }
+
+    @Test func `a read-only console prunes and pulls nothing, and runs no command`() throws {
+        var settings = ConsoleSettings(themeNames: ["dark"], version: "0.1")
+        settings.isReadOnly = true
+        var driver = ConsoleDriver(demo.builder, settings: settings)
+        driver.command("prune")
+        #expect(calls(&driver).isEmpty)
+        driver.type("<esc>")
+        driver.command("disks")
+        guard case .list(let query)? = calls(&driver).first?.call else {
+            Issue.record("the nodes are not asked")
+            return
+        }
+        #expect(!query.runsCommands)
+    }
+
+    @Test(arguments: [
+        ("nginx", "nginx:latest", "nginx"),
+        ("docker.io/library/nginx:1.27", "nginx:1.27", "nginx"),
+        ("example.com:5000/a/b:2", "example.com:5000/a/b:2", "example.com:5000/a/b"),
+    ])
+    func `images are found by the names that engines list`(
+        name: String,
+        listed: String,
+        repository: String
+    ) {
+        #expect(ImageReference(name)?.listedName == listed)
+        let digest = "sha256:" + String(repeating: "0a", count: 32)
+        #expect(ImageReference("\(name)@\(digest)")?.listedName == "\(repository)@\(digest)")
+    }
+}

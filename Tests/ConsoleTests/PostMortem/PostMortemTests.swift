@@ -1,0 +1,182 @@
+import Basics
+import ClusterSession
+import SwarmModel
+import Testing
+
+@testable import Console
+
+/// Why a task died, on the page that explains it.
+struct PostMortemTests {
+    /// A service whose only replica died twice, and runs again.
+    private struct Ward {
+        var builder = ClusterBuilder()
+        let service: ServiceID
+        let first: TaskID
+        let second: TaskID
+
+        init(_ state: TaskState = .failed, error: String = "task: non-zero exit (137)") {
+            let node = builder.node("node1", role: .manager, leader: true)
+            service = builder.service("web") {
+                $0.task.resources.limits.memoryBytes = 64 << 20
+            }
+            first = builder.task(
+                service,
+                slot: 1,
+                on: node,
+                .failed,
+                ago: .seconds(600),
+                desired: .shutdown,
+                error: "task: non-zero exit (1)"
+            )
+            second = builder.task(
+                service,
+                slot: 1,
+                on: node,
+                state,
+                ago: .seconds(300),
+                desired: .shutdown,
+                error: error
+            )
+            builder.task(service, slot: 1, on: node, ago: .seconds(100))
+        }
+    }
+
+    private static func remains(_ json: String) throws -> ContainerRemains {
+        ContainerRemains(inspection: try JSONValue(bytes: Array(json.utf8)))
+    }
+
+    private func call(_ driver: inout ConsoleDriver) throws -> (task: TaskID, id: NodeCallID) {
+        let calls = driver.takeEffects().compactMap { effect -> (TaskID, NodeCallID)? in
+            guard case .askNodes(.postMortem(let task), let id) = effect else { return nil }
+            return (task, id)
+        }
+        let first = try #require(calls.first)
+        #expect(calls.count == 1)
+        return first
+    }
+
+    @Test func `a task that was killed for memory says so, with its last words`() throws {
+        let ward = Ward()
+        var driver = ConsoleDriver(ward.builder)
+        driver.command("why \(ward.second)")
+        let call = try call(&driver)
+        #expect(call.task == ward.second)
+        #expect(driver.text.contains("asking its node …"))
+        let remains = try Self.remains(
+            """
+            {"State": {"Status": "exited", "ExitCode": 137, "OOMKilled": true, "Error": "",
+            "StartedAt": "2026-01-31T12:00:00Z", "FinishedAt": "2026-01-31T12:00:03.5Z"},
+            "HostConfig": {"Memory": 67108864}}
+            """
+        )
+        let answer = PostMortem(
+            container: .success(remains),
+            log: .success(["heap \u{1B}[31mfull"])
+        )
+        driver.send(.nodes(call.id, .postMortem(answer)))
+        let text = driver.text
+        for words in [
+            "web.1 was killed: it wanted more than its 64M of memory",
+            "docker service update --limit-memory 128M web", "137: SIGKILL", "OOMKilled",
+            "3.5 s", "1 × task: non-zero exit (1)", "any: replaced after 5.0 s", "heap",
+            "What the scheduler says",
+        ] {
+            #expect(text.contains(words), "\(words)")
+        }
+        #expect(!text.contains("\u{1B}"))
+        driver.type("<esc>")
+        #expect(driver.takeEffects().contains(.stopAsking(call.id)))
+        // Late news of a page that is closed change nothing.
+        driver.send(.nodes(call.id, .postMortem(answer)))
+    }
+
+    @Test func `a task that runs is explained by the one that died before it`() throws {
+        let ward = Ward()
+        var driver = ConsoleDriver(ward.builder)
+        driver.command("why web.1")
+        #expect(try call(&driver).task == ward.second)
+    }
+
+    @Test func `nobody is asked about a task that is well, nor twice about one that died`() throws {
+        var builder = ClusterBuilder()
+        let node = builder.node("node1", role: .manager, leader: true)
+        let service = builder.service("web")
+        builder.task(service, slot: 1, on: node)
+        var driver = ConsoleDriver(builder)
+        driver.command("why web.1")
+        #expect(!driver.takeEffects().contains { if case .askNodes = $0 { true } else { false } })
+
+        var ward = Ward()
+        driver = ConsoleDriver(ward.builder)
+        driver.command("why web.1")
+        _ = try call(&driver)
+        ward.builder.setStatus(ward.service, nil)
+        driver.show(ward.builder)
+        #expect(!driver.takeEffects().contains { if case .askNodes = $0 { true } else { false } })
+    }
+
+    @Test func `what a node does not tell is said, and the rest is there`() throws {
+        let ward = Ward(.orphaned, error: "")
+        var driver = ConsoleDriver(ward.builder)
+        driver.command("why \(ward.second)")
+        let call = try call(&driver)
+        let error = EngineError(status: 503, message: "no answer within 5 s")
+        let answer = PostMortem(container: .failure(error), log: .failure(error))
+        driver.send(.nodes(call.id, .postMortem(answer)))
+        #expect(driver.text.contains("web.1 was lost with its node node1"))
+        #expect(driver.text.contains("cannot be asked: no answer within 5 s"))
+        #expect(driver.text.contains("1 × task: non-zero exit (1)"))
+    }
+
+    @Test func `the words of a failed health check are shown`() throws {
+        let ward = Ward(error: "task: non-zero exit (137): dockerexec: unhealthy container")
+        var driver = ConsoleDriver(ward.builder)
+        driver.command("why \(ward.second)")
+        let remains = try Self.remains(
+            """
+            {"State": {"Status": "exited", "ExitCode": 137, "StartedAt": "2026-01-31T12:00:00Z",
+            "FinishedAt": "2026-01-31T12:00:30Z", "Health": {"Status": "unhealthy",
+            "FailingStreak": 3, "Log": [{"Start": "2026-01-31T12:00:29Z",
+            "End": "2026-01-31T12:00:30Z", "ExitCode": 7, "Output": "connection refused\\n"}]}}}
+            """
+        )
+        let answer = PostMortem(container: .success(remains), log: .success([]))
+        driver.send(.nodes(try call(&driver).id, .postMortem(answer)))
+        for words in [
+            "web.1 was stopped: its health check failed", "failed 3 times in a row",
+            "exit code 7", "connection refused", "it wrote nothing",
+        ] {
+            #expect(driver.text.contains(words), "\(words)")
+        }
+    }
+
+    @Test(arguments: [
+        (0, "it ended by itself, without an error"), (126, "cannot be executed"),
+        (127, "not found"), (137, "SIGKILL"), (139, "SIGSEGV"), (143, "SIGTERM"),
+        (159, "signal 31"),
+    ])
+    func `exit codes have a meaning`(code: Int32, words: String) {
+        #expect(ExitMeaning.words(code)?.english.contains(words) == true)
+    }
+
+    @Test(arguments: [1, 2, 3, 42, 125, 128, 193])
+    func `other codes are the application's own`(code: Int32) {
+        #expect(ExitMeaning.words(code) == nil)
+    }
+
+    @Test func `programs get the same as data`() throws {
+        let ward = Ward()
+        let question = try WhyQuestion(
+            "\(ward.second)",
+            in: ward.builder.snapshot,
+            at: ward.builder.wall
+        )
+        #expect(question.deceased == ward.second)
+        let error = EngineError(status: 404, message: "No such container: x")
+        let end = question.end(PostMortem(container: .failure(error), log: .success(["bye"])))
+        #expect(end["Cause"]?.text == "exit" || end["Cause"]?.text == "notStarted")
+        #expect(end["Log"]?.elements == ["bye"])
+        #expect(end["Missing"]?.elements == ["container: No such container: x"])
+        #expect(end["Before"]?.elements.first?["Count"]?.integer == 1)
+    }
+}

@@ -1,0 +1,150 @@
+import Basics
+import ClusterSession
+import ImageCatalogFile
+import SwarmModel
+import SwarmStore
+import SwarmWorld
+import Testing
+
+@testable import Console
+
+/// A World on which a rebalance is carried out, and every instant of it watched.
+struct RebalanceStage {
+    private(set) var world: World
+    private(set) var rebalance: Rebalance?
+    /// Services that were seen with fewer running replicas than they are to have.
+    private(set) var short: Set<String> = []
+    private var replicas: [ServiceID: Int] = [:]
+    private var requests: RequestID = 0
+    private var waiting: Set<RequestID> = []
+
+    init(seed: UInt64 = 5, nodes: Int) throws {
+        world = World(seed: seed, catalog: .standard, name: "test", preloadsImages: true)
+        for number in 1...nodes {
+            let role: NodeRole = number == 1 ? .manager : .worker
+            try perform(.addNode(NewNode(hostname: "node\(number)", role: role)))
+        }
+        run(.seconds(30))
+    }
+
+    var store: Store { world.store }
+
+    mutating func run(_ time: Duration) {
+        let end = world.now + time
+        while let due = world.nextDeadline, due <= end {
+            take(world.apply(.timePassed, at: due))
+            watch()
+        }
+        take(world.apply(.timePassed, at: end))
+    }
+
+    private mutating func take(_ effects: [Effect]) {
+        for case .answer(let id, let result) in effects where waiting.remove(id) != nil {
+            rebalance?.receive(result, now: world.now)
+        }
+    }
+
+    private mutating func watch() {
+        guard rebalance?.phase.isOver == false else { return }
+        for (id, wanted) in replicas {
+            let running = store.tasks(of: id).count {
+                $0.state == .running && $0.desiredState == .running
+            }
+            if running < wanted { short.insert(store.service(id)?.name ?? "") }
+        }
+    }
+
+    mutating func perform(_ command: ClusterCommand) throws {
+        requests += 1
+        let effects = world.apply(.request(requests, command), at: world.now)
+        for case .answer(_, let result) in effects { _ = try result.get() }
+    }
+
+    mutating func create(
+        _ name: String,
+        replicas: UInt64? = 3,
+        change: (inout ServiceSpec) -> Void = { _ in }
+    ) throws {
+        var spec = ServiceSpec(
+            name: name,
+            task: TaskSpec(container: ContainerSpec(image: "plain:1.0")),
+            mode: replicas.map { .replicated(replicas: $0) } ?? .global
+        )
+        change(&spec)
+        try perform(.createService(spec))
+    }
+
+    func node(_ name: String) throws -> Node {
+        try #require(store.nodes.first { $0.description.hostname == name })
+    }
+
+    func service(_ name: String) throws -> Service {
+        try #require(store.service(named: name))
+    }
+
+    mutating func set(_ availability: NodeAvailability, of name: String) throws {
+        let node = try node(name)
+        var spec = node.spec
+        spec.availability = availability
+        try perform(.updateNode(node.id, version: node.meta.version, spec: spec))
+    }
+
+    /// Takes a node's tasks away and lets it take some again, as after a reboot.
+    mutating func emptyAndReturn(_ name: String) throws {
+        try set(.drain, of: name)
+        run(.seconds(60))
+        try set(.active, of: name)
+        run(.seconds(5))
+    }
+
+    /// Plans and begins it.
+    @discardableResult
+    mutating func begin(only name: String? = nil) throws -> RebalancePlan {
+        let plan = RebalancePlan(store, only: try name.map { try service($0).id })
+        rebalance = Rebalance(plan)
+        replicas = [:]
+        for service in store.services where service.spec.mode.replicas != nil {
+            replicas[service.id] = store.tasks(of: service.id).count {
+                $0.state == .running && $0.desiredState == .running
+            }
+        }
+        return plan
+    }
+
+    mutating func cancel() { rebalance?.cancel() }
+
+    /// Lets it look every second until it says so, or the time is over.
+    @discardableResult
+    mutating func follow(
+        atMost seconds: Int,
+        until isReached: (Rebalance) -> Bool = { $0.phase.isOver }
+    ) throws -> Bool {
+        for _ in 0..<seconds {
+            for command in rebalance?.step(world.store, now: world.now) ?? [] {
+                requests += 1
+                waiting.insert(requests)
+                take(world.apply(.request(requests, command), at: world.now))
+                watch()
+            }
+            if isReached(try #require(rebalance)) { return true }
+            run(.seconds(1))
+        }
+        return false
+    }
+
+    /// Tasks that are wanted on each node, by its name.
+    var loads: [String: Int] {
+        var loads: [String: Int] = [:]
+        for node in store.nodes {
+            loads[node.displayName] = store.tasks(on: node.id).count { $0.desiredState <= .running }
+        }
+        return loads
+    }
+
+    func count(of name: String, on node: String) throws -> Int {
+        let id = try self.node(node).id
+        return store.tasks(of: try service(name).id).count {
+            $0.nodeID == id && $0.desiredState <= .running
+        }
+    }
+}

@@ -1,0 +1,177 @@
+import Basics
+import ClusterSession
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+/// A rebalance: as few moves as possible, and no replica less at any moment.
+struct RebalanceTests {
+    @Test func `after a node came back, a service is spread over all nodes again`() throws {
+        var stage = try RebalanceStage(nodes: 3)
+        try stage.create("web", replicas: 6)
+        stage.run(.seconds(40))
+        try stage.emptyAndReturn("node3")
+        #expect(try stage.count(of: "web", on: "node3") == 0)
+        let before = try stage.service("web").spec
+        let plan = try stage.begin()
+        #expect(plan.moves.count == 2)
+        #expect(plan.moves.allSatisfy { $0.way == .exchange })
+        #expect(try stage.follow(atMost: 120))
+        #expect(stage.rebalance?.moved == 2)
+        for node in ["node1", "node2", "node3"] {
+            #expect(try stage.count(of: "web", on: node) == 2)
+        }
+        #expect(stage.short == [])
+        #expect(try stage.service("web").spec == before)
+        #expect(RebalancePlan(stage.store).isEmpty)
+    }
+
+    @Test func `tasks that are alone on a full node go to the one that came back`() throws {
+        var stage = try RebalanceStage(nodes: 3)
+        for number in 1...6 { try stage.create("app\(number)", replicas: 1) }
+        stage.run(.seconds(40))
+        try stage.emptyAndReturn("node3")
+        let specs = stage.store.services.map(\.spec)
+        let plan = try stage.begin()
+        #expect(plan.moves.map(\.way) == [.departure, .departure])
+        #expect(try stage.follow(atMost: 120))
+        #expect(stage.loads == ["node1": 2, "node2": 2, "node3": 2])
+        #expect(stage.short == [])
+        #expect(stage.store.services.map(\.spec) == specs)
+        #expect(RebalancePlan(stage.store).isEmpty)
+    }
+
+    @Test func `what may not run twice stays, with the reason`() throws {
+        var stage = try RebalanceStage(nodes: 2)
+        try stage.create("agent", replicas: nil)
+        try stage.create("db", replicas: 1) {
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
+        }
+        try stage.create("proxy", replicas: 1) {
+            let port = PortConfig(targetPort: 80, publishedPort: 80, publishMode: .host)
+            $0.endpoint = EndpointSpec(ports: [port])
+        }
+        stage.run(.seconds(40))
+        try stage.emptyAndReturn("node2")
+        let plan = RebalancePlan(stage.store)
+        #expect(plan.moves == [])
+        #expect(
+            plan.refusals.map { "\($0.name): \($0.reason)" } == [
+                "db: its volume data would stay behind",
+                "proxy: it is called at port 80 of the node that it runs on",
+            ]
+        )
+        let agent = RebalancePlan(stage.store, only: try stage.service("agent").id)
+        #expect(agent.refusals.map(\.reason) == ["a global service has a task on each node"])
+    }
+
+    @Test func `constraints, limits on a node and paused nodes are kept`() throws {
+        var stage = try RebalanceStage(nodes: 4)
+        try stage.create("one", replicas: 2) {
+            $0.task.placement.constraints = ["node.hostname != node4"]
+        }
+        try stage.create("two", replicas: 3) { $0.task.placement.maxReplicas = 1 }
+        stage.run(.seconds(40))
+        try stage.emptyAndReturn("node4")
+        try stage.set(.pause, of: "node3")
+        let plan = try stage.begin()
+        let closed = try ["node3", "node4"].map { try stage.node($0).id }
+        #expect(!plan.moves.contains { $0.name == "one" && closed.contains($0.to) })
+        #expect(!plan.moves.contains { $0.to == closed[0] || $0.from == closed[0] })
+        #expect(try stage.follow(atMost: 120))
+        #expect(stage.short == [])
+    }
+
+    @Test func `giving up puts the service back that is at work`() throws {
+        var stage = try RebalanceStage(nodes: 3)
+        try stage.create("web", replicas: 6)
+        stage.run(.seconds(40))
+        try stage.emptyAndReturn("node3")
+        let spec = try stage.service("web").spec
+        try stage.begin()
+        #expect(try stage.follow(atMost: 30) { $0.items.first?.state == .moving })
+        #expect(try stage.service("web").spec.mode.replicas == 7)
+        stage.cancel()
+        #expect(try stage.follow(atMost: 30))
+        #expect(stage.rebalance?.phase == .canceled)
+        #expect(try stage.service("web").spec == spec)
+        stage.run(.seconds(30))
+        #expect(stage.short == [])
+    }
+
+    @Test func `whoever begins again puts back what was left half done`() throws {
+        var stage = try RebalanceStage(nodes: 3)
+        try stage.create("web", replicas: 6)
+        stage.run(.seconds(40))
+        try stage.emptyAndReturn("node3")
+        let spec = try stage.service("web").spec
+        try stage.begin()
+        #expect(try stage.follow(atMost: 30) { $0.items.first?.state == .moving })
+        // The console ended here; a new one knows the cluster only.
+        let plan = try stage.begin()
+        #expect(plan.leftovers == [try stage.service("web").id] && !plan.isEmpty)
+        #expect(try stage.follow(atMost: 60))
+        #expect(try stage.service("web").spec == spec)
+    }
+
+    @Test func `a replacement that fails is undone, and the service stays as it was`() throws {
+        var builder = ClusterBuilder()
+        let nodes = ["node1", "node2"].map { builder.node($0, role: .worker) }
+        let web = builder.service("web", replicas: 2)
+        for slot in 1...2 { builder.task(web, slot: slot, on: nodes[0]) }
+        let spec = builder.store.service(web)?.spec
+        var rebalance = Rebalance(RebalancePlan(builder.store))
+        #expect(rebalance.items.count == 1)
+        func follow(_ builder: inout ClusterBuilder) {
+            for case .updateService(let id, _, let spec) in rebalance.step(
+                builder.store,
+                now: builder.now
+            ) {
+                builder.change(id) { $0.spec = spec }
+                rebalance.receive(.success(CommandOutcome()), now: builder.now)
+            }
+            builder.pass(.seconds(1))
+        }
+        follow(&builder)
+        #expect(builder.store.service(web)?.spec.mode.replicas == 3)
+        builder.task(web, slot: 3, on: nodes[1], .failed, error: "task: non-zero exit (1)")
+        for _ in 0..<3 { follow(&builder) }
+        #expect(builder.store.service(web)?.spec == spec)
+        #expect(
+            rebalance.staying.map(\.reason)
+                == ["its replacement failed: task: non-zero exit (1)"]
+        )
+        #expect(rebalance.phase == .done)
+    }
+
+    @Test func `a mark remembers what there was, and leaves somebody's own wish alone`() throws {
+        var random = SeededGenerator(seed: 3)
+        let (service, node) = (ServiceID(using: &random), NodeID(using: &random))
+        var spec = ServiceSpec(name: "web", labels: ["a": "b"], mode: .replicated(replicas: 4))
+        spec.update = UpdateConfig(parallelism: 3, order: .stopFirst)
+        for way in [RebalancePlan.Move.Way.exchange, .departure] {
+            let move = RebalancePlan.Move(
+                service: service,
+                name: "web",
+                from: node,
+                to: node,
+                way: way
+            )
+            let marked = RebalanceMark.marked(spec, for: move)
+            #expect(marked != spec && RebalanceMark.marks(marked))
+            #expect(RebalanceMark.unmarked(marked) == spec)
+        }
+        let move = RebalancePlan.Move(
+            service: service,
+            name: "web",
+            from: node,
+            to: node,
+            way: .exchange
+        )
+        var scaled = RebalanceMark.marked(spec, for: move)
+        scaled.mode = .replicated(replicas: 9)
+        #expect(RebalanceMark.unmarked(scaled).mode == .replicated(replicas: 9))
+    }
+}

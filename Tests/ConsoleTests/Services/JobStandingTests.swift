@@ -1,0 +1,73 @@
+import Basics
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+/// What the screens say of jobs: a job fills its places anew whenever a task of it ends.
+struct JobStandingTests {
+    /// A job that replaces nothing that fails, after a minute.
+    private func job(_ mode: ServiceMode, _ command: [String]) throws -> LiveCluster {
+        var live = try LiveCluster()
+        try live.create("job", image: "alpine") {
+            $0.mode = mode
+            $0.task.container.environment = ["NODE={{.Node.Hostname}}"]
+            $0.task.container.command = command
+            $0.task.restart = RestartPolicy(condition: .none)
+        }
+        live.run(.seconds(60))
+        live.command("services")
+        return live
+    }
+
+    @Test func `JOB-8 tasks that fail beside each other are made anew without an end`() throws {
+        let two = ServiceMode.replicatedJob(maxConcurrent: 2, totalCompletions: 2)
+        var live = try job(two, ["sh", "-c", "sleep 3; exit 1"])
+        let count = live.store.tasks(of: try live.service("job").id).count
+        #expect(live.words.contains("✗ job fails"))
+        live.command("why job")
+        #expect(!live.words.contains("nothing comes until"))
+        live.run(.seconds(30))
+        #expect(live.store.tasks(of: try live.service("job").id).count > count)
+    }
+
+    @Test func `a job that has done its work takes no node, and says so`() throws {
+        for mode in [.globalJob, ServiceMode.replicatedJob(maxConcurrent: 2, totalCompletions: 3)] {
+            var live = try job(mode, ["true"])
+            #expect(live.words.contains("● complete"))
+            live.command("why job")
+            #expect(live.words.contains("✓ The job is complete: an update runs it anew"))
+            #expect(!live.words.contains("Every node takes one"))
+        }
+    }
+
+    @Test func `a global job whose last task fails for good is not complete`() throws {
+        let command = "if [ $NODE = node3 ]; then sleep 20; exit 1; fi"
+        var live = try job(.globalJob, ["sh", "-c", command])
+        #expect(live.words.contains("✗ 1 ended for good"))
+        live.command("tasks job")
+        #expect(live.words.contains("job@node3"))
+    }
+
+    @Test func `an update's box says that a job begins anew, and there is no rollout`() throws {
+        let mode = ServiceMode.replicatedJob(maxConcurrent: 2, totalCompletions: 4)
+        var live = try job(mode, ["sleep", "1d"])
+        live.command("update job")
+        #expect(live.words.contains("The job runs anew from the start: 4 in all, 2 at once."))
+        #expect(live.words.contains("what runs of it now is stopped, done or not"))
+        #expect(!live.words.contains("stop-first"))
+        live.type("<esc>")
+        live.command("rollout job")
+        #expect(live.words.contains("a job has no rollout: these are its tasks"))
+        #expect(live.words.contains("tasks of job"))
+    }
+
+    @Test func `a forecast names each node of a global job and calls none at rest`() throws {
+        var live = try job(.globalJob, ["sleep", "5"])
+        live.command("update job")
+        for node in 1...5 { #expect(live.words.contains("job on node\(node) new on node\(node)")) }
+        #expect(live.words.contains("a job ends by itself"))
+        #expect(!live.words.contains("all at rest"))
+    }
+}

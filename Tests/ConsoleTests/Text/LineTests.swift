@@ -1,0 +1,13 @@
+import Basics
+import Testing
+
+@testable import Console
+
+struct LineTests {
+    @Test func `a line is cut once, though a wide letter leaves a column free`() {
+        let line: Line = [Span("◐ "), Span("목표"), Span(" ✔ web")]
+        #expect(line.truncated(toWidth: 5).text == "◐ 목…")
+        #expect(line.truncated(toWidth: 6).text == "◐ 목…")
+        #expect(line.truncated(toWidth: 12).text == "◐ 목표 ✔ web")
+    }
+}

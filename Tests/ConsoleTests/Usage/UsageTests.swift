@@ -1,0 +1,214 @@
+import Basics
+import Cells
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+@Suite struct UsageTests {
+    // MARK: - Asking
+
+    @Test func `nodes are asked while somebody looks, for what is in sight`() throws {
+        var driver = ConsoleDriver()
+        driver.command("services")
+        #expect(driver.usageCall == nil)
+        driver.type("U")
+        let first = try #require(driver.usageCall)
+        #expect(first.call.subjects.count == 5)
+        #expect(driver.text.contains("CPU"))
+        _ = driver.takeEffects()
+        driver.type("<esc>")
+        #expect(driver.takeEffects().contains(.stopAsking(first.id)))
+    }
+
+    @Test func `rows that are scrolled by are not asked for`() throws {
+        var driver = ConsoleDriver(hugeCluster(nodes: 50, tasksPerNode: 20))
+        driver.command("tasks")
+        driver.type("U")
+        let first = try #require(driver.usageCall)
+        _ = driver.takeEffects()
+        driver.type("<pgdn><pgdn><pgdn>")
+        #expect(driver.usageCall == nil)
+        driver.pass(.milliseconds(400))
+        let effects = driver.takeEffects()
+        #expect(effects.contains(.stopAsking(first.id)))
+        #expect(effects.count == 2)
+    }
+
+    @Test func `the past has no use that anybody could ask for`() {
+        var driver = ConsoleDriver()
+        driver.command("tasks")
+        driver.type("UF")
+        #expect(driver.takeEffects().contains { if case .stopAsking = $0 { true } else { false } })
+    }
+
+    // MARK: - Showing
+
+    @Test func `use is added up for services, stacks and nodes`() throws {
+        let demo = DemoCluster()
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("services")
+        driver.type("U")
+        driver.measure(demo.builder.store) { _ in (0.25, 10 << 20) }
+        #expect(driver.line("shop_api")?.contains("75.0%") == true)
+        #expect(driver.line("shop_api")?.contains("30M") == true)
+        driver.command("nodes")
+        driver.type("U")
+        driver.measure(demo.builder.store) { _ in (0.25, 10 << 20) }
+        // node4 runs five tasks on four processors.
+        let tasks = demo.builder.store.tally(on: demo.nodes[3]).running
+        let share = RowReader.percent(0.25 * Double(tasks) / 4)
+        #expect(driver.line("node4")?.contains(share) == true)
+    }
+
+    @Test func `the biggest user comes first, and others when that changes`() throws {
+        let demo = DemoCluster()
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("top")
+        let store = demo.builder.store
+        let running = store.allTasks.filter { $0.state == .running }
+        for big in running.prefix(4) {
+            driver.measure(store) { $0 == big.id ? (0.9, 10 << 20) : (0.1, 10 << 20) }
+            #expect(driver.model.table?.list.entries.first?.reference == .task(big.id))
+            #expect(driver.model.table?.selection == .task(big.id))
+        }
+        #expect(driver.text.contains(" by cpu ↓"))
+        // Whoever was chosen further down is kept, wherever it goes.
+        driver.type("j")
+        let chosen = try #require(driver.model.table?.selection)
+        driver.measure(store) {
+            (ObjectReference.task($0) == chosen ? 0.1 : 0.5, 10 << 20)
+        }
+        #expect(driver.model.table?.selection == chosen)
+    }
+
+    @Test func `a node that does not answer costs its own cells, and says why`() throws {
+        let demo = DemoCluster()
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("nodes")
+        driver.type("U")
+        let call = try #require(driver.usageCall)
+        // What it told before is not what is used now.
+        driver.measure(demo.builder.store) { _ in (0.25, 100 << 20) }
+        let refusal = EngineError(status: 0, message: "connection refused")
+        driver.send(
+            .nodes(call.id, .usage(UsageReply(refusals: [demo.nodes[1]: refusal])))
+        )
+        #expect(driver.line("node2")?.contains("no answer") == true)
+        #expect(driver.line("node3")?.contains("no answer") == false)
+        #expect(driver.text.contains("node2 tells nothing of what is used there"))
+    }
+
+    @Test func `a service's page proposes limits after a minute`() throws {
+        let demo = DemoCluster()
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("describe service shop_api")
+        driver.measure(demo.builder.store) { _ in (0.25, 100 << 20) }
+        #expect(driver.text.contains("after a minute of looking"))
+        for _ in 0..<13 {
+            driver.pass(.seconds(5))
+            driver.measure(demo.builder.store) { _ in (0.25, 100 << 20) }
+        }
+        #expect(driver.text.contains("--limit-cpu 0.5 --limit-memory 160M"))
+        #expect(driver.text.contains("▇") || driver.text.contains("█"))
+    }
+
+    @Test func `figures go on when a node's clock was set back`() throws {
+        let store = DemoCluster().builder.store
+        let task = try #require(store.allTasks.first { $0.state == .running })
+        let node = try #require(task.nodeID)
+        var book = UsageBook()
+        var reading = UsageReading.test(at: ClusterBuilder.epoch)
+        for step in [1, -3_600, 1, 1] {
+            reading.at = reading.at + .seconds(step)
+            reading.processorTime += 500_000_000
+            reading.memory += 1_000_000
+            let measured = UsageReply.Measured(task: task, node: node, reading: reading)
+            book.add(UsageReply(measured: [measured]), in: store, at: ClusterBuilder.epoch)
+        }
+        let usage = try #require(book.usage(of: .task(task.id), in: store))
+        #expect(usage.processors == 0.5)
+        #expect(usage.memory == reading.memory)
+    }
+
+    @Test(arguments: UInt64(1)...20)
+    func `a sum is that of its parts, whatever comes when`(seed: UInt64) throws {
+        var random = SeededGenerator(seed: seed)
+        let store = DemoCluster().builder.store
+        let running = store.allTasks.filter { $0.state == .running }
+        var book = UsageBook()
+        var readings: [TaskID: UsageReading] = [:]
+        var now = ClusterBuilder.epoch
+        for _ in 0..<30 {
+            now = now + .milliseconds(Int64(random.next() % 3_000))
+            var reply = UsageReply()
+            for task in running where random.next() % 3 > 0 {
+                guard let node = task.nodeID else { continue }
+                var reading = readings[task.id] ?? .test(at: now)
+                reading.at = now
+                reading.processorTime += Int64(random.next() % 1_000_000_000)
+                reading.memory = Int64(random.next() % 1_000_000)
+                readings[task.id] = reading
+                reply.measured.append(.init(task: task, node: node, reading: reading))
+            }
+            book.add(reply, in: store, at: now)
+        }
+        for service in store.services {
+            let parts = store.tasks(of: service.id)
+                .compactMap { book.usage(of: .task($0.id), in: store) }
+            let sum = book.usage(of: .service(service.id), in: store)
+            #expect(sum?.memory ?? 0 == parts.reduce(0) { $0 + $1.memory })
+            #expect(sum?.containers ?? 0 == parts.count)
+        }
+    }
+}
+
+extension UsageReading {
+    fileprivate static func test(at moment: WallTime) -> UsageReading {
+        let statistics: JSONValue = [
+            "read": .string(moment.rfc3339), "cpu_stats": ["cpu_usage": ["total_usage": 0]],
+            "memory_stats": ["usage": 1_000_000],
+        ]
+        guard let reading = UsageReading(statistics) else { fatalError("no reading") }
+        return reading
+    }
+}
+
+extension ConsoleDriver {
+    /// What nodes were last asked for, among the effects that nobody has taken.
+    fileprivate var usageCall: (id: NodeCallID, call: UsageCall)? {
+        for effect in effects.reversed() {
+            if case .askNodes(.usage(let call), let id) = effect { return (id, call) }
+        }
+        return nil
+    }
+
+    fileprivate func line(_ name: String) -> String? {
+        text.split(separator: "\n").first { $0.contains(name) }.map(String.init)
+    }
+
+    /// Lets all running tasks use so much for a second: processors, and bytes of memory.
+    fileprivate mutating func measure(_ store: Store, _ use: (TaskID) -> (Double, Int64)) {
+        guard let asked = model.usageWatch.asked?.id else {
+            Issue.record("nobody asks")
+            return
+        }
+        let running = store.allTasks.filter { $0.state == .running }
+        for second in 0...1 {
+            if second > 0 { pass(.seconds(1)) }
+            let measured = running.compactMap { task -> UsageReply.Measured? in
+                guard let node = task.nodeID else { return nil }
+                let (processors, memory) = use(task.id)
+                var reading =
+                    model.usageBook.entries[task.id]?.reading ?? .test(at: model.now)
+                let time = Double((model.now - reading.at) / .milliseconds(1)) * 1_000_000
+                reading.at = model.now
+                reading.processorTime += Int64(time * processors)
+                reading.memory = memory
+                return .init(task: task, node: node, reading: reading)
+            }
+            send(.nodes(asked, .usage(UsageReply(measured: measured))))
+        }
+    }
+}

@@ -1,0 +1,91 @@
+import Foundation
+import JourneyKit
+import ProgramKit
+import TerminalKit
+import Testing
+
+extension EndToEndTests {
+    /// A trainer, a learner, and somebody whom nobody has invited: three programs that share a port only.
+    @Suite struct ClassStoryTests {
+        /// A class on loopback, and the words of the line that its board shows.
+        private func trainer(in home: Home) throws -> (TerminalSession, words: [String]) {
+            let board = try Skep.start(
+                ["learn", "--class", "class", "--listen", "tcp://127.0.0.1:0"],
+                in: home,
+                size: .large
+            )
+            try board.see("skep learn 1 --join tcp://127.0.0.1:", "--code", "--as NAME")
+            let line = try #require(board.picture.lines.first { $0.contains("--join") })
+            return (board, line.split(separator: " ").map(String.init))
+        }
+
+        private func join(_ words: [String], as name: String, in home: Home) throws
+            -> TerminalSession
+        {
+            let place = try #require(words.firstIndex(of: "--join"))
+            let code = try #require(words.firstIndex(of: "--code"))
+            let way = ["--join", words[place + 1], "--code", words[code + 1]]
+            return try Skep.start(["learn", "5", "--as", name] + way, in: home)
+        }
+
+        @Test func `a trainer sees learners of other machines, and nobody else`() throws {
+            let (desk, elsewhere, home) = (try Home(), try Home(), try Home())
+            let (board, line) = try trainer(in: desk)
+            let (other, otherLine) = try trainer(in: elsewhere)
+            let mina = try join(line, as: "mina", in: home)
+            try mina.see("your trainer sees how far you are")
+            try board.see("mina", "ports 0/")
+
+            // Whoever has the code of another class is told so, and learns all the same.
+            var wrong = otherLine
+            wrong[try #require(wrong.firstIndex(of: "--join")) + 1] =
+                line[try #require(line.firstIndex(of: "--join")) + 1]
+            let stranger = try join(wrong, as: "joon", in: try Home())
+            try stranger.see("this is not the trainer whose code you have")
+            try stranger.see("old-page")
+            #expect(board.picture.row(with: ["joon"]) == nil)
+            try stranger.leave()
+            try other.type("q")
+            #expect(try other.waitForEnd() == .exited(0))
+
+            // The learner's cluster is looked at, and the learner's side lets nobody do more.
+            let folder = desk.folder.appending(path: "class").path
+            let socket = try #require(
+                FileManager.default.contentsOfDirectory(atPath: folder)
+                    .first { $0.hasSuffix(".sock") }
+            )
+            let attempt = try Skep.output(
+                ["scale", "old-page=3", "-H", "unix://\(folder)/\(socket)"],
+                in: desk
+            )
+            #expect(attempt.text.contains("only looked at here"))
+            #expect(attempt.ending != .exited(0))
+            try board.type("<enter>")
+            try board.see("old-page", "1/1")
+            try board.command("q")
+            try board.see("mina", "ports 0/")
+
+            try board.type("s")
+            try mina.see("your trainer goes on with step 1")
+            try mina.leave()
+            try board.see("nobody is here yet")
+            try board.type("q")
+            #expect(try board.waitForEnd() == .exited(0))
+        }
+
+        @Test(arguments: [
+            (["--join", "tcp://127.0.0.1:7"], "needs --code"),
+            (["--join", "tcp://127.0.0.1:7", "--code", "abc"], "--code has a letter too few"),
+            (["--join", "tcp://127.0.0.1", "--code", "abc"], "tcp://HOST:PORT"),
+            (["--join", "/tmp", "--code", "abc"], "--code goes with --join tcp://HOST:PORT"),
+        ])
+        func `what cannot work is said before a lesson begins`(
+            words: [String],
+            reason: String
+        ) throws {
+            let answer = try Skep.output(["learn", "5", "--as", "mina"] + words, in: try Home())
+            #expect(answer.text.contains(reason))
+            #expect(answer.ending != .exited(0))
+        }
+    }
+}

@@ -1,0 +1,40 @@
+import Foundation
+import JourneyKit
+import TerminalKit
+import Testing
+
+extension EndToEndTests {
+    /// Replicas that run for real outlive the program, and are gone when their cluster is.
+    @Suite struct LocalStoryTests {
+        private func open(in home: Home) throws -> TerminalSession {
+            let skep = try Skep.start(["local", "--nodes", "1"], in: home)
+            try skep.see("LOCAL")
+            try skep.see("node1")
+            return skep
+        }
+
+        @Test func `what a service runs goes on without skep, and ends with its cluster`() throws {
+            let home = try Home()
+            let note = home.folder.appending(path: "pid").path
+            defer { _ = try? Skep.output(["local", "down"], in: home) }
+            let skep = try open(in: home)
+            let script = "echo $$ >\(note); echo here $((40 + 2)); exec sleep 1000"
+            try skep.command("docker service create --name web any sh -c '\(script)'")
+            try skep.agree(to: "Create")
+            try skep.see("1/1 running")
+            try skep.command("docker service logs web")
+            try skep.see("here 42")
+            try skep.leave()
+            let pid = try String(contentsOfFile: note, encoding: .utf8)
+            let process = try #require(Int32(pid.trimmingCharacters(in: .newlines)))
+            #expect(kill(process, 0) == 0, "it ended with skep")
+            let again = try open(in: home)
+            try again.see("1/1 running")
+            try again.leave()
+            #expect(try String(contentsOfFile: note, encoding: .utf8) == pid, "it was begun anew")
+            let (text, _) = try Skep.output(["local", "down"], in: home)
+            #expect(text.contains("removed the cluster, its replicas and their volumes"))
+            #expect(kill(process, 0) == -1, "it is an orphan")
+        }
+    }
+}

@@ -1,0 +1,40 @@
+import NIOCore
+import NIOPosix
+import SwarmModel
+import Testing
+
+@testable import EngineClient
+
+/// Connections that are carried on into a container.
+@Suite struct ContainerStreamTests {
+    @Test(.timeLimit(.minutes(1)))
+    func `an engine that never starts the command is given up`() async throws {
+        let engine = try await FakeEngine.start { call in
+            switch call.place {
+            case "/containers/c/exec": .json(#"{"Id":"e"}"#)
+            case "/exec/e/start": .silence
+            default: nil
+            }
+        }
+        var connection = try await EngineConnection.open(engine.target)
+        connection.give(.milliseconds(300))
+        let way = connection
+        // Whoever comes says nothing either: the other side has to be there first.
+        let client = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .connect(unixDomainSocketPath: engine.socket) { channel in
+                channel.eventLoop.makeCompletedFuture {
+                    try ByteChannel(wrappingChannelSynchronously: channel)
+                }
+            }
+        let error = await #expect(throws: EngineError.self) {
+            try await client.executeThenClose { input, _ in
+                _ = try await way.carry(client, input, to: .command(["nc"], container: "c")) {
+                    Issue.record("it has begun")
+                }
+            }
+        }
+        #expect(error?.message == "the engine: no answer in time")
+        await connection.close()
+        await engine.stop()
+    }
+}

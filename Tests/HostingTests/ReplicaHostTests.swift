@@ -1,0 +1,322 @@
+import Agents
+import Basics
+import ClusterSession
+import Replicas
+import SwarmModel
+import SwarmStore
+import Synchronization
+import Testing
+
+@testable import Hosting
+
+/// A cluster whose replicas a runtime runs: Swarm's rules hold for what it reports.
+@Suite struct ReplicaHostTests {
+    private final class Count: Sendable { let lines = Atomic(0) }
+
+    /// A cluster with a runtime, on a clock that goes on while somebody waits for something.
+    private final class Bench {
+        let kit: HostKit
+        let runtime: TableRuntime
+        private var current: ClusterHost?
+        private var replicas: ReplicaHost?
+
+        init(_ folder: TemporaryFolder? = nil, nodes: Int = 3) async throws {
+            kit = HostKit(folder)
+            runtime = TableRuntime()
+            current = try await kit.open(replicas: .runtime)
+            await begin()
+            for number in 1...nodes {
+                try await host.addNode("node\(number)", number == 1 ? .manager : .worker)
+            }
+            await kit.run(host, .seconds(5))
+        }
+
+        var host: ClusterHost {
+            guard let current else { preconditionFailure("the program is not running") }
+            return current
+        }
+
+        private func begin() async {
+            replicas = await ReplicaHost.begin(host, runtime) { [runtime] snapshot, endpoints in
+                runtime.note("\(endpoints.values.count { !$0.isEmpty }) behind ports")
+            }
+        }
+
+        /// Waits for something while time passes.
+        func wait(
+            _ what: Comment,
+            _ location: SourceLocation = #_sourceLocation,
+            until isSo: () async -> Bool
+        ) async {
+            for _ in 0..<4_000 {
+                if await isSo() { return }
+                kit.clock.advance(by: .milliseconds(50))
+                _ = await host.snapshot()
+                for _ in 0..<20 { await Task.yield() }
+            }
+            Issue.record(what, sourceLocation: location)
+        }
+
+        /// The program dies, and is started again.
+        func crash() async throws {
+            await replicas?.stop()
+            await host.use(nil)
+            replicas = nil
+            current = nil
+            runtime.revive()
+            kit.clock.advance(by: .seconds(30))
+            current = try await kit.reopen(replicas: .runtime)
+            await begin()
+        }
+
+        func tasks(_ service: String) async -> [SwarmTask] {
+            let store = await host.store
+            return store.service(named: service).map { store.tasks(of: $0.id) } ?? []
+        }
+
+        /// Whether so many replicas run of an image, and the runtime has these and no others.
+        func runs(_ count: Int, _ service: String, image: String = "app") async -> Bool {
+            let running = await tasks(service).filter { $0.state == .running }
+            guard running.count == count, running.allSatisfy({ $0.image == image }) else {
+                return false
+            }
+            return runtime.running == Set(running.map(\.id))
+        }
+
+        func update(_ name: String, _ change: (inout ServiceSpec) -> Void) async throws {
+            let service = try #require(await host.store.service(named: name))
+            var spec = service.spec
+            change(&spec)
+            _ = try await host.perform(
+                .updateService(service.id, version: service.meta.version, spec: spec)
+            )
+        }
+    }
+
+    private static func spec(_ replicas: UInt64, port: UInt32? = nil) -> ServiceSpec {
+        var spec = ServiceSpec(
+            name: "web",
+            task: TaskSpec(container: ContainerSpec(image: "app")),
+            mode: .replicated(replicas: replicas)
+        )
+        spec.task.container.environment = ["SLOT={{.Task.Slot}}"]
+        if let port {
+            spec.endpoint = EndpointSpec(ports: [PortConfig(targetPort: 80, publishedPort: port)])
+        }
+        return spec
+    }
+
+    @Test func `what a service asks for runs, with its secrets open and its templates expanded`()
+        async throws
+    {
+        let bench = try await Bench()
+        try await bench.host.createSecret("key", "open sesame")
+        let secret = try #require(await bench.host.store.secrets.first)
+        var spec = Self.spec(3, port: 8_080)
+        spec.task.container.secrets = [
+            SecretReference(id: secret.id, name: "key", file: FileTarget(name: "key"))
+        ]
+        _ = try await bench.host.perform(.createService(spec))
+        await bench.wait("three replicas run") { await bench.runs(3, "web") }
+        let replicas = bench.runtime.rows.values.map(\.replica)
+        #expect(Set(replicas.flatMap(\.container.environment)) == ["SLOT=1", "SLOT=2", "SLOT=3"])
+        #expect(replicas.allSatisfy { $0.ports == [80] && $0.name.hasPrefix("web.") })
+        #expect(Set(replicas.map(\.node)).count == 3)
+        let file = try #require(replicas.first?.files.first)
+        #expect(file.path == "/run/secrets/key")
+        #expect(file.data == Array("open sesame".utf8))
+        await bench.wait("all are behind the port") {
+            bench.runtime.deeds.contains("3 behind ports")
+        }
+        let task = try #require(await bench.tasks("web").first)
+        #expect(task.status.container?.pid == 4_711)
+        await bench.host.close()
+    }
+
+    @Test func `a replica that is killed from outside is replaced`() async throws {
+        let bench = try await Bench()
+        _ = try await bench.host.perform(.createService(Self.spec(2)))
+        await bench.wait("two replicas run") { await bench.runs(2, "web") }
+        let victim = try #require(bench.runtime.running.min())
+        bench.runtime.end(victim, code: 137)
+        await bench.wait("another one runs in its place") {
+            await bench.runs(2, "web") && !bench.runtime.running.contains(victim)
+        }
+        let task = try #require(await bench.host.store.task(victim))
+        #expect(task.state == .failed)
+        #expect(task.status.error == "task: non-zero exit (137)")
+        await bench.host.close()
+    }
+
+    @Test func `a replica is out of the load balancer before its stop signal`() async throws {
+        let bench = try await Bench()
+        _ = try await bench.host.perform(.createService(Self.spec(1, port: 8_080)))
+        await bench.wait("it is behind the port") {
+            bench.runtime.deeds.contains("1 behind ports")
+        }
+        try await bench.update("web") { $0.mode = .replicated(replicas: 0) }
+        await bench.wait("it is stopped") { bench.runtime.running.isEmpty }
+        let deeds = bench.runtime.deeds
+        let signal = try #require(deeds.lastIndex(of: "web SIGTERM"))
+        let last = try #require(deeds[..<signal].last { $0.hasSuffix("behind ports") })
+        #expect(last == "0 behind ports")
+        await bench.host.close()
+    }
+
+    @Test func `an update that fails is rolled back`() async throws {
+        let bench = try await Bench()
+        var spec = Self.spec(3)
+        spec.update = UpdateConfig(failureAction: .rollback, monitor: .seconds(2))
+        _ = try await bench.host.perform(.createService(spec))
+        await bench.wait("three replicas run") { await bench.runs(3, "web") }
+        let failures = [
+            ("missing", "No such image: missing"),
+            ("crash", "task: non-zero exit (1)"),
+            ("sick", "task: non-zero exit (143): dockerexec: unhealthy container"),
+        ]
+        for (image, error) in failures {
+            try await bench.update("web") { $0.task.container.image = image }
+            await bench.wait("\(image): rolled back") {
+                let service = await bench.host.store.service(named: "web")
+                guard service?.updateStatus?.state == .rollbackCompleted else { return false }
+                return await bench.runs(3, "web")
+            }
+            let errors = await bench.tasks("web").map(\.status.error)
+            #expect(errors.contains(error))
+        }
+        await bench.host.close()
+    }
+
+    @Test func `an update that starts first never has too few`() async throws {
+        let bench = try await Bench()
+        var spec = Self.spec(4)
+        spec.update = UpdateConfig(order: .startFirst)
+        _ = try await bench.host.perform(.createService(spec))
+        await bench.wait("four replicas run") { await bench.runs(4, "web") }
+        try await bench.update("web") { $0.task.container.image = "app:2" }
+        var fewest = Int.max
+        await bench.wait("all are new") {
+            fewest = min(fewest, bench.runtime.running.count)
+            return await bench.runs(4, "web", image: "app:2")
+        }
+        #expect(fewest >= 4)
+        await bench.host.close()
+    }
+
+    @Test func `a node without power loses its replicas at once, a drained one in peace`()
+        async throws
+    {
+        let bench = try await Bench()
+        _ = try await bench.host.perform(.createService(Self.spec(3)))
+        await bench.wait("three replicas run") { await bench.runs(3, "web") }
+        let nodes = await bench.host.store.nodes.filter { $0.role == .worker }
+        _ = try await bench.host.perform(.fault(.powerOff(nodes[0].id)))
+        await bench.wait("they run elsewhere") {
+            let tasks = await bench.tasks("web").filter { $0.state == .running }
+            return bench.runtime.running.count == 3
+                && tasks.count { $0.nodeID != nodes[0].id } == 3
+        }
+        #expect(bench.runtime.deeds.contains("web SIGKILL"))
+        #expect(!bench.runtime.deeds.contains("web SIGTERM"))
+        var drained = try #require(await bench.host.store.node(nodes[1].id))
+        drained.spec.availability = .drain
+        _ = try await bench.host.perform(
+            .updateNode(drained.id, version: drained.meta.version, spec: drained.spec)
+        )
+        await bench.wait("all run on the one that is left") {
+            let running = await bench.tasks("web").filter { bench.runtime.running.contains($0.id) }
+            return running.count == 3
+                && running.allSatisfy { task in
+                    task.state == .running && !nodes.contains { $0.id == task.nodeID }
+                }
+        }
+        #expect(bench.runtime.deeds.contains("web SIGTERM"))
+        await bench.host.close()
+    }
+
+    @Test func `whenever the program dies, all is as asked after its next start`() async throws {
+        // An update of two replicas has some twenty steps.
+        for step in 0..<24 {
+            let folder = try TemporaryFolder()
+            let bench = try await Bench(folder)
+            bench.runtime.killCaller(after: step)
+            _ = try await bench.host.perform(.createService(Self.spec(2)))
+            await bench.wait("killed, or through") {
+                if bench.runtime.isCallerDead { return true }
+                return await bench.runs(2, "web")
+            }
+            if !bench.runtime.isCallerDead {
+                try await bench.update("web") { $0.task.container.image = "app:2" }
+                await bench.wait("killed, or through") {
+                    if bench.runtime.isCallerDead { return true }
+                    return await bench.runs(2, "web", image: "app:2")
+                }
+            }
+            try await bench.crash()
+            let image = try #require(await bench.host.store.service(named: "web")).spec.task
+                .container.image
+            await bench.wait("killed after \(step) steps: all runs") {
+                await bench.runs(2, "web", image: image)
+            }
+            #expect(bench.host.notes == [])
+            await bench.host.close()
+        }
+    }
+
+    @Test func `replicas that run while the program does not are taken over`() async throws {
+        let folder = try TemporaryFolder()
+        let bench = try await Bench(folder)
+        _ = try await bench.host.perform(.createService(Self.spec(3)))
+        await bench.wait("three replicas run") { await bench.runs(3, "web") }
+        let before = bench.runtime.running
+        try await bench.crash()
+        let ended = try #require(before.min())
+        bench.runtime.end(ended, code: 0)
+        await bench.wait("what ended is replaced") { await bench.runs(3, "web") }
+        #expect(bench.runtime.running.intersection(before) == before.subtracting([ended]))
+        // Its clock is the wall's, also for the time in which nobody looked.
+        let snapshot = await bench.host.snapshot()
+        let behind = bench.kit.clock.wallTime - snapshot.wallTime(of: snapshot.now)
+        #expect(behind <= .milliseconds(100))
+        await bench.host.close()
+    }
+
+    @Test func `lines are those of the runtime`() async throws {
+        let bench = try await Bench()
+        _ = try await bench.host.perform(.createService(Self.spec(2)))
+        await bench.wait("two replicas run") { await bench.runs(2, "web") }
+        let service = try #require(await bench.host.store.service(named: "web"))
+        var lines: [LogLine] = []
+        let request = LogRequest(target: .service(service.id), follow: false)
+        for await batch in await HostSession(bench.host).logs(request) { lines += batch }
+        #expect(lines.count == 2)
+        #expect(lines.allSatisfy { $0.text.hasPrefix("line of web.") })
+        await bench.host.close()
+    }
+
+    @Test func `who follows a service from its beginning misses no line`() async throws {
+        let bench = try await Bench()
+        let id = try await bench.host.perform(.createService(Self.spec(2))).createdID
+        let service = try #require(id.flatMap { ServiceID($0) })
+        let logs = await HostSession(bench.host).logs(LogRequest(target: .service(service)))
+        let heard = Count()
+        let reading = Task {
+            for await batch in logs { heard.lines.add(batch.count, ordering: .relaxed) }
+        }
+        await bench.wait("both are heard") { heard.lines.load(ordering: .relaxed) == 2 }
+        reading.cancel()
+        await bench.host.close()
+    }
+
+    @Test func `its time is the wall's, and its folder is for real replicas only`() async throws {
+        let folder = try TemporaryFolder()
+        let bench = try await Bench(folder)
+        let host = bench.host
+        #expect(await failure { try await host.setClock(ClockState(speed: 2)) } != nil)
+        #expect(await failure { try await host.step(.event) } != nil)
+        #expect(await failure { _ = try await host.branch(at: .zero) } != nil)
+        await host.close()
+        let refusal = await failure { _ = try await bench.kit.open() }
+        #expect(refusal?.contains("skep local") == true)
+    }
+}

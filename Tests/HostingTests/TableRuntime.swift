@@ -1,0 +1,184 @@
+import Basics
+import Replicas
+import SwarmModel
+import Synchronization
+
+/// A runtime that runs nothing: its replicas are rows of a table, and outlive who asked for them.
+///
+/// What a replica does hangs on its image: `missing` is not there, `crash` ends at once, `sick` is
+/// never well; all others run until they are stopped.
+final class TableRuntime: ReplicaRuntime {
+    struct Row {
+        var replica: Replica
+        var goal: ReplicaGoal
+        /// What would be told of it now.
+        var standing: [ReplicaReport.Event]
+        var isRunning = false
+    }
+
+    private struct State {
+        var rows: [TaskID: Row] = [:]
+        var reader: AsyncStream<ReplicaReport>.Continuation?
+        var deeds: [String] = []
+        /// How many calls are still heard before whoever makes them is dead; `nil` = all.
+        var callsLeft: Int?
+        var port: UInt32 = 20_000
+    }
+
+    private let state = Mutex(State())
+
+    // MARK: - What tests do
+
+    /// Lets who uses it now do so many more things, as if it were killed then.
+    func killCaller(after calls: Int) { state.withLock { $0.callsLeft = calls } }
+
+    /// Whether the caller is as good as dead.
+    var isCallerDead: Bool { state.withLock { $0.callsLeft == 0 } }
+
+    /// Somebody else comes.
+    func revive() {
+        state.withLock { state in
+            state.callsLeft = nil
+            state.reader = nil
+        }
+    }
+
+    /// The process ends by itself, or by somebody's hand.
+    func end(_ task: TaskID, code: Int32) {
+        state.withLock { Self.end(task, code, &$0) }
+    }
+
+    var running: Set<TaskID> {
+        state.withLock { Set($0.rows.filter(\.value.isRunning).keys) }
+    }
+
+    var rows: [TaskID: Row] { state.withLock { $0.rows } }
+
+    /// What it was told, in order; a test may add what else happened.
+    var deeds: [String] { state.withLock { $0.deeds } }
+
+    func note(_ deed: String) { state.withLock { $0.deeds.append(deed) } }
+
+    // MARK: - What hosts do
+
+    func reports() async -> AsyncStream<ReplicaReport> {
+        let (stream, continuation) = AsyncStream.makeStream(of: ReplicaReport.self)
+        state.withLock { state in
+            guard state.callsLeft != 0 else { return }
+            state.reader = continuation
+            for (task, row) in state.rows {
+                for event in row.standing { Self.tell(task, event, state) }
+            }
+        }
+        return stream
+    }
+
+    func bring(_ replica: Replica, to goal: ReplicaGoal) async {
+        state.withLock { state in
+            guard Self.hears(&state) else { return }
+            let task = replica.task
+            state.deeds.append("\(replica.name.prefix { $0 != "." }) \(Self.word(goal))")
+            switch goal {
+            case .ready: Self.prepare(replica, &state)
+            case .running:
+                if state.rows[task] == nil { Self.prepare(replica, &state) }
+                Self.start(task, &state)
+            case .stopped(let signal, _):
+                Self.end(task, signal == "SIGKILL" ? 137 : 143, &state)
+            }
+            state.rows[task]?.goal = goal
+        }
+    }
+
+    func remove(_ task: TaskID) async {
+        state.withLock { state in
+            guard Self.hears(&state) else { return }
+            state.deeds.append("remove")
+            state.rows[task] = nil
+        }
+    }
+
+    func known() async -> [TaskID] { state.withLock { $0.rows.keys.sorted() } }
+
+    func lines(of task: TaskID, follow: Bool, tail: Int?) async -> AsyncStream<[ReplicaLine]> {
+        guard let name = state.withLock({ $0.rows[task]?.replica.name }) else {
+            return AsyncStream { $0.finish() }
+        }
+        let line = ReplicaLine(
+            time: WallTime(nanoseconds: 1_795_407_001_000_000_000),
+            isError: false,
+            text: "line of \(name)"
+        )
+        return AsyncStream {
+            if tail != 0 { $0.yield([line]) }
+            $0.finish()
+        }
+    }
+
+    func leave() async { state.withLock { $0.reader?.finish() } }
+
+    func removeEverything() async { state.withLock { $0.rows = [:] } }
+
+    // MARK: - What replicas do
+
+    private static func hears(_ state: inout State) -> Bool {
+        guard let left = state.callsLeft else { return true }
+        state.callsLeft = max(0, left - 1)
+        return left > 0
+    }
+
+    private static func word(_ goal: ReplicaGoal) -> String {
+        switch goal {
+        case .ready: "ready"
+        case .running: "run"
+        case .stopped(let signal, _): signal
+        }
+    }
+
+    private static func prepare(_ replica: Replica, _ state: inout State) {
+        guard state.rows[replica.task] == nil else { return }
+        let isThere = replica.container.image != "missing"
+        let event: ReplicaReport.Event =
+            isThere ? .ready : .refused("No such image: \(replica.container.image)")
+        state.rows[replica.task] = Row(replica: replica, goal: .ready, standing: [event])
+        tell(replica.task, event, state)
+    }
+
+    private static func start(_ task: TaskID, _ state: inout State) {
+        guard let row = state.rows[task], row.standing == [.ready] else { return }
+        state.port += 1
+        let endpoints = row.replica.ports.map {
+            ReplicaReport.Endpoint(port: $0, address: "127.0.0.1", localPort: state.port)
+        }
+        let event = ReplicaReport.Event.started(id: "\(task)", pid: 4_711, endpoints: endpoints)
+        state.rows[task]?.standing = [event]
+        state.rows[task]?.isRunning = true
+        tell(task, event, state)
+        switch row.replica.container.image {
+        case "crash": end(task, 1, &state)
+        case "sick":
+            let health = ReplicaReport.Event.health(isWell: false, output: "no")
+            state.rows[task]?.standing.append(health)
+            tell(task, health, state)
+        default:
+            guard row.replica.container.healthCheck != nil else { return }
+            let health = ReplicaReport.Event.health(isWell: true, output: "")
+            state.rows[task]?.standing.append(health)
+            tell(task, health, state)
+        }
+    }
+
+    private static func end(_ task: TaskID, _ code: Int32, _ state: inout State) {
+        guard state.rows[task]?.isRunning == true else { return }
+        let event = ReplicaReport.Event.ended(code: code, error: "")
+        state.rows[task]?.isRunning = false
+        state.rows[task]?.standing = [event]
+        tell(task, event, state)
+    }
+
+    private static func tell(_ task: TaskID, _ event: ReplicaReport.Event, _ state: State) {
+        guard state.callsLeft != 0 else { return }
+        let time = WallTime(nanoseconds: 1_795_407_000_000_000_000)
+        state.reader?.yield(ReplicaReport(task: task, event: event, time: time))
+    }
+}

@@ -1,0 +1,122 @@
+import Foundation
+import ProgramKit
+import TerminalKit
+import Testing
+
+/// All that a console does on nodes other than the one it is attached to, in one sitting.
+extension LabTests {
+    @Test(.enabled(if: Lab.hasSSHD, "SKIPPED: no sshd (openssh-server) on this machine"))
+    func `everything on any node, from one console, while two nodes are cut off`() throws {
+        let address = try lab.script("ssh", "w1").trimmingCharacters(in: .whitespacesAndNewlines)
+        let own = try settings(way: address, to: "w1")
+        try create("day", "--mode", "global", "lab/web:1")
+        try create(
+            "crash",
+            "--restart-condition",
+            "none",
+            "--constraint",
+            "node.hostname==w1",
+            "lab/web:1",
+            "sh",
+            "-c",
+            "echo last words; exit 3"
+        )
+        try create("spread", "--replicas", "5", "lab/web:1")
+        defer {
+            for name in ["day", "crash", "spread"] {
+                _ = try? lab.docker("m1", "service", "rm", name)
+            }
+        }
+        let skep = try Console(
+            to: lab.tcp("m1"),
+            of: lab,
+            environment: lab.environment().merging(own) { $1 }
+        )
+        try skep.tasksAgree(of: "day", "they run", where: Self.all(5, of: "lab/web:1"))
+        try skep.terminal.type("U")
+        for node in Self.nodeNames { try skep.see("│day@\(node)", "%", "K") }
+        try skep.command("why crash.1")
+        try skep.see("crash.1 died with exit code 3")
+        try skep.see("last words")
+        try skep.command("disks")
+        try skep.see("5 of 5 nodes have told")
+        try skep.command("forward day@w1 80")
+        let port = try skep.port(of: "day@w1")
+        #expect(Self.page(at: port).contains("web 1 on "))
+
+        defer { _ = try? lab.script("heal") }
+        try lab.script("partition", "m3")
+        try lab.script("partition", "w2")
+        #expect(Self.page(at: port).contains("web 1 on "))
+        try skep.command("tasks day")
+        try skep.useShell(in: "day@m2")
+        try skep.command("disks")
+        try skep.see("3 of 5 nodes have told")
+        try skep.command("prune")
+        try skep.see("stays", "crash.1")
+        try skep.see("Nodes that did not tell")
+        // The prompt answers at once, whoever else is silent.
+        try skep.terminal.type(":serv")
+        try skep.terminal.wait(for: "the keys", within: .seconds(5), settling: false) {
+            $0.contains(":serv")
+        }
+        try skep.terminal.type("<esc>")
+        try lab.script("heal")
+        try skep.nodesAgree("all back") { $0.allSatisfy { $0.contains(" ready ") } }
+
+        try skep.terminal.type("^z")
+        try skep.see("checks of the swarm")
+        try skep.see("crash: 0/1 running")
+        try rebalance(skep)
+        try skep.leave()
+    }
+
+    private static let nodeNames = ["m1", "m2", "m3", "w1", "w2"]
+
+    private func create(_ name: String, _ words: String...) throws {
+        _ = try lab.run(
+            on: "m1",
+            ["service", "create", "--detach", "--no-resolve-image", "--name", name] + words
+        )
+    }
+
+    /// Nothing goes back to a node that was empty for a while, until somebody says so.
+    private func rebalance(_ skep: Console) throws {
+        func count(on node: String) -> Int {
+            let running = ["--filter", "desired-state=running", "--format", "{{.Node}}"]
+            return lab.lines("m1", ["service", "ps", "spread"] + running).count { $0 == node }
+        }
+        try skep.agree(to: "drain w1", "Drain")
+        try skep.tasksAgree(of: "spread", "none on w1") { lines in
+            Self.all(5, of: "lab/web:1")(lines) && !lines.contains { $0.contains(" w1 ") }
+        }
+        try skep.agree(to: "activate w1", "Activate")
+        try skep.nodesAgree("w1 active") { $0.contains("w1 ready active") }
+        #expect(count(on: "w1") == 0)
+        try skep.agree(to: "rebalance spread", "Rebalance")
+        try skep.see("all has moved that had to: 1 task")
+        #expect(count(on: "w1") == 1)
+    }
+
+    /// What answers at a port of this machine.
+    private static func page(at port: String) -> String {
+        let script =
+            "exec 3<>/dev/tcp/127.0.0.1/\(port); printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; cat <&3"
+        let command = Command(
+            ["bash", "-c", script],
+            environment: ["PATH": "/usr/bin:/bin"],
+            patience: 10
+        )
+        return (try? command.runHere())?.output ?? ""
+    }
+}
+
+extension Console {
+    /// The port of this machine that leads to one of a task's.
+    fileprivate func port(of task: String) throws -> String {
+        try see("● localhost:", "→ \(task):")
+        let row = terminal.picture.lines.first { $0.contains("→ \(task):") } ?? ""
+        let words = row.split(separator: " ").first { $0.hasPrefix("localhost:") }
+        return String(try #require(words).dropFirst("localhost:".count))
+    }
+}

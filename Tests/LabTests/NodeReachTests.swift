@@ -1,0 +1,62 @@
+import Foundation
+import TerminalKit
+import Testing
+
+/// Shells on any node of a real swarm, from a console that is attached to one manager.
+extension LabTests {
+    /// Has `ssh` use the lab's keys, and skep the way to one node's engine, as a user's settings would.
+    func settings(way address: String, to node: String) throws -> [String: String] {
+        let folder = lab.folder + "/reach"
+        try FileManager.default.createDirectory(
+            atPath: folder + "/skep",
+            withIntermediateDirectories: true
+        )
+        let ssh = "#!/bin/sh\nexec /usr/bin/ssh -F \(lab.folder)/ssh/config \"$@\"\n"
+        try ssh.write(toFile: folder + "/ssh", atomically: true, encoding: .utf8)
+        try FileManager.default.setAttributes(
+            [.posixPermissions: 0o755],
+            ofItemAtPath: folder + "/ssh"
+        )
+        let context = "contexts:\n  \"\(lab.tcp("m1"))\":\n    nodes:\n      \(node): \(address)\n"
+        try context.write(toFile: folder + "/skep/config.yml", atomically: true, encoding: .utf8)
+        return [
+            "PATH": folder + ":/usr/local/bin:/usr/bin:/bin", "XDG_CONFIG_HOME": folder,
+        ]
+    }
+
+    @Test(.enabled(if: Lab.hasSSHD, "SKIPPED: no sshd (openssh-server) on this machine"))
+    func `shells open on any node, by ssh and by TLS, while two others are cut off`() throws {
+        let address = try lab.script("ssh", "w1").trimmingCharacters(in: .whitespacesAndNewlines)
+        try lab.docker(
+            "m1",
+            "service",
+            "create",
+            "--detach",
+            "--name",
+            "reach",
+            "--mode",
+            "global",
+            "lab/web:1"
+        )
+        let own = try settings(way: address, to: "w1")
+        let environment = lab.environment().merging(own) { $1 }
+        let skep = try Console(to: lab.tcp("m1"), of: lab, environment: environment)
+        try skep.tasksAgree(of: "reach", "they run", where: Self.all(5, of: "lab/web:1"))
+        try skep.command("reach")
+        try skep.see("every node was reached")
+        try skep.see("w1", "ssh://root@")
+        try skep.see("w2", "tcp://")
+        try skep.command("tasks reach")
+        for node in ["w1", "w2"] { try skep.useShell(in: "reach@\(node)") }
+        try lab.script("partition", "m3")
+        try lab.script("partition", "w2")
+        for node in ["w1", "m2"] { try skep.useShell(in: "reach@\(node)") }
+        try skep.command("reach")
+        try skep.see("3/5 nodes were reached")
+        try lab.script("heal")
+        try skep.command("reach w2")
+        try skep.see("w2 was reached")
+        try skep.leave()
+        try lab.docker("m1", "service", "rm", "reach")
+    }
+}

@@ -1,0 +1,161 @@
+import Basics
+import Console
+import EngineClient
+import Foundation
+import SwarmModel
+import Testing
+
+/// What containers use, as the console, docker stats and the kernel have it.
+extension LabTests {
+    @Test func `figures of use are those of docker stats and of the kernel`() async throws {
+        try lab.docker(
+            "m1",
+            "service",
+            "create",
+            "--detach",
+            "--name",
+            "burn",
+            "--constraint",
+            "node.hostname==w1",
+            "--limit-cpu",
+            "0.3",
+            "--limit-memory",
+            "64m",
+            "lab/web:1",
+            "sh",
+            "-c",
+            "head -c 20000000 /dev/zero | tail | sleep 900 & while :; do :; done"
+        )
+        defer { _ = try? lab.docker("m1", "service", "rm", "burn") }
+        let id = try #require(await container(of: "burn", on: "w1"))
+        let kernel = try #require(KernelGroup(of: id))
+        let path = String(lab.socket("w1").dropFirst("unix://".count))
+        let engine = try await EngineConnection.open(
+            EngineTarget(address: .socket(path: path), name: "w1")
+        )
+
+        // The engine reads the kernel's counters between two looks of ours at them.
+        let before = try kernel.processorTime()
+        let earlier = try await statistics(of: id, from: engine)
+        let between = try kernel.processorTime()
+        try await Task.sleep(for: .seconds(5))
+        let then = try kernel.processorTime()
+        let later = try await statistics(of: id, from: engine)
+        let after = try kernel.processorTime()
+        let first = try #require(UsageReading(earlier))
+        let second = try #require(UsageReading(later))
+        #expect((before...between).contains(first.processorTime))
+        #expect((then...after).contains(second.processorTime))
+        let usage = try #require(Usage(from: first, to: second))
+        #expect(usage.memoryLimit == 64 << 20)
+        let memory = try kernel.memory()
+        #expect(Self.isClose(Double(usage.memory), Double(memory)))
+
+        // Docker's own formula on the same answers. It measures time by ticks of the whole machine,
+        // of which the single second that its command waits for may be three percent short.
+        func used(_ path: String...) throws -> Double {
+            Double(try later.count(path) - earlier.count(path))
+        }
+        let docker =
+            try used("cpu_stats", "cpu_usage", "total_usage")
+            / used("cpu_stats", "system_cpu_usage")
+            * Double(later.count(["cpu_stats", "online_cpus"]))
+        #expect(Self.isClose(usage.processors, docker), "\(usage.processors) beside \(docker)")
+        await engine.close()
+    }
+
+    /// Within two percent.
+    private static func isClose(_ one: Double, _ other: Double) -> Bool {
+        abs(one - other) <= 0.02 * max(one, other)
+    }
+
+    private func container(of service: String, on node: String) async -> String? {
+        for _ in 0..<200 {
+            let ids = lab.lines(node, "ps", "-q", "--no-trunc", "--filter", "name=\(service).")
+            if let id = ids.first { return id }
+            try? await Task.sleep(for: .milliseconds(100))
+        }
+        return nil
+    }
+
+    private func statistics(
+        of id: String,
+        from engine: EngineConnection
+    ) async throws -> JSONValue {
+        let answer = try await engine.send(
+            EngineRequest(
+                .get,
+                "/containers/\(id)/stats",
+                query: [("stream", "false"), ("one-shot", "true")]
+            )
+        )
+        return try JSONValue(bytes: answer)
+    }
+}
+
+extension JSONValue {
+    fileprivate func count(_ path: [String]) throws -> Int64 {
+        let value = path.reduce(Optional(self)) { $0?[$1] }
+        return try #require(value?.integer)
+    }
+}
+
+/// A container's control groups, of the first or the second kind.
+private struct KernelGroup {
+    private let processor: URL
+    private let memoryFolder: URL
+
+    /// `nil` where the kernel has none for it.
+    init?(of id: String) {
+        let root = URL(filePath: "/sys/fs/cgroup")
+        let files = FileManager.default
+        // Each kind of group may be a file system of its own, into which a search does not go by itself.
+        let kinds =
+            (try? files.contentsOfDirectory(at: root, includingPropertiesForKeys: nil)) ?? []
+        let folders = kinds.flatMap { kind in
+            files.enumerator(at: kind, includingPropertiesForKeys: nil)?
+                .compactMap { $0 as? URL }.filter { $0.lastPathComponent == id } ?? []
+        }
+        func folder(with file: String) -> URL? {
+            folders.first {
+                FileManager.default.fileExists(atPath: $0.appending(path: file).path)
+            }
+        }
+        guard let processor = folder(with: "cpuacct.usage") ?? folder(with: "cpu.stat"),
+            let memory = folder(with: "memory.usage_in_bytes") ?? folder(with: "memory.current")
+        else { return nil }
+        self.processor = processor
+        memoryFolder = memory
+    }
+
+    /// Nanoseconds of a processor.
+    func processorTime() throws -> Int64 {
+        if let text = try? text("cpuacct.usage", in: processor), let time = Int64(text) {
+            return time
+        }
+        return try entry("usage_usec", of: "cpu.stat", in: processor) * 1_000
+    }
+
+    /// Without files that it can forget.
+    func memory() throws -> Int64 {
+        if let text = try? text("memory.usage_in_bytes", in: memoryFolder), let all = Int64(text) {
+            return all
+                - (try entry("total_inactive_file", of: "memory.stat", in: memoryFolder))
+        }
+        let all = try #require(Int64(try text("memory.current", in: memoryFolder)))
+        return all - (try entry("inactive_file", of: "memory.stat", in: memoryFolder))
+    }
+
+    private func text(_ file: String, in folder: URL) throws -> String {
+        try String(contentsOf: folder.appending(path: file), encoding: .utf8)
+            .trimmingCharacters(in: .whitespacesAndNewlines)
+    }
+
+    private func entry(_ name: String, of file: String, in folder: URL) throws -> Int64 {
+        let lines = try text(file, in: folder).split(separator: "\n").map {
+            $0.split(separator: " ")
+        }
+        let line = lines.first { $0.first == name[...] }
+        return try #require(line.flatMap { Int64($0[1]) })
+    }
+}

@@ -1,0 +1,120 @@
+import Basics
+import ContainerShell
+import Foundation
+import Machines
+import SwarmModel
+import Testing
+
+/// Dockerfiles, word by word.
+@Suite struct DockerfileTests {
+    @Test func `lines go on, comments do not count, and flags are apart`() throws {
+        let reader = try DockerfileReader(
+            """
+            # escape=`
+            FROM --platform=linux/amd64 alpine AS base
+            run echo a && `
+              # in between
+              echo b
+
+            CMD ["sh", "-c", "x"]
+            """
+        )
+        #expect(reader.escape == "`")
+        #expect(reader.lines.map(\.name) == ["FROM", "RUN", "CMD"])
+        #expect(reader.lines[0].flags == ["platform": "linux/amd64"])
+        #expect(reader.lines[0].text == "alpine AS base")
+        #expect(reader.lines[1].text == "echo a &&   echo b")
+        #expect(reader.lines[2].list == ["sh", "-c", "x"])
+    }
+
+    @Test func `a word that is no instruction is named with its line`() {
+        let refusal = MachineKit.refusal { () throws(EngineError) in
+            try DockerfileReader("FROM alpine\n\nRUNX exit 3\n")
+        }
+        #expect(refusal?.message == "dockerfile parse error line 3: unknown instruction: RUNX")
+    }
+
+    @Test(arguments: [
+        ("$A/b", ["1/b"]), ("${A}b", ["1b"]), ("'$A' x", ["$A", "x"]),
+        ("\"$A x\" y", ["1 x", "y"]),
+        ("${NO:-$A}", ["1"]), ("${A:+yes}", ["yes"]), ("${NO:+yes}|", ["|"]), ("a\\ b", ["a b"]),
+        ("\\$A", ["$A"]), ("", []),
+    ])
+    func `variables and quotes are those of a shell`(text: String, words: [String]) {
+        #expect(DockerfileWords(["A": "1"]).words(text) == words)
+    }
+
+    @Test func `settings are changed as the instructions say`() throws {
+        let config = try ImageSettings.applying(
+            [
+                "EXPOSE 80 53/udp 7000-7001", "VOLUME /a /b", "WORKDIR /x", "WORKDIR y",
+                "ENV OLD way of it",
+                "HEALTHCHECK --interval=3s --retries=2 CMD true", "STOPSIGNAL SIGINT",
+            ],
+            to: ContainerForms.config
+        )
+        #expect(
+            config["ExposedPorts"]?.members.map(\.key) == [
+                "80/tcp", "53/udp", "7000/tcp", "7001/tcp",
+            ]
+        )
+        #expect(config["Volumes"]?.members.map(\.key) == ["/a", "/b"])
+        #expect(config["WorkingDir"] == "/x/y")
+        #expect(config["Env"] == ["OLD=way of it"])
+        #expect(
+            config["Healthcheck"]
+                == ["Test": ["CMD-SHELL", "true"], "Interval": 3_000_000_000, "Retries": 2]
+        )
+        let refusal = MachineKit.refusal { () throws(EngineError) in
+            try ImageSettings.applying(["RUN x"], to: config)
+        }
+        #expect(refusal?.message == "RUN is not a valid change command")
+    }
+
+    @Test func `a context's files are copied as they are meant`() throws {
+        let now = WallTime(nanoseconds: 0)
+        var files = FileTree.empty
+        for path in ["/Dockerfile", "/a.txt", "/b.txt", "/sub/c.txt"] {
+            try files.makeDirectory(ContainerPath.parent(of: path), withParents: true, at: now)
+            try files.write(Array("FROM scratch".utf8), to: path, at: now)
+        }
+        try files.write(Array("Dockerfile\n.dockerignore\n".utf8), to: "/.dockerignore", at: now)
+        let context = try BuildContext(files.archive(of: "/"), dockerfile: "", at: now)
+        #expect(context.files.names(in: "/") == ["a.txt", "b.txt", "sub"])
+        func copied(_ sources: [String], _ target: String) throws(EngineError) -> [String] {
+            var tree = FileTree.empty
+            try BuildContext.Copy(sources: sources, target: target)
+                .carryOut(from: context.files, into: &tree, at: now)
+            return tree.changes(since: .empty).filter {
+                tree.entry(at: $0.path)?.isDirectory == false
+            }
+            .map(\.path)
+        }
+        #expect(try copied(["a.txt"], "/x") == ["/x"])
+        #expect(try copied(["a.txt"], "/x/") == ["/x/a.txt"])
+        #expect(try copied(["*.txt"], "/x/") == ["/x/a.txt", "/x/b.txt"])
+        #expect(try copied(["."], "/x") == ["/x/a.txt", "/x/b.txt", "/x/sub/c.txt"])
+        #expect(MachineKit.refusal { () throws(EngineError) in try copied(["none"], "/x") } != nil)
+    }
+
+    /// What `gzip -n` packed: a text of few words, and the numbers to a hundred.
+    @Test func `packed archives are unpacked`() throws {
+        let packed = try #require(Base64.decode("H4sIAAAAAAAAA8tIzcnJV8hAJ7kAAIhZCxgAAAA="))
+        #expect(try Gunzip.unpacked(packed) == Array("hello hello hello hello\n".utf8))
+        let numbers = try #require(
+            Base64.decode(
+                "H4sIAAAAAAACAxWQSQEAQQyD/qhpete/sZ01kADCCZKiGZZDhoQcBUpUqNGgRYcbLtzxwBMvvPHBFz/C"
+                    + "CBFvMogkimhiiCWONFKkk+8xySKbHHLJo4wS5VRQD6iopoZa6mijRTsddNKPt+mhlz7GGDHOBJNMMU9n"
+                    + "mGWONVass8EmW2yzz3bZ44wT51xwyRXX3HAvxl/D+ADc8YtnJAEAAA=="
+            )
+        )
+        let lines = (1...100).map { "\($0)\n" }.joined()
+        #expect(try Gunzip.unpacked(numbers) == Array(lines.utf8))
+        #expect(try Gunzip.unpacked([1, 2, 3]) == [1, 2, 3])
+        #expect(
+            MachineKit.refusal { () throws(EngineError) in
+                try Gunzip.unpacked(Array(packed.prefix(16)))
+            } != nil
+        )
+    }
+}

@@ -1,0 +1,155 @@
+import NIOCore
+import NIOPosix
+import PortBalancing
+import Synchronization
+import Testing
+
+typealias Bytes = NIOAsyncChannel<ByteBuffer, ByteBuffer>
+
+/// Connections as clients make them.
+enum TestClient {
+    static func connect(to port: UInt32) async throws -> Bytes {
+        try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .channelOption(.allowRemoteHalfClosure, value: true)
+            .connect(host: "127.0.0.1", port: Int(port)) { channel in
+                channel.eventLoop.makeCompletedFuture {
+                    try Bytes(
+                        wrappingChannelSynchronously: channel,
+                        configuration: .init(isOutboundHalfClosureEnabled: true)
+                    )
+                }
+            }
+    }
+
+    /// Says a word and that this was all; gives what comes back until the other side has said all.
+    static func ask(_ port: UInt32, _ word: String = "?") async throws -> String {
+        try await connect(to: port).executeThenClose { input, output in
+            try await output.write(ByteBuffer(string: word))
+            output.finish()
+            var answer = ByteBuffer()
+            for try await piece in input { answer.writeImmutableBuffer(piece) }
+            return String(buffer: answer)
+        }
+    }
+}
+
+/// Clients that ask again and again.
+final class TestCrowd: Sendable {
+    private let isOver = Mutex(false)
+    private let port: UInt32
+    private let work = Mutex<[Task<[String], any Error>]>([])
+
+    init(_ count: Int, at port: UInt32) {
+        self.port = port
+        work.withLock { $0 = (0..<count).map { _ in Task { try await self.ask() } } }
+    }
+
+    private func ask() async throws -> [String] {
+        var answers: [String] = []
+        while !isOver.withLock({ $0 }) { answers.append(try await TestClient.ask(port, "")) }
+        return answers
+    }
+
+    /// Lets each have its last answer; gives all that there were.
+    func end() async throws -> [String] {
+        isOver.withLock { $0 = true }
+        var answers: [String] = []
+        for work in work.withLock({ $0 }) { answers += try await work.value }
+        return answers
+    }
+}
+
+/// A replica that says its name once a client has said all, and then what the client said.
+final class TestReplica: Sendable {
+    let port: UInt32
+    private let listener: any Channel
+
+    var backend: PortTable.Backend { .init(address: "127.0.0.1", port: port) }
+
+    init(_ name: String, port: UInt32 = 0) async throws {
+        listener = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+            .serverChannelOption(.backlog, value: 1_024)
+            .childChannelOption(.allowRemoteHalfClosure, value: true)
+            .childChannelInitializer { channel in
+                channel.eventLoop.makeCompletedFuture {
+                    try channel.pipeline.syncOperations.addHandler(NamingHandler(name))
+                }
+            }
+            .bind(host: "127.0.0.1", port: Int(port)).get()
+        self.port = UInt32(listener.localAddress?.port ?? 0)
+    }
+
+    /// Takes no connections any more; those that there are go on.
+    func leave() async throws { try await listener.close() }
+}
+
+private final class NamingHandler: ChannelInboundHandler {
+    typealias InboundIn = ByteBuffer
+    typealias OutboundOut = ByteBuffer
+
+    private let name: String
+    private var heard = ByteBuffer()
+
+    init(_ name: String) { self.name = name }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        heard.writeImmutableBuffer(unwrapInboundIn(data))
+    }
+
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        guard case .inputClosed? = event as? ChannelEvent else { return }
+        context.write(wrapOutboundOut(ByteBuffer(string: name)), promise: nil)
+        context.writeAndFlush(wrapOutboundOut(heard)).assumeIsolated().whenComplete { _ in
+            context.close(promise: nil)
+        }
+    }
+}
+
+/// A balancer at a free port, and what it tells of that.
+struct TestBalancer {
+    let port: ListeningPort
+    let balancer: PortBalancer
+    let states: AsyncStream<OpenPorts.State>
+
+    init(port: UInt32? = nil, patience: TimeAmount = .seconds(30)) async throws {
+        let free: UInt32
+        if let port { free = port } else { free = try await Self.freePort() }
+        self.port = ListeningPort(free)
+        let (states, news) = AsyncStream<OpenPorts.State>.makeStream()
+        self.states = states
+        balancer = PortBalancer(patience: patience) { news.yield($1) }
+    }
+
+    func follow(_ backends: [PortTable.Backend]) {
+        balancer.follow(PortTable([port: backends]))
+    }
+
+    /// Opens the port; returns when it is open.
+    func open(_ backends: [PortTable.Backend]) async {
+        follow(backends)
+        for await state in states where state == .open { return }
+    }
+
+    /// One that no connection takes for its own end meanwhile, as those above 32767 may be.
+    static func freePort() async throws -> UInt32 {
+        for _ in 0..<100 {
+            let port = UInt32.random(in: 20_000..<30_000)
+            if let replica = try? await TestReplica("", port: port) {
+                try await replica.leave()
+                return port
+            }
+        }
+        throw ChannelError.ioOnClosedChannel
+    }
+}
+
+/// Sends every datagram back.
+final class EchoHandler: ChannelInboundHandler {
+    typealias InboundIn = AddressedEnvelope<ByteBuffer>
+    typealias OutboundOut = AddressedEnvelope<ByteBuffer>
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        context.writeAndFlush(data, promise: nil)
+    }
+}

@@ -1,0 +1,169 @@
+import Foundation
+import NIOCore
+import NIOPosix
+import PortBalancing
+import SwarmModel
+import Testing
+
+/// Published ports on this machine's loopback, with replicas that come and go.
+@Suite(.timeLimit(.minutes(2))) struct PortBalancerTests {
+    private func replicas(_ names: [String]) async throws -> [TestReplica] {
+        var replicas: [TestReplica] = []
+        for name in names { replicas.append(try await TestReplica(name)) }
+        return replicas
+    }
+
+    @Test func `each connection goes to the next in turn`() async throws {
+        let test = try await TestBalancer()
+        await test.open(try await replicas(["a", "b", "c"]).map(\.backend))
+        var answers = ""
+        for _ in 0..<7 { answers += try await TestClient.ask(test.port.number, "") }
+        #expect(answers == "abcabca")
+        await test.balancer.close()
+    }
+
+    @Test func `who refuses is passed over`() async throws {
+        let test = try await TestBalancer()
+        let three = try await replicas(["a", "b", "c"])
+        try await three[1].leave()
+        await test.open(three.map(\.backend))
+        var answers = ""
+        for _ in 0..<4 { answers += try await TestClient.ask(test.port.number, "") }
+        #expect(answers == "acac")
+        await test.balancer.close()
+    }
+
+    @Test func `a client waits for a replica that is on its way`() async throws {
+        let test = try await TestBalancer()
+        await test.open([])
+        async let answer = TestClient.ask(test.port.number, "!")
+        let replica = try await TestReplica("late")
+        test.follow([replica.backend])
+        #expect(try await answer == "late!")
+        await test.balancer.close()
+    }
+
+    @Test func `a client is sent away when nobody comes`() async throws {
+        let test = try await TestBalancer(patience: .milliseconds(100))
+        await test.open([])
+        #expect(try await TestClient.ask(test.port.number) == "")
+        await test.balancer.close()
+    }
+
+    @Test func `a connection outlives its replica's place in the table`() async throws {
+        let test = try await TestBalancer()
+        let two = try await replicas(["old", "new"])
+        await test.open([two[0].backend])
+        try await TestClient.connect(to: test.port.number).executeThenClose { input, output in
+            try await output.write(ByteBuffer(string: "1"))
+            // It is with the old one once another client is.
+            #expect(try await TestClient.ask(test.port.number, "") == "old")
+            test.follow([two[1].backend])
+            #expect(try await TestClient.ask(test.port.number, "") == "new")
+            test.balancer.follow(PortTable())
+            try await output.write(ByteBuffer(string: "2"))
+            output.finish()
+            var answer = ""
+            for try await piece in input { answer += String(buffer: piece) }
+            #expect(answer == "old12")
+        }
+        await test.balancer.close()
+    }
+
+    @Test func `a big transfer arrives whole in both directions`() async throws {
+        let test = try await TestBalancer()
+        await test.open([try await TestReplica("").backend])
+        let word = String(repeating: "0123456789abcdef", count: 2 << 20)
+        #expect(try await TestClient.ask(test.port.number, word) == word)
+        await test.balancer.close()
+    }
+
+    @Test func `a port that is taken names its holder, and is opened when it is free`()
+        async throws
+    {
+        let port = try await TestBalancer.freePort()
+        let holder = try await TestReplica("holder", port: port)
+        let test = try await TestBalancer(port: port)
+        test.follow([try await TestReplica("a").backend])
+        var states = test.states.makeAsyncIterator()
+        guard case .refused(let words)? = await states.next() else {
+            Issue.record("the port was not taken")
+            return
+        }
+        let process = ProcessInfo.processInfo.processIdentifier
+        #expect(words.hasPrefix("port \(port) is taken by "))
+        #expect(words.hasSuffix("(pid \(process))"))
+        try await holder.leave()
+        #expect(await states.next() == .open)
+        #expect(try await TestClient.ask(port, "") == "a")
+        await test.balancer.close()
+    }
+
+    @Test func `datagrams reach a replica, and their answers the client`() async throws {
+        let replica = try await DatagramBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .channelInitializer { channel in
+                channel.eventLoop.makeCompletedFuture {
+                    try channel.pipeline.syncOperations.addHandler(EchoHandler())
+                }
+            }
+            .bind(host: "127.0.0.1", port: 0).get()
+        let number = try await TestBalancer.freePort()
+        let port = ListeningPort(number, .udp)
+        let (states, news) = AsyncStream<OpenPorts.State>.makeStream()
+        let balancer = PortBalancer { news.yield($1) }
+        let backend = PortTable.Backend(
+            address: "127.0.0.1",
+            port: UInt32(replica.localAddress?.port ?? 0)
+        )
+        balancer.follow(PortTable([port: [backend]]))
+        #expect(await states.first { _ in true } == .open)
+        let client = try await DatagramBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .connect(host: "127.0.0.1", port: Int(number))
+            .flatMapThrowing { channel in
+                try NIOAsyncChannel<AddressedEnvelope<ByteBuffer>, ByteBuffer>(
+                    wrappingChannelSynchronously: channel
+                )
+            }
+            .get()
+        try await client.executeThenClose { input, output in
+            var answers = input.makeAsyncIterator()
+            for word in ["one", "two"] {
+                try await output.write(ByteBuffer(string: word))
+                #expect(try await answers.next()?.data == ByteBuffer(string: word))
+            }
+        }
+        await balancer.close()
+        try await replica.close()
+    }
+
+    @Test func `a port that is closed is free again at once`() async throws {
+        let test = try await TestBalancer()
+        await test.open([try await TestReplica("a").backend])
+        await test.balancer.close()
+        let next = try await TestReplica("next", port: test.port.number)
+        try await next.leave()
+    }
+
+    /// Ten replicas are replaced one by one, the new one first, while clients ask all the time.
+    @Test func `a rolling update loses no request`() async throws {
+        let test = try await TestBalancer()
+        var current = try await replicas((1...10).map { "old\($0)" })
+        await test.open(current.map(\.backend))
+        let port = test.port.number
+        let crowd = TestCrowd(8, at: port)
+        for index in current.indices {
+            let new = try await TestReplica("new\(index)")
+            let old = current[index]
+            current[index] = new
+            test.follow(current.map(\.backend))
+            for _ in 0..<50 { _ = try await TestClient.ask(port, "") }
+            try await old.leave()
+        }
+        let answers = try await crowd.end()
+        #expect(answers.count > 100)
+        #expect(!answers.contains(""))
+        #expect(answers.contains { $0.hasPrefix("old") })
+        #expect(answers.contains { $0.hasPrefix("new") })
+        await test.balancer.close()
+    }
+}

@@ -1,0 +1,139 @@
+import Basics
+import Foundation
+import Glibc
+import ProcessReplicas
+import ProgramKit
+import Replicas
+import SwarmModel
+import Testing
+
+@Suite(.timeLimit(.minutes(2))) struct AdoptionTests {
+    @Test func `the next run finds what runs and how the others ended`() async throws {
+        let first = try await RuntimeKit()
+        let long = first.replica("exec sleep 900")
+        let short = first.replica("read line < \(first.scratch.path)/gate; exit 5", seed: 2)
+        first.makeGate()
+        let started = await first.start(long)
+        await first.start(short)
+        await first.runtime.leave()
+        // It ends while nobody is there.
+        first.openGate()
+
+        let second = try await RuntimeKit(after: first)
+        #expect(await second.reports.end(of: short.task) == .ended(code: 5, error: ""))
+        #expect(await second.start(long) == started)
+        #expect(await second.reports.all(of: long.task) == [started])
+        #expect(await second.stop(long) == .ended(code: 143, error: ""))
+        await second.runtime.removeEverything()
+    }
+
+    @Test func `a shim that is killed takes its replica along`() async throws {
+        let kit = try await RuntimeKit()
+        let replica = kit.replica("(setsid sleep 900 &); exec sleep 901")
+        guard case .started(_, let pid, _) = await kit.start(replica) else {
+            Issue.record("it did not start")
+            return
+        }
+        await Processes.wait(for: 2, of: replica.task)
+        let status = try String(contentsOfFile: "/proc/\(pid)/status", encoding: .utf8)
+        let parent = try #require(status.firstMatch(of: /PPid:\s+(\d+)/).flatMap { Int32($0.1) })
+        kill(parent, SIGKILL)
+        guard case .ended(255, let words) = await kit.reports.end(of: replica.task) else {
+            Issue.record("it did not end as one whose end nobody saw")
+            return
+        }
+        #expect(words.contains("its end was not seen"))
+        #expect(Processes.of(replica.task) == [])
+        await kit.runtime.removeEverything()
+    }
+
+    @Test func `a recycled number is not killed`() async throws {
+        let first = try await RuntimeKit()
+        let replica = first.replica("exec sleep 900")
+        await first.start(replica)
+        await first.runtime.removeEverything()
+        // A record as a power cut leaves it, whose process has this one's number now.
+        let stranger = try ChildProcess.start(
+            ["sleep", "900"],
+            environment: ["PATH": "/usr/bin:/bin"],
+            streams: .init(input: 0, output: 1, errors: 2)
+        )
+        defer { stranger.end() }
+        let folder = first.scratch.path + "/state/replicas/\(replica.task)"
+        try FileManager.default.createDirectory(
+            atPath: folder,
+            withIntermediateDirectories: true
+        )
+        for pipe in ["life", "orders"] { mkfifo("\(folder)/\(pipe)", 0o600) }
+        let files = [
+            "home": "node node1\naddress 127.20.1.1\n", "claim": "",
+            "started": "\(stranger.id) 1 1797813650564838689 another-boot\n",
+        ]
+        for (name, text) in files {
+            try text.write(toFile: "\(folder)/\(name)", atomically: false, encoding: .utf8)
+        }
+        let second = try await RuntimeKit(after: first)
+        guard case .ended(255, _) = await second.reports.end(of: replica.task) else {
+            Issue.record("a process of before a reboot was taken for a running one")
+            return
+        }
+        #expect(kill(stranger.id, 0) == 0)
+        await second.runtime.removeEverything()
+        #expect(kill(stranger.id, 0) == 0)
+    }
+
+    /// Whoever asks is killed at random moments: no replica is started twice, and in the end those
+    /// run that are to.
+    @Test func `fifty kills leave what was asked for`() async throws {
+        let scratch = try ScratchFolder("kills")
+        var generator = SeededGenerator(seed: 20)
+        let tasks = (0..<10).map { _ in TaskID(using: &generator) }
+        var goals: [TaskID: String] = [:]
+        for round in 0..<50 {
+            if round % 5 == 0 { goals[tasks[round / 5]] = "running" }
+            if round % 10 == 9 { goals[tasks[round / 10]] = "stopped" }
+            let words = goals.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
+            let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
+            defer { close(nothing) }
+            let runner = try ChildProcess.start(
+                [Installed.built("ReplicaRunner"), scratch.path] + words,
+                environment: ["PATH": "/usr/bin:/bin"],
+                streams: .init(input: nothing, output: nothing, errors: nothing)
+            )
+            // From before it has read a record to when it has nothing left to do.
+            usleep(UInt32(generator.next() % 80_000))
+            runner.end()
+        }
+        let runtime = try ProcessRuntime(RuntimeKit.settings(scratch.path))
+        let reports = ReportBook(await runtime.reports())
+        for task in tasks {
+            let replica = Replica(
+                task: task,
+                name: "web.1.\(task)",
+                node: "node1",
+                container: {
+                    var container = ContainerSpec(image: "any")
+                    let script = "echo \(task) >> \(scratch.path)/starts; exec sleep 1000"
+                    container.args = ["sh", "-c", script]
+                    return container
+                }()
+            )
+            if goals[task] == "running" {
+                await runtime.bring(replica, to: .running)
+                _ = await reports.first(of: task) {
+                    if case .started = $0 { true } else { false }
+                }
+                await Processes.wait(for: 1, of: task)
+            } else {
+                await runtime.bring(replica, to: .stopped(signal: "TERM", grace: .seconds(5)))
+                _ = await reports.end(of: task)
+                #expect(Processes.of(task) == [])
+            }
+        }
+        let starts = try String(contentsOfFile: scratch.path + "/starts", encoding: .utf8)
+            .split(separator: "\n")
+        #expect(starts.count == Set(starts).count)
+        await runtime.removeEverything()
+        #expect(tasks.allSatisfy { Processes.of($0).isEmpty })
+    }
+}

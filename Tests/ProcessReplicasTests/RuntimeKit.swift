@@ -1,0 +1,151 @@
+import Basics
+import Foundation
+import Glibc
+import ProcessReplicas
+import ProgramKit
+import Replicas
+import SwarmModel
+import Synchronization
+
+/// A runtime with a folder of its own, what it has reported, and replicas for it.
+final class RuntimeKit: Sendable {
+    let scratch: ScratchFolder
+    let runtime: ProcessRuntime
+    let reports: ReportBook
+    /// No two kits have a task in common: processes are known by their tasks.
+    private let number: UInt64
+    private static let numbers = Atomic<UInt64>(0)
+
+    /// Makes a runtime, on the folder of an earlier one if there is one.
+    init(
+        after earlier: RuntimeKit? = nil,
+        _ change: (inout ProcessSettings) -> Void = { _ in }
+    ) async throws {
+        number = Self.numbers.add(1, ordering: .relaxed).newValue
+        scratch = try earlier?.scratch ?? ScratchFolder("replicas")
+        runtime = try ProcessRuntime(Self.settings(scratch.path, change))
+        reports = ReportBook(await runtime.reports())
+    }
+
+    static func settings(_ folder: String, _ change: (inout ProcessSettings) -> Void = { _ in })
+        -> ProcessSettings
+    {
+        var settings = ProcessSettings(folder: folder + "/state", workFolder: folder)
+        settings.shim = Installed.built("ReplicaRunner")
+        change(&settings)
+        return settings
+    }
+
+    /// A replica with a command for the shell.
+    func replica(
+        _ script: String,
+        seed: UInt64 = 1,
+        _ change: (inout Replica) -> Void = { _ in }
+    ) -> Replica {
+        var generator = SeededGenerator(seed: number << 32 + seed)
+        let task = TaskID(using: &generator)
+        var container = ContainerSpec(image: "any")
+        container.command = ["sh", "-c", script]
+        var replica = Replica(
+            task: task,
+            name: "web.1.\(task)",
+            node: "node1",
+            container: container
+        )
+        change(&replica)
+        return replica
+    }
+
+    /// Starts it; what was reported then.
+    @discardableResult
+    func start(_ replica: Replica) async -> ReplicaReport.Event {
+        await runtime.bring(replica, to: .running)
+        return await reports.first(of: replica.task) {
+            switch $0 {
+            case .started, .refused, .ended: true
+            default: false
+            }
+        }
+    }
+
+    func stop(_ replica: Replica, grace: Duration = .seconds(10)) async -> ReplicaReport.Event {
+        await runtime.bring(replica, to: .stopped(signal: "", grace: grace))
+        return await reports.end(of: replica.task)
+    }
+
+    /// Makes a pipe, `gate`, at which a replica's script can wait.
+    func makeGate() { mkfifo(scratch.path + "/gate", 0o600) }
+
+    /// Lets go on whoever reads at the gate, when it has come there.
+    func openGate() {
+        let gate = open(scratch.path + "/gate", O_WRONLY | O_CLOEXEC)
+        write(gate, "go\n", 3)
+        close(gate)
+    }
+
+    /// All that it has written.
+    func lines(of replica: Replica) async -> [String] {
+        var lines: [String] = []
+        for await batch in await runtime.lines(of: replica.task, follow: false, tail: nil) {
+            lines += batch.map(\.text)
+        }
+        return lines
+    }
+}
+
+/// What a runtime has reported, to be waited for.
+actor ReportBook {
+    private var reports: [ReplicaReport] = []
+    private var waiting: [Wish] = []
+
+    private struct Wish {
+        var match: (ReplicaReport) -> Bool
+        var caller: CheckedContinuation<ReplicaReport, Never>
+    }
+
+    init(_ stream: AsyncStream<ReplicaReport>) {
+        Task { for await report in stream { await self.add(report) } }
+    }
+
+    private func add(_ report: ReplicaReport) {
+        reports.append(report)
+        for entry in waiting where entry.match(report) { entry.caller.resume(returning: report) }
+        waiting.removeAll { $0.match(report) }
+    }
+
+    func all(of task: TaskID) -> [ReplicaReport.Event] {
+        reports.filter { $0.task == task }.map(\.event)
+    }
+
+    /// The first event that matches, be it long past or yet to come.
+    func first(of task: TaskID, _ match: @escaping @Sendable (ReplicaReport.Event) -> Bool) async
+        -> ReplicaReport.Event
+    {
+        let isMatch = { (report: ReplicaReport) in report.task == task && match(report.event) }
+        if let report = reports.first(where: isMatch) { return report.event }
+        return await withCheckedContinuation { waiting.append(Wish(match: isMatch, caller: $0)) }
+            .event
+    }
+
+    func end(of task: TaskID) async -> ReplicaReport.Event {
+        await first(of: task) { if case .ended = $0 { true } else { false } }
+    }
+}
+
+/// Processes of this machine.
+enum Processes {
+    /// Waits until a task has so many: one that has just been started may not have come that far.
+    static func wait(for count: Int, of task: TaskID) async {
+        while of(task).count != count { try? await Task.sleep(for: .milliseconds(5)) }
+    }
+
+    /// Those that a task's command and its children have become.
+    static func of(_ task: TaskID) -> [Int32] {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
+        let mark = Data("SKEP_TASK=\(task)\0".utf8)
+        return names.compactMap(Int32.init).filter { pid in
+            let environment = FileManager.default.contents(atPath: "/proc/\(pid)/environ")
+            return environment?.range(of: mark) != nil
+        }
+    }
+}

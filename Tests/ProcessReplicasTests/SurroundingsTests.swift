@@ -1,0 +1,146 @@
+import Basics
+import Foundation
+import ProcessReplicas
+import ProgramKit
+import Replicas
+import SwarmModel
+import Testing
+
+/// What a replica finds around it: secrets, volumes, a user, limits.
+@Suite(.timeLimit(.minutes(2))) struct SurroundingsTests {
+    private func secret(_ path: String, _ text: String) -> ReplicaFile {
+        let target = FileTarget(name: path, uid: "0", gid: "0", mode: 0o440)
+        return ReplicaFile(path: path, target: target, isSecret: true, data: Array(text.utf8))
+    }
+
+    @Test func `secrets are files in memory, where they are expected, and gone with it`()
+        async throws
+    {
+        let kit = try await RuntimeKit()
+        let script = """
+            cat /run/secrets/db /etc/web/web.conf $SKEP_SECRETS/db
+            stat -c %a /run/secrets/db
+            echo $SKEP_FILES
+            """
+        let replica = kit.replica(script) {
+            $0.files = [secret("/run/secrets/db", "hush\n"), secret("/etc/web/web.conf", "a=1\n")]
+        }
+        await kit.start(replica)
+        #expect(await kit.reports.end(of: replica.task) == .ended(code: 0, error: ""))
+        let lines = await kit.lines(of: replica)
+        #expect(lines.dropLast() == ["hush", "a=1", "hush", "440"])
+        let place = try #require(lines.last)
+        #expect(place.hasSuffix("/\(replica.task)"))
+        #expect(!FileManager.default.fileExists(atPath: place))
+        #expect(!FileManager.default.fileExists(atPath: "/etc/web"))
+        // Nothing of it on the disk but what the replica itself has written.
+        let state = kit.scratch.path + "/state"
+        let search = try await Command(["grep", "-rlI", "-D", "skip", "hush", state]).run()
+        #expect(search.output == "\(state)/replicas/\(replica.task)/log\n")
+        await kit.runtime.removeEverything()
+    }
+
+    @Test func `a volume belongs to its node and outlives the replica`() async throws {
+        let kit = try await RuntimeKit()
+        let mount = Mount(kind: .volume, source: "data", target: "/skep-test/data")
+        let script = "cat /skep-test/data/x; echo $SKEP_NODE >> $SKEP_MOUNT_SKEP_TEST_DATA/x"
+        var found: [[String]] = []
+        for (seed, node) in [(1, "node1"), (2, "node2"), (3, "node1")] as [(UInt64, String)] {
+            let replica = kit.replica(script, seed: seed) {
+                $0.node = node
+                $0.container.mounts = [mount]
+            }
+            await kit.start(replica)
+            _ = await kit.reports.end(of: replica.task)
+            var lines = await kit.lines(of: replica)
+            lines.removeAll { $0.hasPrefix("cat: ") }
+            found.append(lines)
+            await kit.runtime.remove(replica.task)
+        }
+        #expect(found == [[], [], ["node1"]])
+        #expect(!FileManager.default.fileExists(atPath: "/skep-test"))
+        await kit.runtime.removeEverything()
+    }
+
+    @Test func `it runs as whom its service says, where that may be`() async throws {
+        let kit = try await RuntimeKit()
+        let replica = kit.replica("id -u; id -g; echo $HOME; cat /run/secrets/db; pwd") {
+            $0.container.user = "daemon"
+            $0.container.directory = "/usr"
+            var file = secret("/run/secrets/db", "hush\n")
+            file.target.uid = "1"
+            $0.files = [file]
+        }
+        let event = await kit.start(replica)
+        if geteuid() == 0 {
+            _ = await kit.reports.end(of: replica.task)
+            #expect(await kit.lines(of: replica) == ["1", "1", "/usr/sbin", "hush", "/usr"])
+        } else {
+            guard case .refused(let words) = event else {
+                Issue.record("\(event)")
+                return
+            }
+            #expect(words.contains("only root"))
+        }
+        let nobody = kit.replica("id", seed: 2) { $0.container.user = "nosuchuser" }
+        let words = "unable to find user nosuchuser: no matching entries in passwd file"
+        #expect(await kit.start(nobody) == .refused(words))
+        await kit.runtime.removeEverything()
+    }
+
+    @Test func `what nothing holds it to is said in its log`() async throws {
+        let kit = try await RuntimeKit { $0.cgroup = "" }
+        let replica = kit.replica("ulimit -n; exit 0") {
+            $0.resources.limits = ResourceLimits(nanoCPUs: 500_000_000, memoryBytes: 1 << 26)
+            $0.container.ulimits = [Ulimit(name: "nofile", soft: 77, hard: 88)]
+        }
+        await kit.start(replica)
+        _ = await kit.reports.end(of: replica.task)
+        let words = "skep: nothing holds this replica to its limit of processors, memory, swap"
+        #expect(await kit.lines(of: replica) == [words, "77"])
+        #expect(await kit.runtime.heldLimits == nil)
+        await kit.runtime.removeEverything()
+    }
+
+    @Test func `its health is told when it changes`() async throws {
+        let kit = try await RuntimeKit()
+        let flag = kit.scratch.path + "/well"
+        let replica = kit.replica("exec sleep 900") {
+            $0.files = [secret("/run/secrets/db", "hush\n")]
+            $0.container.healthCheck = HealthConfig(
+                test: ["CMD-SHELL", "cat /run/secrets/db; echo $SKEP_NODE; test -e \(flag)"],
+                interval: .milliseconds(20),
+                retries: 2
+            )
+        }
+        await kit.start(replica)
+        let unwell = ReplicaReport.Event.health(isWell: false, output: "hush\nnode1\n")
+        _ = await kit.reports.first(of: replica.task) { $0 == unwell }
+        #expect(FileManager.default.createFile(atPath: flag, contents: nil))
+        let well = ReplicaReport.Event.health(isWell: true, output: "hush\nnode1\n")
+        _ = await kit.reports.first(of: replica.task) { $0 == well }
+        let events = await kit.reports.all(of: replica.task)
+        #expect(events.dropFirst() == [unwell, well])
+        await kit.runtime.removeEverything()
+    }
+
+    @Test func `a check that hangs is ended in its time`() async throws {
+        let kit = try await RuntimeKit()
+        let replica = kit.replica("exec sleep 900") {
+            $0.container.healthCheck = HealthConfig(
+                test: ["CMD", "sh", "-c", "echo on; sleep 901 & sleep 902"],
+                interval: .milliseconds(20),
+                timeout: .milliseconds(600),
+                retries: 1
+            )
+        }
+        await kit.start(replica)
+        let words = "Health check exceeded timeout (600ms): on\n"
+        _ = await kit.reports.first(of: replica.task) {
+            $0 == .health(isWell: false, output: words)
+        }
+        _ = await kit.stop(replica)
+        await Processes.wait(for: 0, of: replica.task)
+        await kit.runtime.removeEverything()
+    }
+}

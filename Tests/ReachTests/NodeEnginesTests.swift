@@ -1,0 +1,42 @@
+import Basics
+import Agents
+import ClusterSession
+import Console
+import EngineClient
+import Hosting
+import ImageCatalogFile
+import SwarmModel
+import SwarmStore
+import Synchronization
+import Testing
+
+@testable import Reach
+
+@Suite struct NodeEnginesTests {
+    @Test func `each simulated node is reached as a real one is`() async throws {
+        try await withCluster { session, engines in
+            for node in await session.snapshot().store.nodes {
+                let engine = try await engines.engine(of: node.id)
+                let answer = try await engine.send(EngineRequest(.get, "/info"))
+                let info = try JSONValue(bytes: answer)
+                #expect(info["Name"]?.text == node.description.hostname)
+                #expect(info["Swarm"]?["NodeID"]?.text == "\(node.id)")
+            }
+        }
+    }
+
+    @Test func `a node that nobody knows is named`() async throws {
+        try await withCluster { _, engines in
+            let error = await #expect(throws: EngineError.self) {
+                _ = try await engines.engine(of: try #require(NodeID("dxejbanocfdxxti1h3x074rt8")))
+            }
+            #expect(error?.message.contains("not found") == true)
+        }
+    }
+
+    private func withCluster(
+        _ body: (HostSession, NodeEngines) async throws -> Void
+    ) async throws {
+        try await Cluster.with { try await body($0.session, $0.engines) }
+    }
+}

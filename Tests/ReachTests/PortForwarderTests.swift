@@ -1,0 +1,125 @@
+import Basics
+import ClusterSession
+import Console
+import EngineClient
+import Hosting
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Reach
+
+/// Ports of simulated containers, opened on this machine's loopback and asked for pages.
+@Suite struct PortForwarderTests {
+    private let cluster = TestCluster()
+
+    /// Opens a port for as long as the body goes on.
+    private func withPort(
+        _ port: Int,
+        of task: TaskID,
+        _ engines: NodeEngines,
+        _ body: (Int) async throws -> Void
+    ) async throws {
+        let (states, news) = AsyncStream<Result<ForwardedPort, EngineError>>.makeStream()
+        let work = Task {
+            await engines.ask(.forward(PortForward(task: task, port: port))) { reply in
+                if case .forward(let state) = reply { news.yield(state) }
+            }
+            news.finish()
+        }
+        defer { work.cancel() }
+        var iterator = states.makeAsyncIterator()
+        let first = try await #require(iterator.next())
+        try await body(try first.get().localPort)
+    }
+
+    private func page(_ port: Int) async -> String {
+        await TestClient.exchange("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n", with: port)
+    }
+
+    @Test func `a page of a replica comes from that replica, for many at once`() async throws {
+        try await cluster.run { session, engines in
+            let tasks = try await cluster.start("web", image: "nginx", replicas: 2, in: session)
+            try await withPort(80, of: tasks[1].id, engines) { port in
+                let pages = await withTaskGroup(of: String.self) { group in
+                    for _ in 0..<20 { group.addTask { await page(port) } }
+                    return await group.reduce(into: []) { $0.append($1) }
+                }
+                #expect(pages.count == 20)
+                for text in pages {
+                    #expect(text.hasPrefix("HTTP/1.1 200 "))
+                    #expect(text.contains("Welcome to nginx!"))
+                    #expect(text.contains("simulated: answered by web.2"))
+                }
+            }
+        }
+    }
+
+    @Test func `a service that is published is reached inside as well`() async throws {
+        try await cluster.run { session, engines in
+            var spec = ServiceSpec(
+                name: "open",
+                task: TaskSpec(container: ContainerSpec(image: "nginx")),
+                mode: .replicated(replicas: 1)
+            )
+            spec.endpoint = EndpointSpec(ports: [PortConfig(targetPort: 80, publishedPort: 8_080)])
+            _ = try await session.perform(.createService(spec))
+            await session.host.skip(.seconds(30))
+            let store = await session.snapshot().store
+            let service = try #require(store.service(named: "open"))
+            let task = try #require(store.tasks(of: service.id).first { $0.state == .running })
+            try await withPort(80, of: task.id, engines) { port in
+                #expect(await page(port).contains("Welcome to nginx!"))
+            }
+        }
+    }
+
+    @Test func `a port on which nobody listens answers so`() async throws {
+        try await cluster.run { session, engines in
+            let tasks = try await cluster.start("web", image: "nginx", replicas: 1, in: session)
+            try await withPort(81, of: tasks[0].id, engines) { port in
+                #expect(await page(port).hasPrefix("HTTP/1.1 502 "))
+            }
+        }
+    }
+
+    @Test func `a port that nobody has used for a while still leads there`() async throws {
+        try await cluster.run { session, _ in
+            let tasks = try await cluster.start("web", image: "nginx", replicas: 1, in: session)
+            var limits = NodeEngines.Limits()
+            limits.idle = .milliseconds(500)
+            let engines = NodeEngines(session: session, version: "test", limits: limits)
+            try await withPort(80, of: tasks[0].id, engines) { port in
+                #expect(await page(port).contains("by web.1"))
+                try await Task.sleep(for: .milliseconds(1_500))
+                #expect(await page(port).contains("by web.1"))
+            }
+            await engines.close()
+        }
+    }
+
+    @Test func `two forwards of one port find places of their own`() async throws {
+        try await cluster.run { session, engines in
+            let tasks = try await cluster.start("web", image: "nginx", replicas: 2, in: session)
+            try await withPort(80, of: tasks[0].id, engines) { first in
+                try await withPort(80, of: tasks[1].id, engines) { second in
+                    #expect(first != second)
+                    #expect(await page(first).contains("by web.1"))
+                    #expect(await page(second).contains("by web.2"))
+                }
+            }
+        }
+    }
+
+    @Test func `what is left of a task that failed is read from its node`() async throws {
+        try await cluster.run { session, engines in
+            let task = try await cluster.fail("crash", with: "echo last words; exit 3", in: session)
+            let postMortem = await engines.postMortem(of: task.id)
+            let remains = try postMortem.container.get()
+            #expect(remains.exitCode == 3)
+            #expect(remains.status == "exited")
+            #expect(remains.lifetime != nil)
+            #expect(try postMortem.log.get() == ["last words"])
+        }
+    }
+}

@@ -1,0 +1,79 @@
+import Agents
+import Basics
+import ClusterSession
+import Hosting
+import ImageCatalogFile
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Reach
+
+/// A small simulated swarm with services, and the engines of its machines.
+struct TestCluster {
+    /// Three machines, and their engines; both are gone afterwards.
+    func run(_ body: (HostSession, NodeEngines) async throws -> Void) async throws {
+        var configuration = HostConfiguration(
+            storage: .memory,
+            name: "test",
+            seed: 7,
+            catalog: .standard
+        )
+        configuration.preloadsImages = true
+        let host = try await ClusterHost.open(configuration)
+        let session = HostSession(host)
+        for number in 1...3 {
+            let role: NodeRole = number == 1 ? .manager : .worker
+            _ = try await session.perform(.addNode(NewNode(hostname: "node\(number)", role: role)))
+        }
+        await host.skip(.seconds(5))
+        let engines = NodeEngines(session: session, version: "test")
+        try await body(session, engines)
+        await engines.close()
+        await session.close()
+    }
+
+    /// Makes a service and waits until all its tasks run.
+    func start(
+        _ name: String,
+        image: String,
+        replicas: UInt64,
+        in session: HostSession
+    ) async throws -> [SwarmTask] {
+        let spec = ServiceSpec(
+            name: name,
+            task: TaskSpec(container: ContainerSpec(image: image)),
+            mode: .replicated(replicas: replicas)
+        )
+        _ = try await session.perform(.createService(spec))
+        await session.host.skip(.seconds(30))
+        let store = await session.snapshot().store
+        let service = try #require(store.service(named: name))
+        let tasks = store.tasks(of: service.id).filter { $0.state == .running }
+        #expect(tasks.count == Int(replicas))
+        return tasks
+    }
+
+    /// Makes a service whose command fails, and gives the first task that did.
+    func fail(
+        _ name: String,
+        with script: String,
+        in session: HostSession
+    ) async throws -> SwarmTask {
+        var container = ContainerSpec(image: "alpine")
+        container.args = ["sh", "-c", script]
+        // Its history is to keep it, however long it takes to be asked for.
+        var task = TaskSpec(container: container)
+        task.restart = RestartPolicy(condition: .none)
+        let spec = ServiceSpec(
+            name: name,
+            task: task,
+            mode: .replicated(replicas: 1)
+        )
+        _ = try await session.perform(.createService(spec))
+        await session.host.skip(.seconds(12))
+        let store = await session.snapshot().store
+        let service = try #require(store.service(named: name))
+        return try #require(store.tasks(of: service.id).first { $0.state == .failed })
+    }
+}

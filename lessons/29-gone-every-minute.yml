@@ -1,0 +1,155 @@
+# The new version fails a minute after it has become healthy, long after its update was "completed".
+title:
+  en: Completed, and broken
+  ko: 완료됐는데 고장
+about:
+  en: The release went through without a complaint. Since then the page comes and goes.
+  ko: 배포는 아무 불평 없이 끝났는데, 그 뒤로 페이지가 떴다 안 떴다 합니다.
+kind: trouble
+minutes: 9
+
+start:
+  nodes: 5
+  speed: 4
+  do:
+    - docker service create --name numbers --replicas 3 --publish 8080:80 --health-interval 20s --health-retries 2 --update-parallelism 3 diamol/numbers-api:v4
+    - wait 40s
+    - docker service update --image diamol/numbers-api:v5 numbers
+    - wait 5m
+
+steps:
+  - name: release
+    text:
+      en: |
+        "The release was a dream: all three replaced at once, `update completed`, I went for a coffee. But people
+        write that the page is away every other minute, and then it's back!"
+
+        You have won when all 3 replicas of `numbers` run a version that stays. (Time runs four times as fast here.)
+      ko: |
+        "배포는 완벽했어요. 셋을 한꺼번에 바꾸고 `update completed`까지 보고 커피 마시러 갔죠. 그런데 페이지가
+        1~2분마다 사라졌다가 다시 뜬다는 거예요!"
+
+        `numbers`의 레플리카 3개가 모두 죽지 않는 버전으로 돌면 해결입니다. (여기서는 시간이 네 배로 빨리
+        갑니다.)
+    goal:
+      - service: numbers
+        image: diamol/numbers-api:*
+        replicas: ">= 3"
+        running: all
+        say: {en: 3 replicas run, ko: 레플리카 3개 실행 중}
+      - any:
+          - all:
+              - not: [{service: numbers, image: "diamol/numbers-api:v5"}]
+              - tasks: 0
+                service: numbers
+                image: diamol/numbers-api:v5
+                state: running
+          - service: numbers
+            env: {Broken: "false"}
+        say: {en: of a version that does not die, ko: 죽지 않는 버전}
+    wrong:
+      - when:
+          - service: numbers
+            image: diamol/numbers-api:v5
+            replicas: "> 3"
+        say:
+          en: |
+            More copies, so there is more often one that lives. But all of them fail a minute after they have
+            become healthy; you pay for more of the same fault.
+          ko: |
+            많이 띄우면 그중 하나는 살아 있을 때가 많겠지요. 하지만 모두 건강해진 지 1분이면 죽습니다. 같은 고장을
+            더 많이 사들인 셈입니다.
+        try:
+          - docker service scale --detach numbers=6
+      - when:
+          - service: numbers
+            image: diamol/numbers-api:v5
+            since-begin: changed
+        say:
+          en: |
+            It is still `v5`, and `v5` answers twice before it breaks. A restart gives it two more answers; without
+            a health check it would go on running and answer with errors. Which version stayed up?
+          ko: |
+            아직 `v5`이고, `v5`는 두 번 답하고 나면 고장 납니다. 다시 띄우면 두 번 더 답할 뿐이고, 헬스 체크를 끄면
+            죽지 않는 대신 오류로 답합니다. 안 죽던 버전은 무엇이었나요?
+        try:
+          - docker service update --detach --force numbers
+    hints:
+      - en: A completed update says what was, not what is. How old are the tasks now?
+        ko: 완료된 업데이트는 그때 이야기입니다. 지금 태스크는 몇 분이나 살았나요?
+      - en: |
+          `docker service ps numbers`: tasks that are `Complete`, each a minute after it began to run. A web server is
+          never complete, so somebody stops it: its health check. What do all of them have in common?
+        ko: |
+          `docker service ps numbers`에 돌기 시작한 지 1분 만에 `Complete`가 된 태스크가 줄줄이 있습니다. 웹 서버가 할 일을
+          다 끝낼 리 없지요. 헬스 체크가 멈춘 겁니다. 이 태스크들의 공통점은 무엇일까요?
+      - en: "Go back to the version before: `docker service rollback numbers`, or `^l` on the service."
+        ko: "이전 버전으로 돌아가세요. `docker service rollback numbers`, 또는 서비스에서 `^l`입니다."
+    solution:
+      docker:
+        - docker service rollback --detach numbers
+      keys:
+        - ^l
+        - <enter>
+    explanation:
+      en: |
+        After the last new task runs, Swarm watches for `--update-monitor`, five seconds if you say nothing. What
+        fails later is no failed update any more but an ordinary end: the task is replaced, by the same version, for
+        ever. So nothing stopped, and nothing went back.
+
+        Where to see it: the ages in `docker service ps`, or the events. Let the monitor be longer than your program
+        needs to show what it is worth.
+      ko: |
+        마지막 새 태스크가 돈 뒤로 스웜은 `--update-monitor`만큼 지켜봅니다. 따로 정하지 않으면 5초입니다. 그 뒤에
+        죽는 것은 업데이트 실패가 아니라 보통 고장이라서, 같은 버전으로 끝없이 갈아 끼웁니다. 그래서 멈추지도,
+        되돌아가지도 않았지요.
+
+        `docker service ps`에 나오는 태스크의 나이나 이벤트가 단서입니다. 모니터 시간은 프로그램이 본색을
+        드러내는 데 걸리는 시간보다 길게 잡으세요.
+
+question:
+  text:
+    en: |
+      Tonight somebody releases `v5` once more, this time with `--update-monitor 2m` and
+      `--update-failure-action rollback`. Everybody sleeps. What runs in the morning?
+    ko: |
+      오늘 밤 누가 `v5`를 또 배포합니다. 이번에는 `--update-monitor 2m`과 `--update-failure-action rollback`을
+      붙였고, 다들 잠들었습니다. 아침에는 무엇이 돌고 있을까요?
+  answers:
+    - text:
+        en: "`v5`, and it comes and goes"
+        ko: "`v5`가 떴다 죽었다 합니다"
+      reply:
+        en: That was today. Now Swarm still watches when the first task fails.
+        ko: 그건 오늘 이야기입니다. 이번에는 첫 태스크가 죽을 때 스웜이 아직 지켜보고 있습니다.
+    - text:
+        en: The version from before
+        ko: 그 이전 버전
+      right: true
+      reply:
+        en: Yes. The first failure comes within the two minutes, and turns the update round.
+        ko: 맞습니다. 2분 안에 첫 실패가 나고, 업데이트가 스스로 되돌아갑니다.
+    - text:
+        en: Nothing, the update stands still
+        ko: 업데이트가 멈춰서 아무것도 안 돕니다
+      reply:
+        en: It would stand still with `pause`, which is what you get if you say nothing.
+        ko: "`pause`였다면 멈췄을 겁니다. 아무 말도 안 하면 그렇게 됩니다."
+  then:
+    - docker service update --detach --env-rm Broken --update-monitor 2m --update-failure-action rollback --image diamol/numbers-api:v5 numbers
+  outcome:
+    - service: numbers
+      update: rollback_completed
+      running: all
+    - tasks: ">= 1"
+      service: numbers
+      image: diamol/numbers-api:v5
+      since-begin: new
+      say: {en: v5 was tried, ko: v5를 시도했음}
+  explanation:
+    en: |
+      Watch it with `z` on the service: three new tasks become healthy, and a minute later the first one ends. For
+      half a minute nobody answers; then the old version is back, and nobody had to get up.
+    ko: |
+      서비스에서 `z`를 눌러 지켜보세요. 새 태스크 셋이 건강해지고, 1분 뒤에 첫 번째가 죽습니다. 30초쯤 아무도 답하지
+      않다가 옛 버전이 돌아옵니다. 아무도 일어날 필요가 없었지요.
