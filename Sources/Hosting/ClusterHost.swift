@@ -68,14 +68,20 @@ package actor ClusterHost {
         _ configuration: HostConfiguration,
         clock: any HostClock = SystemHostClock()
     ) async throws(HostingError) -> ClusterHost {
+        let begun = clock.now
         let opened = try Opened(configuration, epoch: clock.wallTime)
-        let host = ClusterHost(opened, configuration, clock)
+        let host = ClusterHost(opened, configuration, clock, begun: begun)
         await host.rearm()
         await host.engines.comeUp(EngineGround(host))
         return host
     }
 
-    private init(_ opened: Opened, _ configuration: HostConfiguration, _ clock: any HostClock) {
+    private init(
+        _ opened: Opened,
+        _ configuration: HostConfiguration,
+        _ clock: any HostClock,
+        begun: Duration
+    ) {
         let recovery = opened.recovery
         identity = recovery.identity
         isNew = recovery.isNew
@@ -88,7 +94,8 @@ package actor ClusterHost {
         history = WorldHistory(recovery.world, sequence: recovery.sequence, at: clock.now)
         virtualClock = VirtualClock(
             showing: recovery.world.now,
-            at: clock.now,
+            // From its epoch on, or it would be behind the wall by as long as opening took.
+            at: recovery.isNew ? begun : clock.now,
             state: configuration.clock
         )
         secrets = SecretSealing(place: opened.keyPlace)

@@ -12,7 +12,6 @@ import Testing
     )
 )
 struct ContractTests {
-    static let gate = Gate(room: 10)
     private static let folder = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "Scripts")
 
@@ -79,7 +78,7 @@ struct ContractTests {
         try await Self.tell(Case(script: Self.sdk, client: client))
     }
 
-    /// Tells one script to both, when there is room for two more clusters.
+    /// Tells one script to both.
     private static func tell(_ item: Case) async throws {
         let file = folder.appending(path: item.script + ".contract")
         let text = try String(contentsOf: file, encoding: .utf8)
@@ -92,15 +91,7 @@ struct ContractTests {
             client: item.client,
             known: KnownDifferences(page: page).of(item.script)
         )
-        await gate.enter(run.script.nodes)
-        let result: Result<Void, any Error>
-        do {
-            result = .success(try await run.run())
-        } catch {
-            result = .failure(error)
-        }
-        await gate.leave(run.script.nodes)
-        try result.get()
+        try await run.run()
     }
 
     /// The script that speaks to the engines through docker-py.

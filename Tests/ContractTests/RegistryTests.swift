@@ -114,7 +114,7 @@ struct RegistryTests {
     }
 
     private static func withStage(_ body: (Stage) async throws -> Void) async throws {
-        await ContractTests.gate.enter(2)
+        await ContractRun.gate.enter(2)
         let result: Result<Void, any Error>
         do {
             try await Lab.with(2) { lab in
@@ -144,7 +144,7 @@ struct RegistryTests {
         } catch {
             result = .failure(error)
         }
-        await ContractTests.gate.leave(2)
+        await ContractRun.gate.leave(2)
         try result.get()
     }
 

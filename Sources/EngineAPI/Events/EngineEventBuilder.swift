@@ -194,7 +194,8 @@ private struct Reading {
 
     /// What became of a task's container: created, started, killed, dead.
     private func container(_ difference: Difference<SwarmTask>) -> [EngineEvent] {
-        guard let task = difference.after, let container = task.status.container,
+        guard let task = difference.after ?? difference.before,
+            let container = task.status.container,
             let node = task.nodeID.flatMap({ newer.store.node($0) })
         else { return [] }
         var attributes = ContainerLabels.all(of: task)
@@ -214,6 +215,10 @@ private struct Reading {
         if let ended = task.milestones.ended, known?.milestones.ended == nil {
             if task.desiredState > .running { record("kill", at: ended, ["signal": "15"]) }
             record("die", at: ended, ["exitCode": "\(container.exitCode)"])
+        } else if difference.after == nil, task.milestones.ended == nil {
+            // It has ended and was reaped between the two looks: with which code, nobody knows.
+            record("kill", at: newer.now, ["signal": "15"])
+            record("die", at: newer.now)
         }
         return events
 

@@ -4,14 +4,17 @@ import Testing
 
 /// One script, told to a real cluster and to skep's, answer by answer.
 ///
-/// A real engine under load answers some things late. So a script that differs is told once more
-/// from its start, to fresh machines: what differs again fails, what does not is noted aloud.
+/// A real engine under load answers some things late. So a script that differs is told again from
+/// its start, to fresh machines, and at last with no other beside it: what differs each time fails,
+/// what does not is noted aloud.
 struct ContractRun {
     let script: ContractScript
     /// The docker program.
     let client: String
     let known: [KnownDifferences.Row]
 
+    private static let room = 10
+    static let gate = Gate(room: room)
     private static let patience = Duration.seconds(90)
 
     /// The two clusters with what has been remembered of each.
@@ -26,23 +29,35 @@ struct ContractRun {
     private typealias TimedAnswer = (text: ShellAnswer, took: Duration)
 
     func run() async throws {
-        let first = await attempt()
+        let first = await attempt(taking: script.nodes)
         guard !first.isClean else { return }
         guard !first.all.isEmpty, !Limits.isTimeUp else { return warn(first) }
         Issue.record(
             "\(script.name) is told once more, as it differed:\n\(first.all.first?.text ?? "")",
             severity: .warning
         )
-        let second = await attempt()
-        let verdict = second.weighed(against: first)
-        for finding in verdict.repeated { Issue.record("\(finding.text)") }
-        warn(Findings(all: verdict.single, stop: second.stop))
+        var standing = first
+        for room in [script.nodes, Self.room] where !standing.all.isEmpty {
+            let next = await attempt(taking: room)
+            let verdict = next.weighed(against: standing)
+            warn(Findings(all: verdict.single, stop: next.stop))
+            standing = Findings(all: verdict.repeated)
+        }
+        for finding in standing.all { Issue.record("\(finding.text)") }
+    }
+
+    /// Tells the script when there is room for so many machines.
+    private func attempt(taking room: Int) async -> Findings {
+        await Self.gate.enter(room)
+        let findings = await attempt()
+        await Self.gate.leave(room)
+        return findings
     }
 
     /// Notes aloud what proves nothing.
     private func warn(_ findings: Findings) {
         for finding in findings.all {
-            Issue.record("differed once: \(finding.text)", severity: .warning)
+            Issue.record("did not differ each time: \(finding.text)", severity: .warning)
         }
         if let stop = findings.stop {
             Issue.record("\(script.name): \(stop)", severity: .warning)

@@ -68,6 +68,7 @@ enum Normalizer {
         line.replace(short.wordBoundaryKind(.simple)) { isMixed($0.0) ? "<short>" : String($0.0) }
         // Where only ids can be, one may have no digit.
         line.replace(/^[0-9a-z]{12}(?=\s|$)/, with: "<short>")
+        line.replace(/\.[a-z]{12}@/, with: ".<short>@")
         line.replace(/"ID":"[0-9a-z]{12}"/, with: #""ID":"<short>""#)
         line.replace(/\b192\.168\.\d+\.\d+\b/, with: "<address>")
         line.replace(/\b10\.(\d+)\.(\d+)\.\d+\b/) { "10.\($0.1).\($0.2).<n>" }
