@@ -23,6 +23,8 @@ struct ClusterState: Sendable {
     private(set) var stacks = StackIndex()
     private(set) var hues = VersionHues()
     private(set) var restarts = RestartLoops()
+    /// Changes that the store's version does not count: a mirror's and a recording's stands still.
+    private var uncounted: UInt64 = 0
     /// What nodes' own engines have told of their disks.
     var held = HeldImages()
 
@@ -39,9 +41,13 @@ struct ClusterState: Sendable {
 
     var store: Store { snapshot.store }
 
+    /// Another one whenever an object is: what was worked out of the cluster holds as long.
+    var edition: UInt64 { store.version &+ uncounted }
+
     /// Takes the next snapshot over; returns what became different.
     mutating func advance(to next: ClusterSnapshot, receivedAt: WallTime) -> StoreDifferences {
         let differences = next.store.differences(from: snapshot.store)
+        if next.store.version == store.version, !differences.isEmpty { uncounted += 1 }
         let before = snapshot.topology
         snapshot = next
         if before.zones != next.topology.zones { noteZones() }

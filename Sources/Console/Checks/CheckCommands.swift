@@ -47,8 +47,9 @@ struct CheckMemory: Sendable {
         let caution: String?
         let unreadable: [UnreadableObject]
 
-        init(_ snapshot: ClusterSnapshot) {
-            version = snapshot.store.version
+        init(_ cluster: ClusterState) {
+            let snapshot = cluster.snapshot
+            version = cluster.edition
             era = snapshot.era
             lostContact = snapshot.lostContact
             managers = snapshot.managers
@@ -66,7 +67,7 @@ struct CheckMemory: Sendable {
         }
         if let last, !isOld(in: cluster) { return last.checks }
         let checks = SwarmChecks(cluster)
-        last = (checks, Ground(cluster.snapshot), now)
+        last = (checks, Ground(cluster), now)
         return checks
     }
 
@@ -76,7 +77,7 @@ struct CheckMemory: Sendable {
     }
 
     private func isOld(in cluster: ClusterState) -> Bool {
-        last?.ground != Ground(cluster.snapshot)
+        last?.ground != Ground(cluster)
     }
 }
 

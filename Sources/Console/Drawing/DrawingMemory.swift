@@ -62,7 +62,7 @@ extension Painter {
             ClusterLook(
                 source: $0.snapshot.source,
                 era: $0.snapshot.era,
-                version: $0.store.version,
+                version: $0.edition,
                 moment: $0.snapshot.now,
                 receivedAt: $0.receivedAt,
                 second: model.now.nanoseconds / 1_000_000_000,

@@ -57,7 +57,7 @@ extension ConsoleModel {
             dialogForecast = nil
             return []
         }
-        forecasts.ask(id, at: now, version: cluster.store.version)
+        forecasts.ask(id, at: now, version: cluster.edition)
         var next = DialogForecast(id: id, changes: changes, input: input)
         next.shown = known?.id
         dialogForecast = next
@@ -69,7 +69,7 @@ extension ConsoleModel {
     /// A cluster at rest sends nothing more that would remind of it.
     var nextForecast: WallTime? {
         guard let id = dialogForecast?.id, let entry = forecasts[id], !entry.isAsked,
-            let cluster, entry.version != cluster.store.version
+            let cluster, entry.version != cluster.edition
         else { return nil }
         return entry.askedAt + max(Self.refreshTime, entry.cost * Self.rest)
     }
@@ -128,7 +128,7 @@ extension ConsoleModel {
             if case .without(let reason) = foresight { throw CommandRefusal(reason.words) }
             return []
         }
-        forecasts.ask(id, at: now, version: cluster.store.version)
+        forecasts.ask(id, at: now, version: cluster.edition)
         whatIfs[id] = WhatIf(
             title: dialog.contents.title,
             line: line,

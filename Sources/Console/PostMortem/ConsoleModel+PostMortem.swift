@@ -20,7 +20,7 @@ extension ConsoleModel {
         guard case .text(let page) = pages.top.body, case .why(let question) = page.content,
             let cluster
         else { return endInquiry() }
-        let version = cluster.store.version
+        let version = cluster.edition
         let isSame = inquiry?.question == question
         if isSame, inquiry?.version == version { return [] }
         let task = cluster.deceased(of: question)?.id

@@ -30,7 +30,20 @@ struct WhyText {
         )
         guard let report else { return text.lines() }
         text.isSubjectKnown = question == .task(report.task.id)
-        return PostMortemText(report: report, width: width).lines()
-            + [Line(), Line("What the scheduler says", .heading)] + text.lines()
+        let death = PostMortemText(report: report, width: width).lines()
+        if isWaiting { return text.lines() + [Line(), Line("Before that", .heading)] + death }
+        return death + [Line(), Line("What the scheduler says", .heading)] + text.lines()
+    }
+
+    /// Who finds no node now is not helped by what another died of.
+    private var isWaiting: Bool {
+        let tasks =
+            switch question {
+            case .task(let id): [cluster.store.task(id)].compactMap(\.self)
+            case .next(let id): cluster.store.tasks(of: id)
+            }
+        return tasks.contains {
+            $0.state == .pending && $0.desiredState <= .running && !$0.status.error.isEmpty
+        }
     }
 }

@@ -1,5 +1,7 @@
 extension KoreanTexts {
     static let postMortem = #"""
+        Before that
+            그 전에 있었던 일
         What the scheduler says
             스케줄러의 답
         nodes tell of now only: F8 goes there

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import SwarmModel
+import SwarmStore
 import Testing
 
 @testable import Console
@@ -53,6 +54,45 @@ struct PostMortemTests {
         let first = try #require(calls.first)
         #expect(calls.count == 1)
         return first
+    }
+
+    @Test func `a task of a live swarm that dies while it is explained is asked about`() throws {
+        var builder = ClusterBuilder()
+        let node = builder.node("node1", role: .manager, leader: true)
+        let id = builder.task(builder.service("web"), slot: 1, on: node)
+        var driver = ConsoleDriver(builder)
+        driver.command("why web.1")
+        var snapshot = builder.snapshot
+        var task = try #require(snapshot.store.task(id))
+        task.status.state = .failed
+        task.meta.version += 1
+        snapshot.store.mirror(tasks: [task])
+        driver.send(.snapshot(snapshot))
+        #expect(try call(&driver).task == id)
+    }
+
+    @Test func `a task that waits for a node says so before what its forerunner died of`() throws {
+        var ward = Ward()
+        ward.builder.task(
+            ward.service,
+            slot: 2,
+            on: ward.builder.snapshot.store.nodes[0].id,
+            .failed,
+            ago: .seconds(90),
+            desired: .shutdown
+        )
+        let waiting = ward.builder.task(
+            ward.service,
+            slot: 2,
+            on: nil,
+            .pending,
+            ago: .seconds(9),
+            error: "no suitable node"
+        )
+        var driver = ConsoleDriver(ward.builder)
+        driver.command("why \(waiting)")
+        #expect(driver.text.contains("Before that"))
+        #expect(!driver.text.contains("What the scheduler says"))
     }
 
     @Test func `a task that was killed for memory says so, with its last words`() throws {
