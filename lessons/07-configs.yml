@@ -240,6 +240,17 @@ steps:
         try:
           - docker config create todo-list-config-2 todo-list/configs/config.json
       - when:
+          - refused: "*config not found*"
+        say:
+          en: |
+            The file asks for a config that the swarm does not have yet, so nothing was changed. Store
+            `todo-list-config-2` first, then deploy again.
+          ko: |
+            파일이 찾는 컨피그가 아직 스웜에 없어서 아무것도 바뀌지 않았습니다. `todo-list-config-2`를 먼저 맡기고 다시
+            배포하세요.
+        try:
+          - docker stack deploy -c todo-list/v3-quiet.yml todo
+      - when:
           - not: [{service: todo_todo-web}]
         say:
           en: |

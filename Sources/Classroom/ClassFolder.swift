@@ -94,7 +94,16 @@ package struct ClassFolder: Sendable {
 
     package func socket(of learner: ClassBoard.Learner) -> String { "\(path)/\(learner.socket)" }
 
-    /// Everybody who is there, by name.
+    /// Without those who are known to have ended without a word; another user's lock cannot be tried.
+    package func present() -> [ClassBoard.Learner] {
+        learners().filter { learner in
+            let socket = socket(of: learner)
+            return !FileManager.default.isReadableFile(atPath: socket + ".lock")
+                || SocketFile.isInUse(socket)
+        }
+    }
+
+    /// Everybody who has told how far one is, by name.
     package func learners() -> [ClassBoard.Learner] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         return names.sorted().filter { $0.hasSuffix(Self.progress) }.compactMap { file in

@@ -2,6 +2,7 @@ import Basics
 package import ClusterSession
 import Console
 import DockerCommands
+import Localization
 import SwarmModel
 import Synchronization
 
@@ -29,7 +30,9 @@ struct DockerLineTask {
         )
         let runner = DockerLineRunner(session: session, caller: caller, version: call.version)
         task = Task { [hasEnded] in
-            let (pieces, status) = await runner.run(call.line)
+            let (pieces, status) = await Wording.$language.withValue(call.language) {
+                await runner.run(call.line)
+            }
             inbox.post(.dockerOutput(id, pieces, status: status))
             hasEnded.raise()
         }

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import DockerCommands
+package import Localization
 
 /// Docker's own lines at the console's prompt.
 enum DockerLineCommands {
@@ -28,6 +29,8 @@ package struct DockerCall: Hashable, Sendable {
     package let width: Int
     /// The program's own version.
     package let version: String
+    /// Of what skep itself has to say meanwhile: the console's when the line was typed.
+    package let language = Wording.language
 }
 
 extension ConsoleModel {

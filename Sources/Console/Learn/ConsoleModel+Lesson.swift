@@ -34,7 +34,8 @@ extension ConsoleModel {
             lesson?.pending = nil
             if let refusal {
                 lesson?.playsSolution = false
-                toast(refusal, .warning)
+                let nothing: LocalizedText = "nothing was done in this step yet"
+                toast(refusal.string == nothing.english ? nothing.safe : refusal, .warning)
                 return []
             }
             return handle(done: wish)
@@ -234,7 +235,7 @@ extension ConsoleModel {
             switch run.phase {
             case .working:
                 model.lesson?.clock.isHelped = true
-                return model.wish(.skip(run.step.solution.docker, from: run.began))
+                return model.wish(.skip(step: run.index, from: run.began))
             case .reached: return model.goOn(from: snapshot)
             case .question:
                 model.remark("press the number of an answer")
@@ -242,7 +243,7 @@ extension ConsoleModel {
             case .answered:
                 model.lesson?.phase = .finished
                 model.lesson?.top = 0
-                return [.lesson(.note(step: nil, of: run.lesson.name, took: run.clock.result))]
+                return []
             case .finished:
                 guard let next = model.settings.lessons?.lesson(after: run.lesson.name) else {
                     model.remark("that was the last lesson; skep learn lists them all")
@@ -275,7 +276,8 @@ extension ConsoleModel {
         else { return [] }
         lesson?.begin(step: run.index, in: snapshot, at: now)
         lesson?.phase = .answered(number)
-        return wish(.happen(question.lines))
+        return [.lesson(.note(step: nil, of: run.lesson.name, took: run.clock.result))]
+            + wish(.happen(question.lines))
     }
 }
 

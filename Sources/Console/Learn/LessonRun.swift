@@ -15,7 +15,7 @@ package enum LessonWish: Hashable, Sendable {
     /// Take the last thing back that was done since a moment.
     case undo(since: Moment)
     /// Go back to a moment, and do these lines.
-    case skip([LessonLine], from: Moment)
+    case skip(step: Int, from: Moment)
     /// Let something happen to the cluster.
     case happen([LessonLine])
     /// Write the cluster as it is as the start of a lesson; the file's path.

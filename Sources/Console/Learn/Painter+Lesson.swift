@@ -203,9 +203,9 @@ extension Painter {
         func width(_ others: [(String, LocalizedText)]) -> Int {
             others.reduce(line.width) { $0 + $1.0.count + $1.1.safe.width + 3 }
         }
-        // F2 alone lists them all, so the clock can wait for that.
-        if !run.isListening, width(others) - others.count - 1 > columns {
-            others.removeAll { $0.0 == "c" }
+        // F2 alone lists them all, so clock and text can wait for that.
+        for key in ["c", "t"] where !run.isListening && width(others) - others.count - 1 > columns {
+            others.removeAll { $0.0 == key }
         }
         var wide = width(others)
         let then: LocalizedText = "then"

@@ -26,6 +26,8 @@ extension KoreanTexts {
             지금 벌어지는 일을 지켜보세요 …
         then
             누르고
+        nothing was done in this step yet
+            이 단계에서는 아직 한 일이 없습니다
         there is no hint for this
             여기에는 힌트가 없습니다
         there is no step to be solved

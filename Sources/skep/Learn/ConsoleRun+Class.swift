@@ -62,7 +62,7 @@ extension ConsoleRun {
             keys.cancel()
             clock.cancel()
         }
-        board.learners = folder.learners()
+        board.learners = folder.present()
         show(board, on: screen)
         for await event in events {
             switch event {
@@ -83,7 +83,7 @@ extension ConsoleRun {
             case .endOfInput?: return nil
             default: break
             }
-            board.learners = folder.learners()
+            board.learners = folder.present()
             show(board, on: screen)
         }
         return nil

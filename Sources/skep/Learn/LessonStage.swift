@@ -162,10 +162,11 @@ final class LessonStage: Sendable {
                     return EngineError(status: 409, message: "nothing was done in this step yet")
                 }
                 try await goBack(to: moment)
-            case .skip(let lines, let moment):
+            case .skip(let step, let moment):
                 try await goBack(to: moment)
-                for line in lines { _ = await trouble(with: line) }
+                for line in lesson.steps[step].solution.docker { _ = await trouble(with: line) }
                 await host.skip(Self.settling)
+                seat?.tell(lesson, reached: step + 1)
             case .happen(let lines): try await happen(lines)
             case .write(let path):
                 try LessonWriter(await session.snapshot()).write(to: path)

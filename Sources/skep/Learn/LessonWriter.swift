@@ -26,8 +26,9 @@ struct LessonWriter {
             "title: {en: A title}", "about: {en: One sentence about it.}", "start:", "  nodes:",
         ]
         lines += store.nodes.map { "    - {\(fields(of: $0).joined(separator: ", "))}" }
+        if snapshot.clock.speed != 1 { lines.append("  speed: \(snapshot.clock.speed)") }
         lines.append("  do:")
-        let deeds = networks + data + services
+        let deeds = networks + data + store.services.map { ServiceLine($0.spec, in: snapshot).text }
         lines += deeds.isEmpty ? ["    - wait 10s"] : deeds.map { "    - \(Self.quoted($0))" }
         lines += [
             "steps:", "  - name: first", "    text: {en: What is to be reached}",
@@ -84,66 +85,5 @@ struct LessonWriter {
     private func labels(_ labels: [String: String]) -> String {
         labels.sorted { $0.key < $1.key }
             .map { " --label \(ShellQuoting.quoted("\($0.key)=\($0.value)"))" }.joined()
-    }
-
-    /// What services of a real swarm are told may be passwords: a lesson goes to other people.
-    private func shown(_ variable: String) -> String {
-        guard !snapshot.source.isSimulated, let sign = variable.firstIndex(of: "=") else {
-            return variable
-        }
-        return variable[...sign] + "changed"
-    }
-
-    private var services: [String] {
-        store.services.map { service in
-            let spec = service.spec
-            let container = spec.task.container
-            var words = ["docker service create --detach --name", service.name]
-            func add(_ flag: String, _ value: String) {
-                words += [flag, ShellQuoting.quoted(value)]
-            }
-            if let replicas = spec.mode.replicas {
-                add("--replicas", "\(replicas)")
-            } else {
-                add("--mode", spec.mode.name)
-            }
-            for (key, value) in spec.labels.sorted(by: { $0.key < $1.key }) {
-                add("--label", "\(key)=\(value)")
-            }
-            for variable in container.environment { add("--env", shown(variable)) }
-            for port in spec.endpoint?.ports ?? [] {
-                add(
-                    "--publish",
-                    "published=\(port.publishedPort),target=\(port.targetPort),"
-                        + "protocol=\(port.transport.rawValue),mode=\(port.publishMode.rawValue)"
-                )
-            }
-            for network in spec.task.networks {
-                if let name = store.network(network.target)?.name { add("--network", name) }
-            }
-            for mount in container.mounts {
-                let source = mount.source.isEmpty ? "" : ",source=\(mount.source)"
-                let end = mount.readOnly ? ",readonly" : ""
-                add("--mount", "type=\(mount.kind.rawValue)\(source),target=\(mount.target)\(end)")
-            }
-            for config in container.configs {
-                add("--config", "source=\(config.name),target=\(config.file?.name ?? config.name)")
-            }
-            for secret in container.secrets {
-                add("--secret", "source=\(secret.name),target=\(secret.file?.name ?? secret.name)")
-            }
-            spec.task.placement.constraints.forEach { add("--constraint", $0) }
-            let limits = spec.task.resources.limits
-            if limits.nanoCPUs > 0 { add("--limit-cpu", "\(Double(limits.nanoCPUs) / 1e9)") }
-            if limits.memoryBytes > 0 { add("--limit-memory", "\(limits.memoryBytes)") }
-            if let update = spec.update {
-                add("--update-parallelism", "\(update.parallelism)")
-                add("--update-order", update.order.rawValue)
-                add("--update-failure-action", update.failureAction.rawValue)
-            }
-            words.append(container.image)
-            words += container.args.map { ShellQuoting.quoted($0) }
-            return words.joined(separator: " ")
-        }
     }
 }

@@ -117,7 +117,7 @@ import Testing
         live.type("<f4><f4>2")
         live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), refusal: nil)))
         live.type("<f4>")
-        guard case .note(nil, "first", let took?)? = live.wishes.last else {
+        guard case .note(nil, "first", let took?)? = live.wishes.dropLast().last else {
             Issue.record("no time is kept")
             return
         }
@@ -145,7 +145,7 @@ import Testing
         live.type("<f2>a<f2>a")
         live.send(.lesson(.carriedOut(.back(to: began), refusal: nil)))
         live.type("<f4>")
-        #expect(live.wishes.last == .skip(Self.lesson.steps[0].solution.docker, from: began))
+        #expect(live.wishes.last == .skip(step: 0, from: began))
         live.send(.lesson(.carriedOut(try #require(live.wishes.last), refusal: nil)))
         #expect(live.words.contains("step 2 of 2"))
     }
@@ -175,12 +175,14 @@ import Testing
         live.type("<f4><f4>")
         #expect(live.words.contains("What comes next? 1: nothing 2: all"))
         live.type("2")
-        #expect(live.wishes.last == .happen([.wait(.seconds(1))]))
+        // Who leaves after answering has done the lesson.
+        #expect(
+            live.wishes.suffix(2) == [.note(step: nil, of: "first"), .happen([.wait(.seconds(1))])]
+        )
         #expect(live.words.contains("it is happening now: watch …"))
         live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), refusal: nil)))
         #expect(live.words.contains("You said all."))
         live.type("<f4>")
-        #expect(live.wishes.last == .note(step: nil, of: "first"))
         #expect(live.words.contains("That was the whole lesson."))
         var second = Self.lesson
         second.name = "second"

@@ -163,7 +163,7 @@ steps:
       - en: "`docker service ls` shows under PORTS who has 8020."
         ko: "`docker service ls`의 PORTS를 보면 누가 8020을 쓰는지 나옵니다."
       - en: "First `docker service rm old-page`, then create `num-web`. The box wants to hear `old-page` once more."
-        ko: "먼저 `docker service rm old-page`, 그다음 `num-web`을 만듭니다. 상자가 물으면 `old-page`를 한 번 더 치세요."
+        ko: "먼저 `docker service rm old-page`, 그다음 `num-web`을 만듭니다. 확인 창이 뜨면 `old-page`를 한 번 더 치세요."
       - en: "`:docker service create --replicas 3 --network test-12 --publish 8020:80 --name num-web diamol/numbers-web:v3`"
         ko: "`:docker service create --replicas 3 --network test-12 --publish 8020:80 --name num-web diamol/numbers-web:v3`"
     solution:
@@ -212,7 +212,7 @@ steps:
             service with `docker service rm proxy`, and write the port in its long form, with `mode=host`.
           ko: |
             80이 열리긴 했는데 인그레스를 거칩니다. `node1`로 온 손님이 `node3`으로 갈 수도 있어요.
-            `docker service rm proxy`로 지우고, 포트를 `mode=host`가 든 긴 모양으로 쓰세요.
+            `docker service rm proxy`로 지우고, 포트를 `mode=host`가 든 긴 형식으로 쓰세요.
         try:
           - docker service create --detach --name proxy --mode global --publish 80:80 nginx:1.27
       - when:
@@ -231,7 +231,7 @@ steps:
       - en: No number of replicas is needed. There are as many as there are nodes.
         ko: 레플리카 수는 필요 없습니다. 노드 수만큼 뜨니까요.
       - en: In the long form of `--publish` there are commas, and no blanks.
-        ko: "`--publish`의 긴 모양에는 쉼표만 쓰고 빈칸은 넣지 않습니다."
+        ko: "`--publish`의 긴 형식에는 쉼표만 쓰고 빈칸은 넣지 않습니다."
       - en: "`:docker service create --name proxy --mode global --publish mode=host,published=80,target=80 nginx:1.27`"
         ko: "`:docker service create --name proxy --mode global --publish mode=host,published=80,target=80 nginx:1.27`"
     solution:

@@ -38,7 +38,7 @@ steps:
 
         수업 폴더에 `todo-list/v1.yml`이 있습니다. 8080에서 열리는 할 일 목록이에요.
         `docker stack deploy -c 파일 이름`으로 `todo`라는 스택을 만드세요. 먼저 계획이 나오고, 엔터로 동의하면
-        상자가 한 번 더 묻습니다.
+        확인 창에서 한 번 더 묻습니다.
     goal:
       - service: todo_todo-web
         stack: todo
@@ -101,9 +101,11 @@ steps:
         배포하면, 계획이 무엇이 달라지는지 보여 줍니다.
     goal:
       - service: todo_todo-web
-        replicas: 2
         limit-cpu: 0.5
         limit-memory: 100M
+        say: {en: limits of 0.5 CPU and 100 MB, ko: "한도 CPU 0.5, 메모리 100MB"}
+      - service: todo_todo-web
+        replicas: 2
         running: all
     wrong:
       - when:
@@ -167,7 +169,7 @@ steps:
         and `docker stack ps gallery` their containers.
       ko: |
         서비스 하나라면 파일이 없어도 그만입니다. 갤러리는 다르지요. `image-gallery/docker-compose.yml`에는 서비스
-        셋, 컨테이너로는 열 개가 한도와 포트, 사이를 잇는 네트워크까지 적혀 있습니다. 지난 두 과에서 손으로 친
+        셋, 컨테이너로는 열 개가 한도와 포트, 사이를 잇는 네트워크까지 적혀 있습니다. 지난 두 수업에서 손으로 친
         것들이에요.
 
         `gallery`라는 별도의 스택으로 배포하세요. `docker stack services gallery`로 서비스를,

@@ -156,8 +156,11 @@ steps:
     goal:
       - service: todo_todo-web
         configs: [todo-list-config]
-        networks: [todo_todo-net]
         updated: all
+        say: {en: the page runs with todo-list-config, ko: todo-list-config를 받아 실행 중}
+      - service: todo_todo-web
+        networks: [todo_todo-net]
+        say: {en: it is on todo-net, ko: todo-net에 연결됨}
     wrong:
       - when:
           - not: [{service: todo_todo-web}]
@@ -225,9 +228,11 @@ steps:
     goal:
       - config: todo-list-config-2
         contains: "*Warning*"
+        say: {en: todo-list-config-2 has the quiet settings, ko: todo-list-config-2에 새 설정이 담김}
       - service: todo_todo-web
         configs: [todo-list-config-2]
         updated: all
+        say: {en: the page runs with it, ko: 그 컨피그를 받아 실행 중}
     wrong:
       - when:
           - config: todo-list-config-2
@@ -241,6 +246,17 @@ steps:
             비우고 `config-quiet.json`을 맡기세요.
         try:
           - docker config create todo-list-config-2 todo-list/configs/config.json
+      - when:
+          - refused: "*config not found*"
+        say:
+          en: |
+            The file asks for a config that the swarm does not have yet, so nothing was changed. Store
+            `todo-list-config-2` first, then deploy again.
+          ko: |
+            파일이 찾는 컨피그가 아직 스웜에 없어서 아무것도 바뀌지 않았습니다. `todo-list-config-2`를 먼저 맡기고 다시
+            배포하세요.
+        try:
+          - docker stack deploy -c todo-list/v3-quiet.yml todo
       - when:
           - not: [{service: todo_todo-web}]
         say:
@@ -291,12 +307,14 @@ steps:
         지우세요. (`todo_deploy`로 시작하는 것은 이 콘솔이 배포한 내용을 적어 둔 메모예요.)
 
         `docker config rm 이름`으로 지워도 되고, `:configs`로 목록을 열어 `^d`를 눌러도 됩니다. 쓰는 서비스가 있는
-        컨피그는 스웜이 내주지 않으니 실수할 걱정은 없어요.
+        컨피그는 지워지지 않으니 실수할 걱정은 없어요.
     goal:
       - not: [{config: todo-list-config}]
+        say: {en: todo-list-config is gone, ko: todo-list-config 지워짐}
       - service: todo_todo-web
         configs: [todo-list-config-2]
         running: all
+        say: {en: the page runs with the new one, ko: 새 컨피그로 실행 중}
     wrong:
       - when:
           - service: todo_todo-web
@@ -316,7 +334,7 @@ steps:
       - en: "In the list of `:configs` the first row is `todo-list-config`. `^d` asks for its name, to be sure."
         ko: "`:configs` 목록의 첫 줄이 `todo-list-config`입니다. `^d`를 누르면 확인하려고 이름을 물어봐요."
       - en: "Or type `:docker config rm todo-list-config`, and the name once more in the box."
-        ko: "또는 `:docker config rm todo-list-config`를 쓰고, 상자에 이름을 한 번 더 치세요."
+        ko: "또는 `:docker config rm todo-list-config`를 쓰고, 확인 창에 이름을 한 번 더 치세요."
     solution:
       docker:
         - docker config rm todo-list-config

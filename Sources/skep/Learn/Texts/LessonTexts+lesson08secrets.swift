@@ -125,6 +125,7 @@ steps:
       - service: todo_todo-web
         secrets: [todo-list-secret]
         updated: all
+        say: {en: the page runs with todo-list-secret, ko: todo-list-secret을 받아 실행 중}
     wrong:
       - when:
           - service: todo_todo-web
@@ -194,9 +195,22 @@ steps:
       - service: todo_todo-web
         secrets: ["todo-list-secret-2:/app/config/secrets.json"]
         updated: all
+        say: {en: it runs with todo-list-secret-2 at the old path, ko: 같은 경로에 todo-list-secret-2를 받아 실행 중}
       - not: [{service: todo_todo-web, secrets: [todo-list-secret]}]
         say: {en: the old secret is out, ko: 예전 시크릿은 빠짐}
     wrong:
+      - when:
+          - refused: "*conflicting target*"
+        say:
+          en: |
+            The old secret still lies at that path, and there is room for one file only. Take it out in the same
+            line, with `--secret-rm todo-list-secret`.
+          ko: |
+            그 경로에는 예전 시크릿이 아직 있습니다. 한 자리에 파일 둘을 놓을 수는 없지요. 같은 줄에
+            `--secret-rm todo-list-secret`도 붙이세요.
+        try:
+          - docker secret create todo-list-secret-2 todo-list/secrets/secrets-noon.json
+          - docker service update --secret-add source=todo-list-secret-2,target=/app/config/secrets.json todo_todo-web
       - when:
           - service: todo_todo-web
             secrets: [todo-list-secret-2]
@@ -298,6 +312,7 @@ question:
       secrets: [todo-list-secret]
       running: all
     - not: [{service: todo_todo-web, secrets: [todo-list-secret-2]}]
+      say: {en: the new secret is out, ko: 새 시크릿은 빠짐}
   explanation:
     en: |
       And the database would turn the page away. What you change by hand must go into the file on the same day,

@@ -98,6 +98,7 @@ steps:
     goal:
       - node: node2
         labels: {storage: raid}
+        say: {en: node2 has storage=raid, ko: node2에 storage=raid}
       - service: todo_todo-db
         nodes: [node2]
         constraints: [node.labels.storage == raid]
@@ -148,10 +149,11 @@ steps:
         say:
           en: |
             It runs, but not on `node2`, where the good disks are. Take the label off the other machine with
-            `docker node update --label-rm storage NODE`, and put it on `node2`: the database follows.
+            `docker node update --label-rm storage NODE`, and put it on `node2`: the database starts anew there.
+            Its volume stays behind, but nothing is in it yet.
           ko: |
             뜨긴 했는데 디스크가 좋은 `node2`가 아니네요. `docker node update --label-rm storage 노드`로 그 노드의 레이블을
-            떼고 `node2`에 붙이면 데이터베이스도 따라갑니다.
+            떼고 `node2`에 붙이면 거기서 새로 뜹니다. 볼륨은 두고 가지만, 아직 비어 있으니 괜찮아요.
         try:
           - docker node update --label-add storage=raid node3
     hints:

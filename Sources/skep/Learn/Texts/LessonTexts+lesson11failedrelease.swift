@@ -127,7 +127,7 @@ steps:
         돌아갔습니다.
 
         다만 깔끔하진 않았어요. 결함이 드러났을 때는 이미 여섯 개가 다 바뀌었고, 하나씩 되돌리느라 몇 초 동안 API가 거의 없었습니다.
-        진짜 스웜에는 미리 알려 주는 상자도 없어요. 지나간 일은 `docker service inspect --pretty numbers_numbers-api`에
+        진짜 스웜에는 미리 알려 주는 확인 창도 없어요. 지나간 일은 `docker service inspect --pretty numbers_numbers-api`에
         나옵니다.
 
   - name: back

@@ -77,7 +77,7 @@ steps:
       - en: The service needs no change. Tell the machine that it is off duty.
         ko: 서비스는 건드릴 것 없습니다. 노드에게 쉬라고만 하세요.
       - en: "In `:nodes` go down to `node5`, and press `r`. The box says where its replicas go."
-        ko: "`:nodes`에서 `node5`로 내려가 `r`을 누르세요. 레플리카가 어디로 갈지 상자에 나옵니다."
+        ko: "`:nodes`에서 `node5`로 내려가 `r`을 누르세요. 레플리카가 어디로 갈지 확인 창에 나옵니다."
       - en: "Or type `:docker node update --availability drain node5`, then enter twice."
         ko: "또는 `:docker node update --availability drain node5`를 쓰고 엔터를 두 번 누르세요."
     solution:
@@ -230,7 +230,7 @@ steps:
       - en: "`:fault` stands for all the trouble that this console can make, and `kill` for the plug."
         ko: "`:fault`는 이 콘솔이 일으킬 수 있는 온갖 사고이고, `kill`은 전원을 뽑는 것입니다."
       - en: "Type `:fault kill node1`, enter, read the box, enter."
-        ko: "`:fault kill node1`을 쓰고 엔터, 상자를 읽고 다시 엔터를 누르세요."
+        ko: "`:fault kill node1`을 쓰고 엔터, 확인 창을 읽고 다시 엔터를 누르세요."
     solution:
       docker:
         - ":fault kill node1"
@@ -403,7 +403,7 @@ steps:
       - en: It is for the machine that is left of the three managers.
         ko: 매니저 셋 가운데 살아남은 노드에 하는 일입니다.
       - en: "The box wants the name of the machine typed, for there is no way back."
-        ko: 되돌릴 수 없는 일이라, 상자가 노드 이름을 직접 치라고 합니다.
+        ko: 되돌릴 수 없는 일이라, 확인 창에 노드 이름을 직접 쳐야 합니다.
       - en: "Type `:force-new-cluster node4`, enter, then `node4`, enter."
         ko: "`:force-new-cluster node4`를 쓰고 엔터, 이어서 `node4`를 치고 엔터를 누르세요."
     solution:

@@ -102,11 +102,11 @@ steps:
       - en: Ask whether the node is to blame, or the task. What would a new task do?
         ko: 노드 탓인지 태스크 탓인지 따져 보세요. 새 태스크라면 어떻게 될까요?
       - en: |
-          `w` on the service says it: the task may not be placed again. Somebody changed the service while the
-          task waited.
+          `w` on the service says it, under "What the scheduler says": the task may not be placed again. Somebody
+          changed the service while the task waited.
         ko: |
-          서비스에서 `w`를 눌러 보세요. 스웜이 이 태스크를 더는 배치하지 않는다고 나옵니다. 기다리는 동안 누군가
-          서비스를 고쳤거든요.
+          서비스에서 `w`를 누르고 스케줄러 항목을 찾아보세요. 스웜이 이 태스크를 더는 배치하지 않는다고 나옵니다.
+          기다리는 동안 누군가 서비스를 고쳤거든요.
       - en: "`docker service update --force invoices` makes a new task of the same service; the key is `r`."
         ko: "`docker service update --force invoices`는 같은 서비스로 태스크를 새로 만듭니다. 키는 `r`입니다."
     solution:

@@ -102,6 +102,18 @@ steps:
             인그레스 포트를 뜻합니다. 호스트 모드 포트는 `mode=host,target=8080`이라고 써야 빠집니다.
         try:
           - docker service update --detach --publish-rm 8080 --publish-add mode=host,published=8081,target=8080 stats
+      - when:
+          - service: stats
+          - not: [{service: stats, ports: ["*:8080*"]}]
+        say:
+          en: |
+            Now nobody gets to the numbers. Inside its container `stats` listens at 8080: publish that at a port
+            that is free.
+          ko: |
+            이제 숫자 페이지에 들어갈 길이 없습니다. `stats`는 컨테이너 안에서 8080번 포트를 쓰니, 비어 있는 바깥
+            포트를 거기에 이어 주세요.
+        try:
+          - docker service update --detach --publish-rm mode=host,target=8080 stats
     hints:
       - en: Five nodes, one customer in five. On which one is the `proxy` missing?
         ko: 노드는 다섯, 손님은 다섯 중 하나. `proxy`가 없는 노드는 어디일까요?

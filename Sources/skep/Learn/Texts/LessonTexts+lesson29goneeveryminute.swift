@@ -53,7 +53,7 @@ steps:
                 state: running
           - service: numbers
             env: {Broken: "false"}
-        say: {en: of a version that does not die, ko: 죽지 않는 버전}
+        say: {en: a version that does not die, ko: 죽지 않는 버전}
     wrong:
       - when:
           - service: numbers
@@ -81,6 +81,23 @@ steps:
             죽지 않는 대신 오류로 답합니다. 안 죽던 버전은 무엇이었나요?
         try:
           - docker service update --detach --force numbers
+      - when:
+          - service: numbers
+            image: diamol/numbers-api:v5
+          - any:
+              - {service: numbers, update: rollback_started}
+              - {service: numbers, update: rollback_paused}
+              - {service: numbers, update: rollback_completed}
+        say:
+          en: |
+            Back, but to `v5` again. A rollback takes back the last change only, and that was yours, not the
+            release. Name the old version yourself: `i` on the service, and `diamol/numbers-api:v4`.
+          ko: |
+            되돌렸는데 또 `v5`입니다. 롤백은 마지막 변경 하나만 되돌리는데, 배포 뒤에 서비스를 또 바꿨거든요. 예전
+            버전을 직접 지정하세요. 서비스에서 `i`를 누르고 `diamol/numbers-api:v4`를 쓰면 됩니다.
+        try:
+          - docker service update --detach --force numbers
+          - docker service rollback --detach numbers
     hints:
       - en: A completed update says what was, not what is. How old are the tasks now?
         ko: 완료된 업데이트는 그때 이야기입니다. 지금 태스크는 몇 분이나 살았나요?
@@ -90,8 +107,12 @@ steps:
         ko: |
           `docker service ps numbers`에 돌기 시작한 지 1분 만에 `Complete`가 된 태스크가 줄줄이 있습니다. 웹 서버가 할 일을
           다 끝낼 리 없지요. 헬스 체크가 멈춘 겁니다. 이 태스크들의 공통점은 무엇일까요?
-      - en: "Go back to the version before: `docker service rollback numbers`, or `^l` on the service."
-        ko: "이전 버전으로 돌아가세요. `docker service rollback numbers`, 또는 서비스에서 `^l`입니다."
+      - en: |
+          Go back to the version before: `docker service rollback numbers`, or `^l` on the service. If you have
+          changed or restarted it meanwhile, set the image `diamol/numbers-api:v4` with `i`.
+        ko: |
+          이전 버전으로 돌아가세요. `docker service rollback numbers`, 또는 서비스에서 `^l`입니다. 그사이 서비스를
+          고쳤거나 재시작했다면 `i`로 이미지를 `diamol/numbers-api:v4`로 바꾸세요.
     solution:
       docker:
         - docker service rollback --detach numbers
