@@ -30,8 +30,8 @@ CONTRACT_MINUTES ?= 15
 # only compute, or all at once, each of their steps would wait until a deadline has passed.
 TIMED := ^(ConsoleLoop|Curses|EndToEnd|EngineClient|EngineServer|Hosting|Journey|PortBalancing|ProcessReplicas|Program|Reach|TLS|Terminal|Upkeep)
 FEW := --experimental-maximum-parallelization-width 8
-# Suites that change a real swarm, one after the other: they wait for its containers.
-REAL_SWARM := ContractTests.(RealSwarm|RegistryTests)
+# Suites that change a real swarm or engine, one after the other: they wait for its containers.
+REAL_SWARM := ContractTests.(LocalReplica|RealSwarm|RegistryTests)
 # Ends a suite that hangs, so that whoever waits learns of it.
 BOUNDED := timeout --foreground -k 10 2400
 

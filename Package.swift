@@ -111,7 +111,11 @@ let package = Package(
         part("DockerCommands", core + ["ClusterSession", "GoTemplate"]),
         part("Lessons", core + ["ClusterSession", "Overlay"]),
         .target(name: "CReplicaShim"),
-        part("ProcessReplicas", ["Replicas", "SwarmModel", "Basics", "CReplicaShim"]),
+        part("ReplicaFiles", ["Basics", "CReplicaShim"]),
+        part(
+            "ProcessReplicas",
+            ["Replicas", "ReplicaFiles", "SwarmModel", "Basics", "CReplicaShim"]
+        ),
         .systemLibrary(name: "COpenSSL"),
         part("Ciphers", ["COpenSSL"]),
         part("TLS", ["COpenSSL", "Ciphers", .product(name: "NIOCore", package: "swift-nio")]),
@@ -133,11 +137,16 @@ let package = Package(
                 .product(name: "NIOHTTP1", package: "swift-nio"),
             ]
         ),
+        part(
+            "ContainerReplicas",
+            ["Replicas", "ReplicaFiles", "EngineClient", "ContainerShell", "SwarmModel", "Basics"]
+        ),
         part("EngineAPI", core + ["Machines", "ContainerShell", "ClusterSession"]),
         part(
             "EngineServer",
             core + [
                 "EngineAPI", "Machines", "ContainerShell", "Ciphers", "TLS", "ClusterSession",
+                "Replicas",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -218,7 +227,7 @@ let package = Package(
                 "RecordingFiles", "Recording", "Asciicasts", "StackDeployment", "DockerCommands",
                 "GoTemplate", "Compose", "EngineClient", "EngineServer", "EngineAPI", "Hosting",
                 "ImageCatalogFile", "SwarmWorld", "Agents", "ClusterSession", "LessonFile",
-                "Lessons", "Replicas", "ProcessReplicas", "PortBalancing",
+                "Lessons", "Replicas", "ProcessReplicas", "ContainerReplicas", "PortBalancing",
                 argumentParser,
             ],
             swiftSettings: house
@@ -241,7 +250,7 @@ let package = Package(
                 "TerminalKit", "CPseudoTerminal", "CMeasure", "SwarmWorld", "RaftCore",
                 "Scheduling", "Agents", "ImageCatalogFile", "ClusterSession", "Console", "Curses",
                 "Theming", "Cells", "EngineClient", "EngineServer", "EngineAPI", "Hosting",
-                "PortBalancing",
+                "PortBalancing", "Lessons", "LessonFile",
             ]
         ),
 
@@ -311,7 +320,10 @@ let package = Package(
         tests("DockerCommands", core + ["ClusterSession", "GoTemplate"]),
         tests(
             "LessonFile",
-            core + ["Lessons", "ClusterSession", "SwarmWorld", "Agents", "ImageCatalogFile"]
+            core + [
+                "Lessons", "ClusterSession", "SwarmWorld", "Agents", "ImageCatalogFile", "Hosting",
+                "ConsoleLoop", "skep",
+            ]
         ),
         tests(
             "Hosting",

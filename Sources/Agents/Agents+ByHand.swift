@@ -59,7 +59,8 @@ extension Agents {
             return false
         }
         if container.replica != nil {
-            return stopReplica(slot, by: signal, at: now)
+            // What the process makes of another signal is its own affair, and is reported.
+            return signal != StopSignal.kill || stopReplica(slot, by: signal, grace: 0, at: now)
         }
         if signal == StopSignal.kill {
             end(slot, code: Self.killed, at: now)

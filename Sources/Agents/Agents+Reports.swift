@@ -156,7 +156,7 @@ extension Agents {
         known: ContainerStatus?
     ) -> ContainerStatus {
         var chance = Chance.generator(seed, container.seed, .container)
-        let id = known?.id ?? ContainerID(using: &chance)
+        let id = container.replica?.id ?? known?.id ?? ContainerID(using: &chance)
         let hasProcess = report.state == .running || report.state == .starting
         let number = container.replica?.pid ?? Int32(1_000 + container.seed % 60_000)
         let pid = hasProcess ? number : 0

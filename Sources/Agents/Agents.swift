@@ -23,6 +23,8 @@ package struct Agents: Codable, Sendable {
     package var preloadsImages = false
     /// Who decides how containers fare.
     package internal(set) var replicas = ReplicaSource.simulation
+    /// Whether the engine that runs the replicas does not answer.
+    package var isRuntimeSilent = false
     let seed: UInt64
 
     var sessions = SlotTable<NodeSession>()
@@ -176,7 +178,7 @@ extension Agents {
     private enum CodingKeys: String, CodingKey {
         case catalog, epoch, preloadsImages, seed, sessions, containers, sessionCount, deadlines
         case due, outbox, isFlushDue, isDispatching, wakeCount, epochCount, heartbeatPeriod, images
-        case runs, replicas
+        case runs, replicas, isRuntimeSilent
     }
 
     package init(from decoder: any Decoder) throws {
@@ -199,6 +201,7 @@ extension Agents {
         images = try fields.decode(ImageTable.self, forKey: .images)
         runs = try fields.decodeIfPresent(SlotTable<CommandLife>.self, forKey: .runs) ?? runs
         replicas = try fields.decodeIfPresent(ReplicaSource.self, forKey: .replicas) ?? replicas
+        isRuntimeSilent = try fields.decodeIfPresent(Bool.self, forKey: .isRuntimeSilent) ?? false
         for slot in 0..<Int32(runs.slotEnd) {
             if let task = runs[slot]?.task { runSlots.add(task.digits, at: Int(slot)) }
         }
@@ -233,5 +236,6 @@ extension Agents {
         try fields.encode(images, forKey: .images)
         if runs.slotEnd > 0 { try fields.encode(runs, forKey: .runs) }
         if replicas != .simulation { try fields.encode(replicas, forKey: .replicas) }
+        if isRuntimeSilent { try fields.encode(true, forKey: .isRuntimeSilent) }
     }
 }

@@ -40,7 +40,7 @@ extension Agents {
         let probe = container.run.flatMap { runs[$0]?.probe }
         return ContainerFacts(
             task: container.task,
-            id: containerID(ofTaskSeed: container.seed),
+            id: container.replica?.id ?? containerID(ofTaskSeed: container.seed),
             createdAt: container.readyAt,
             startedAt: container.startedAt,
             health: container.replica?.health ?? probe?.health

@@ -23,11 +23,6 @@ package enum StopSignal {
         return numbers[name.hasPrefix("SIG") ? String(name.dropFirst(3)) : name]
     }
 
-    /// `SIGTERM`; the number for one that has no name.
-    static func name(_ number: UInt8) -> String {
-        numbers.first { $0.value == number }.map { "SIG\($0.key)" } ?? "\(number)"
-    }
-
     /// Signals that the first process of a container ends on; it pays the others no heed, as the
     /// kernel does not act for that process.
     package static func ends(_ signal: UInt8) -> Bool { [2, 3, kill, terminate].contains(signal) }

@@ -12,18 +12,21 @@ package struct Welcome: Sendable {
         case empty(nodes: Int)
         /// The engine that the docker command would talk to.
         case attach
+        /// A cluster whose replicas are processes of this machine.
+        case local
         case quit
     }
 
     /// What is offered, in this order.
     private enum Choice: Int, CaseIterable {
-        case demo, empty, attach, quit
+        case demo, empty, attach, local, quit
 
         var title: LocalizedText {
             switch self {
             case .demo: "The demo"
             case .empty: "An empty cluster"
             case .attach: "A Docker engine"
+            case .local: "Real replicas"
             case .quit: "Quit"
             }
         }
@@ -33,6 +36,7 @@ package struct Welcome: Sendable {
             case .demo: "five nodes, four stacks, an update on its way"
             case .empty: "simulated nodes; deploy what you like"
             case .attach: "watch and steer a real Docker Swarm"
+            case .local: "services run as processes; later: skep local"
             case .quit: "nothing is created"
             }
         }
@@ -75,6 +79,7 @@ package struct Welcome: Sendable {
         case .demo: return .demo
         case .quit: return .quit
         case .attach: return .attach
+        case .local: return .local
         case .empty:
             guard let count = Int(nodes), (1...Self.nodesMaximum).contains(count) else {
                 notice = "Type a number of nodes from 1 to 1000."
@@ -107,7 +112,7 @@ package struct Welcome: Sendable {
         }
         for choice in Choice.allCases {
             draw(choice, in: &grid, row: row, area: area)
-            row += area.rows >= 12 ? 2 : 1
+            row += area.rows >= 16 ? 2 : 1
         }
         if let notice { grid.write(notice.safe, row: row, column: area.column, slot: .warn) }
         let keys: LocalizedText =

@@ -30,7 +30,7 @@ enum ChangeTrace: Sendable {
     init?(_ request: EngineRequest, before: JSONValue?, known: (EngineList, String) -> String?) {
         let path = request.path
         switch request.method {
-        case .get: return nil
+        case .get, .head, .put: return nil
         case .delete:
             self = .removal(path: path.hasPrefix("/containers/") ? path + "/json" : path)
         case .post:

@@ -222,10 +222,10 @@ extension EngineConnection {
         do {
             // Streams may be silent for hours.
             let answer = try await send(request, patience: nil)
-            guard answer.status == 200 else {
+            guard (200..<300).contains(answer.status) else {
                 throw Self.refusal(answer.status, try await answer.bytes(atMost: 1 << 20))
             }
-            return EngineStream(body: answer.body)
+            return EngineStream(reply: answer)
         } catch let refusal as EngineError {
             throw refusal
         } catch {
@@ -247,6 +247,9 @@ extension EngineConnection {
         if let value = request.body {
             head.headers.add(name: "Content-Type", value: "application/json")
             body = Array(try OrderedJSON.compact(value).utf8)
+        } else if let archive = request.archive {
+            head.headers.add(name: "Content-Type", value: "application/x-tar")
+            body = archive
         }
         if let body { head.headers.add(name: "Content-Length", value: "\(body.count)") }
         return try await calls.send(head, body: body, patience: patience)
@@ -282,7 +285,14 @@ extension EngineConnection {
 
 /// Bytes of an answer that goes on.
 package struct EngineStream: AsyncSequence, Sendable {
-    fileprivate let body: HTTPReply.Body
+    fileprivate let reply: HTTPReply
+
+    package var status: Int { reply.status }
+
+    /// By their names in lower case.
+    package var headers: [String: String] {
+        Dictionary(reply.headers.map { ($0.name.lowercased(), $0.value) }) { first, _ in first }
+    }
 
     package struct Iterator: AsyncIteratorProtocol {
         fileprivate var pieces: HTTPReply.Body.AsyncIterator
@@ -292,5 +302,7 @@ package struct EngineStream: AsyncSequence, Sendable {
         }
     }
 
-    package func makeAsyncIterator() -> Iterator { Iterator(pieces: body.makeAsyncIterator()) }
+    package func makeAsyncIterator() -> Iterator {
+        Iterator(pieces: reply.body.makeAsyncIterator())
+    }
 }

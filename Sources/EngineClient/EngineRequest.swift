@@ -5,6 +5,8 @@ package struct EngineRequest: Hashable, Sendable {
     package enum Method: String, Sendable {
         case get = "GET"
         case post = "POST"
+        case put = "PUT"
+        case head = "HEAD"
         case delete = "DELETE"
     }
 
@@ -13,8 +15,10 @@ package struct EngineRequest: Hashable, Sendable {
     package let path: String
     package var query: [(name: String, value: String)]
     package let body: JSONValue?
+    /// A tar archive, in the place of a body.
+    package var archive: [UInt8]?
     /// For the registry of the image that it is about.
-    var credentials: RegistryCredentials?
+    package var credentials: RegistryCredentials?
 
     package init(
         _ method: Method,
@@ -69,7 +73,7 @@ package struct EngineRequest: Hashable, Sendable {
     /// A moment as `since` takes it: seconds since 1970 with nanoseconds.
     ///
     /// - Source: moby: daemon/internal/timestamp.
-    static func seconds(_ nanoseconds: Int64) -> String {
+    package static func seconds(_ nanoseconds: Int64) -> String {
         let (seconds, rest) = nanoseconds.quotientAndRemainder(dividingBy: 1_000_000_000)
         return "\(seconds)." + String("\(1_000_000_000 + rest)".dropFirst())
     }

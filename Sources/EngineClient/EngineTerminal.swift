@@ -184,6 +184,14 @@ extension EngineConnection {
         return exec
     }
 
+    /// Sends somebody's own request for a command's or a container's bytes, both ways.
+    ///
+    /// Size and exit code are theirs to see to.
+    package func upgrade(_ request: EngineRequest) async throws(EngineError) -> EngineTerminal {
+        let (pieces, channel) = try await hijack(request)
+        return EngineTerminal(pieces, channel, self, "")
+    }
+
     /// Sends a request and takes HTTP off the connection: what comes back are bytes.
     private func hijack(
         _ request: EngineRequest

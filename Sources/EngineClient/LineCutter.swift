@@ -1,10 +1,12 @@
 /// Cuts a stream of bytes into lines; pieces may end anywhere.
-struct LineCutter: Sendable {
+package struct LineCutter: Sendable {
     private static let longest = 4 << 20
     private var waiting: [UInt8] = []
 
+    package init() {}
+
     /// Takes bytes in; gives the lines that are whole by now, without their ends.
-    mutating func feed(_ bytes: [UInt8]) -> [[UInt8]] {
+    package mutating func feed(_ bytes: [UInt8]) -> [[UInt8]] {
         waiting += bytes
         var lines = waiting.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         let rest = lines.removeLast()

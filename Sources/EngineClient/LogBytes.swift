@@ -4,7 +4,7 @@
 /// line with a digit of its time. The content type does not, before version 1.42 of the API.
 ///
 /// - Source: API-6.
-struct LogBytes: Sendable {
+package struct LogBytes: Sendable {
     private enum Form {
         case framed, raw
     }
@@ -16,8 +16,10 @@ struct LogBytes: Sendable {
     /// Whether the stream cannot be understood; nothing is read from then on.
     var isBroken: Bool { frames.isBroken }
 
+    package init() {}
+
     /// Takes bytes in; gives the lines that are whole by now.
-    mutating func feed(_ bytes: [UInt8]) -> [LogFrames.Frame] {
+    package mutating func feed(_ bytes: [UInt8]) -> [LogFrames.Frame] {
         if form == nil, let first = bytes.first { form = first < 0x20 ? .framed : .raw }
         switch form {
         case .framed: return frames.feed(bytes)

@@ -1,18 +1,18 @@
 import Basics
 import FoundationEssentials
-import SwarmModel
+package import SwarmModel
 
 /// Finds the credentials that the docker command would use for a registry.
 ///
 /// They are looked up anew each time, as `docker login` may have changed them, and kept nowhere.
 ///
 /// - Source: docker/cli `cli/config/configfile/file.go`: `GetAuthConfig`, and `cli/config/credentials`.
-struct RegistryLogins: Sendable {
+package struct RegistryLogins: Sendable {
     private let environment: [String: String]
     /// How long a program may take to tell what it keeps; it may have to ask the user.
     private let patience: Duration
 
-    init(environment: [String: String], patience: Duration = .seconds(30)) {
+    package init(environment: [String: String], patience: Duration = .seconds(30)) {
         self.environment = environment
         self.patience = patience
     }
@@ -21,7 +21,7 @@ struct RegistryLogins: Sendable {
     ///
     /// - Returns: them, and what was passed over on the way.
     /// - Throws: why they cannot be had, without a word of what they are.
-    func credentials(
+    package func credentials(
         for image: ImageReference
     ) async throws(EngineError) -> (credentials: RegistryCredentials, warnings: [String]) {
         let key = Self.key(of: image.domain)

@@ -28,7 +28,8 @@ struct ConcernedServices {
         case .fault(let fault): add(fault)
         case .createService, .createNetwork, .removeNetwork, .attachNetwork, .detachNetwork,
             .createSecret, .updateSecret, .removeSecret, .createConfig, .updateConfig,
-            .removeConfig, .removeVolume, .updateCluster, .rotateJoinToken, .rotateUnlockKey,
+            .removeConfig, .removeVolume, .reportRuntime, .updateCluster, .rotateJoinToken,
+            .rotateUnlockKey,
             .createVolume, .sendRequests, .request:
             break
         }

@@ -23,7 +23,8 @@ extension HostSession: MachineSession {
         return MachineInfo(
             isPoweredOn: world.agents.isPoweredOn(node),
             containers: containers,
-            images: world.agents.preloadsImages ? Self.plainImages(world.agents.catalog) : []
+            images: world.agents.preloadsImages && !host.hasRealReplicas
+                ? Self.plainImages(world.agents.catalog) : []
         )
     }
 
@@ -38,6 +39,7 @@ extension HostSession: MachineSession {
     package func beginAnew() async throws(EngineError) { try await host.beginAnew() }
 
     package func image(named reference: String) async -> ImageInfo? {
+        if host.hasRealReplicas { return nil }
         let catalog = await host.worldNow().agents.catalog
         return catalog.profile(of: reference).map { Self.reading(of: reference, $0) }
     }

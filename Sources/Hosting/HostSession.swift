@@ -14,14 +14,16 @@ package struct HostSession: ClusterSession {
     package func snapshots() async -> AsyncStream<ClusterSnapshot> { await host.snapshots() }
 
     package func perform(_ command: ClusterCommand) async throws(EngineError) -> CommandOutcome {
-        try await host.perform(command)
+        try await perform(command, via: nil)
     }
 
     package func perform(
         _ command: ClusterCommand,
         via node: NodeID?
     ) async throws(EngineError) -> CommandOutcome {
-        try await host.perform(command, via: node)
+        let outcome = try await host.perform(command, via: node)
+        if host.hasRealReplicas { await host.replicas?.complete(command) }
+        return outcome
     }
 
     /// Nothing is kept for the reader: lines are worked out when it asks for the next ones.

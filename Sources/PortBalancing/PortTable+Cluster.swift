@@ -25,7 +25,10 @@ extension PortTable {
             for task in tasks {
                 for port in ports.filter({ $0.publishMode == .ingress }) + task.hostPorts
                 where port.publishedPort > 0 {
-                    let own = (endpoints[task.id] ?? []).filter { $0.port == port.targetPort }
+                    let own = (endpoints[task.id] ?? []).filter {
+                        $0.port == port.targetPort
+                            && $0.transport ?? port.transport == port.transport
+                    }
                     // Two nodes may have the same port of their own: here it is one machine's.
                     backends[ListeningPort(port), default: []] += own.map(Backend.init)
                 }

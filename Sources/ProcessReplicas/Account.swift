@@ -1,4 +1,5 @@
 import Glibc
+import ReplicaFiles
 import SwarmModel
 
 /// Whom a replica runs as, where that is somebody else than who asks.

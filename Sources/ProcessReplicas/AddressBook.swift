@@ -1,5 +1,6 @@
 import Basics
 import Glibc
+import ReplicaFiles
 
 /// Finds each replica an address and ports that no other has.
 ///

@@ -1,6 +1,7 @@
 import Basics
 import CReplicaShim
 import Glibc
+import ReplicaFiles
 import SwarmModel
 
 /// The cgroups of a runtime's replicas, where the kernel lets it have some.

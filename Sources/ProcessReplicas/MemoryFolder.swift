@@ -1,5 +1,5 @@
-import CReplicaShim
 import Glibc
+import ReplicaFiles
 import Replicas
 import SwarmModel
 
@@ -7,27 +7,6 @@ import SwarmModel
 struct MemoryFolder {
     /// Of one replica; in it, files lie as they would below `/`.
     let path: String
-
-    /// Where a system keeps files in memory for everybody, and for who is logged in.
-    static var place: String? {
-        let own = getenv("XDG_RUNTIME_DIR").map { String(cString: $0) }
-        return ["/dev/shm", own].compactMap { $0 }.first { place in
-            creplica_is_memory(place) != 0 && access(place, W_OK) == 0
-        }
-    }
-
-    /// The folder for a runtime's replicas: a name that anybody could have taken before.
-    static func shared(at place: String, name: String) throws(ReplicaRefusal) -> String {
-        let path = "\(place)/\(name)-\(geteuid())"
-        if mkdir(path, 0o711) != 0, errno != EEXIST { throw .last(path) }
-        var status = stat()
-        guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR,
-            status.st_uid == geteuid()
-        else { throw ReplicaRefusal("\(path) belongs to somebody else") }
-        // Who a replica runs as must get through to its own.
-        chmod(path, 0o711)
-        return path
-    }
 
     /// Makes the folder with these files, whole or not at all; one that is there stays.
     func fill(_ files: [ReplicaFile], for account: Account?) throws(ReplicaRefusal) {

@@ -1,4 +1,5 @@
 import Glibc
+import ReplicaFiles
 import SwarmModel
 
 /// A folder that a replica asks for, where it lies on this machine.
@@ -15,6 +16,11 @@ struct Mounts {
     /// Of the replica, for volumes without a name.
     let own: String
     let memory: MemoryFolder?
+
+    /// Whether a volume of that name is a folder among the node's.
+    static func isName(_ name: String) -> Bool {
+        !name.contains("/") && !["", ".", ".."].contains(name)
+    }
 
     func prepare(_ mounts: [Mount], for account: Account?) throws(ReplicaRefusal) -> [MountedFolder]
     {
@@ -42,7 +48,7 @@ struct Mounts {
             return mount.source
         case .volume:
             let name = mount.source
-            guard !name.contains("/"), name != "..", name != "." else {
+            guard name.isEmpty || Self.isName(name) else {
                 throw ReplicaRefusal("\(name) is no name for a volume")
             }
             let volume = name.isEmpty ? "\(own)/\(index)" : "\(volumes)/\(name)"

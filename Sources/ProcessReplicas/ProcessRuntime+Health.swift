@@ -1,4 +1,5 @@
 import Basics
+import ReplicaFiles
 import Replicas
 import SwarmModel
 
@@ -13,16 +14,13 @@ extension ProcessRuntime {
         order.add("timeout", max(1, before.timeout.nanoseconds / 1_000_000))
         let probe = ReplicaProbe(program: settings.shim, order: order, timeout: before.timeout)
         residents[replica.task]?.health = Task { [weak self] in
-            var count = before
-            while true {
-                let pause = count.pause(after: WallTime.now - start.time)
-                guard (try? await Task.sleep(for: pause)) != nil else { return }
-                let age = WallTime.now - start.time
+            await before.watch {
+                WallTime.now - start.time
+            } probe: {
                 let answer = await probe.run()
-                guard !Task.isCancelled else { return }
-                guard count.take(succeeded: answer.isWell, after: age), let isWell = count.isWell
-                else { continue }
-                await self?.note(replica.task, isWell: isWell, output: answer.output)
+                return (answer.isWell, answer.output)
+            } tell: { isWell, output in
+                await self?.note(replica.task, isWell: isWell, output: output)
             }
         }
     }

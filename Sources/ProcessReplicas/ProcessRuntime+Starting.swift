@@ -1,5 +1,6 @@
 import Basics
 import Glibc
+import ReplicaFiles
 import Replicas
 import SwarmModel
 
@@ -58,6 +59,10 @@ extension ProcessRuntime {
         ReplicaFolder(path: "\(settings.folder)/replicas/\(task)")
     }
 
+    func volumes(of node: String) -> String {
+        "\(settings.folder)/volumes/" + node.split(separator: "/").joined(separator: "_")
+    }
+
     /// Removes what is left of a replica but for its records.
     func clear(_ task: TaskID) {
         if let memory { Files.remove("\(memory)/\(task)") }
@@ -84,9 +89,8 @@ extension ProcessRuntime {
             try folder.fill(replica.files, for: account)
             files = folder
         }
-        let node = replica.node.split(separator: "/").joined(separator: "_")
         let places = Mounts(
-            volumes: "\(settings.folder)/volumes/\(node)",
+            volumes: volumes(of: replica.node),
             own: folder(of: replica.task).path + "/volumes",
             memory: files
         )

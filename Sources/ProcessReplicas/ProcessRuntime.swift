@@ -1,5 +1,6 @@
 package import Basics
 import Glibc
+import ReplicaFiles
 package import Replicas
 package import SwarmModel
 
@@ -35,11 +36,10 @@ package actor ProcessRuntime: ReplicaRuntime {
         self.settings = settings
         try Files.makeFolder(settings.folder + "/replicas")
         chmod(settings.folder, 0o700)
-        // Tells what is this runtime's from others', where all share a place.
-        let name = "skep-" + String(Self.number(of: settings.folder), radix: 36)
-        let place = settings.memory ?? MemoryFolder.place
+        let name = RuntimePlaces.name(of: settings.folder)
+        let place = settings.memory ?? RuntimePlaces.memory
         memory = try place.map { place throws(ReplicaRefusal) in
-            try MemoryFolder.shared(at: place, name: name)
+            try RuntimePlaces.shared(at: place, name: name)
         }
         let base = settings.cgroup ?? ControlGroups.base ?? ""
         groups = base.isEmpty ? nil : ControlGroups(under: base, name: name)
@@ -62,11 +62,6 @@ package actor ProcessRuntime: ReplicaRuntime {
         }
     }
 
-    /// The same for the same folder, in every process.
-    private static func number(of folder: String) -> UInt64 {
-        folder.utf8.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
-    }
-
     /// What this machine holds replicas to, of `cpu`, `memory` and `pids`; `nil` without cgroups.
     ///
     /// Without them a process can survive in one case: it has wiped its environment, and somebody
@@ -83,8 +78,7 @@ package actor ProcessRuntime: ReplicaRuntime {
             if residents[replica.task] == nil, !make(replica) { return }
             start(replica)
         case .stopped(let signal, let grace):
-            let number = SignalNames.number(signal) ?? UInt8(SIGTERM)
-            stop(replica.task, .init(signal: number, grace: grace))
+            stop(replica.task, .init(signal: signal ?? UInt8(SIGTERM), grace: grace))
         }
     }
 
@@ -96,6 +90,15 @@ package actor ProcessRuntime: ReplicaRuntime {
             return
         }
         forget(task)
+    }
+
+    package func send(_ signal: UInt8, to task: TaskID) async {
+        guard case .running(let start) = residents[task]?.stage else { return }
+        kill(start.pid, Int32(signal))
+    }
+
+    package func removeVolume(_ name: String, on node: String) async {
+        if Mounts.isName(name) { Files.remove("\(volumes(of: node))/\(name)") }
     }
 
     package func known() async -> [TaskID] { residents.keys.sorted() }
@@ -174,13 +177,5 @@ package actor ProcessRuntime: ReplicaRuntime {
                 $0
             }
         }
-    }
-}
-
-extension WallTime {
-    static var now: WallTime {
-        var time = timespec()
-        clock_gettime(CLOCK_REALTIME, &time)
-        return WallTime(nanoseconds: Int64(time.tv_sec) * 1_000_000_000 + Int64(time.tv_nsec))
     }
 }

@@ -1,4 +1,5 @@
 import Basics
+import ReplicaFiles
 import Replicas
 import SwarmModel
 

@@ -1,5 +1,6 @@
 import Basics
 import Glibc
+import ReplicaFiles
 import SwarmModel
 
 /// What is on record about one replica, by files that its shim and the runtime write.

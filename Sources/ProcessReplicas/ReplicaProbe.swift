@@ -1,6 +1,7 @@
 import Basics
 import CReplicaShim
 import Glibc
+import ReplicaFiles
 
 /// One check of a replica's health: a command beside it, with a shim that ends it in time.
 struct ReplicaProbe: Sendable {

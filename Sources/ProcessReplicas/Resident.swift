@@ -1,5 +1,6 @@
 import Basics
 import Glibc
+import ReplicaFiles
 import Replicas
 import SwarmModel
 

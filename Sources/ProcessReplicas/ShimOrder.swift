@@ -1,5 +1,6 @@
 import CReplicaShim
 import Glibc
+import ReplicaFiles
 import SwarmModel
 
 /// What a shim is asked for, as `CReplicaShim.h` has it.

@@ -14,8 +14,12 @@ package struct Replica: Hashable, Sendable {
     package var files: [ReplicaFile]
     /// What it listens on inside, as the service publishes it or its image says.
     package var ports: [UInt32]
-    /// Names of the networks that it is on; replicas on none in common do not see each other.
-    package var networks: [String]
+    /// Those of them that take datagrams.
+    package var datagramPorts: Set<UInt32> = []
+    /// Replicas on no network in common do not see each other.
+    package var networks: [ReplicaNetwork]
+    /// `nil` = the runtime's own way to keep a log.
+    package var logDriver: DriverSpec?
 
     package init(
         task: TaskID,
@@ -25,7 +29,7 @@ package struct Replica: Hashable, Sendable {
         resources: ResourceRequirements = ResourceRequirements(),
         files: [ReplicaFile] = [],
         ports: [UInt32] = [],
-        networks: [String] = []
+        networks: [ReplicaNetwork] = []
     ) {
         self.task = task
         self.name = name
@@ -35,6 +39,20 @@ package struct Replica: Hashable, Sendable {
         self.files = files
         self.ports = ports
         self.networks = networks
+    }
+}
+
+/// A network that a replica is on.
+package struct ReplicaNetwork: Hashable, Sendable {
+    package var id: NetworkID
+    package var spec: NetworkSpec
+    /// By which others find the replica there.
+    package var names: [String]
+
+    package init(id: NetworkID, spec: NetworkSpec, names: [String]) {
+        self.id = id
+        self.spec = spec
+        self.names = names
     }
 }
 
@@ -61,6 +79,6 @@ package enum ReplicaGoal: Hashable, Sendable {
     /// Created, not started: the image is there, and so are its files.
     case ready
     case running
-    /// The stop signal first, a kill when the grace period is over.
-    case stopped(signal: String, grace: Duration)
+    /// The stop signal first, a kill when the grace period is over; `nil` = its image's signal.
+    case stopped(signal: UInt8?, grace: Duration)
 }

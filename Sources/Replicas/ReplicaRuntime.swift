@@ -18,6 +18,12 @@ package protocol ReplicaRuntime: Sendable {
     /// Removes what is left of a replica: its process if there still is one, its files, its log.
     func remove(_ task: TaskID) async
 
+    /// Sends a replica's first process a signal, once.
+    func send(_ signal: UInt8, to task: TaskID) async
+
+    /// Removes the data of a node's named volume, which no replica that runs has mounted.
+    func removeVolume(_ name: String, on node: String) async
+
     /// The replicas that there are, running or not; what nobody knows any more is an orphan.
     func known() async -> [TaskID]
 
@@ -34,7 +40,9 @@ package protocol ReplicaRuntime: Sendable {
     func leave() async
 
     /// Ends all replicas hard and removes all that the runtime ever made, volumes included.
-    func removeEverything() async
+    ///
+    /// - Throws: why something is left.
+    func removeEverything() async throws
 }
 
 /// One line of a replica's output, raw: whoever shows it makes it safe first.

@@ -139,7 +139,7 @@ extension World {
         switch command {
         case .fault, .removeContainer, .stopContainer, .signalContainer, .changeFiles,
             .sendRequests, .request, .leaveSwarm, .unlockSwarm, .forceNewCluster,
-            .reportReplica:
+            .reportReplica, .reportRuntime:
             true
         case .createService, .updateService, .rollbackService, .removeService, .updateNode,
             .removeNode, .createNetwork, .removeNetwork, .attachNetwork, .detachNetwork,

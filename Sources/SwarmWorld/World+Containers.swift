@@ -32,12 +32,6 @@ extension World {
         guard let signal = StopSignal.number(name) else {
             throw EngineError(status: 400, message: "Invalid signal: \(name)")
         }
-        guard agents.replicas == .simulation || StopSignal.ends(signal) else {
-            throw EngineError(
-                status: 501,
-                message: "replicas that run for real take TERM, INT, QUIT and KILL, not \(name)"
-            )
-        }
         guard agents.sendSignal(signal, toContainerOf: id, now: now) else {
             throw EngineError(status: 404, message: "No such container: \(id)")
         }
@@ -50,6 +44,15 @@ extension World {
     mutating func take(_ report: ReplicaReport) throws(EngineError) -> CommandOutcome {
         guard agents.replicas != .simulation else { throw .simulatedReplicas }
         guard agents.take(report, now: now) else { throw .knownReport }
+        return CommandOutcome()
+    }
+
+    /// An agent is a part of its engine: while that hangs, no node's heart beats.
+    mutating func noteRuntime(isSilent: Bool) throws(EngineError) -> CommandOutcome {
+        guard agents.replicas != .simulation else { throw .simulatedReplicas }
+        guard agents.isRuntimeSilent != isSilent else { throw .knownReport }
+        agents.isRuntimeSilent = isSilent
+        refreshSessions()
         return CommandOutcome()
     }
 }

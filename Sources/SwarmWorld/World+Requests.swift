@@ -73,6 +73,7 @@ extension World {
         case .signalContainer(let task, let signal): try sendSignal(signal, toContainerOf: task)
         case .changeFiles(let task, let changes): try changeFiles(of: task, changes)
         case .reportReplica(let report): try take(report)
+        case .reportRuntime(let isSilent): try noteRuntime(isSilent: isSilent)
         case .request(let target, let count): try request(target, count: count)
         case .sendRequests(let service, let count): try sendRequests(count, to: service)
         }

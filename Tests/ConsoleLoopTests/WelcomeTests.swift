@@ -29,6 +29,10 @@ import Testing
         #expect(try answer(to: "jj<enter>") == .attach)
     }
 
+    @Test func `real replicas can be chosen`() throws {
+        #expect(try answer(to: "jjj<enter>") == .local)
+    }
+
     @Test(arguments: ["q", "<esc>", "^c", "k<enter>"])
     func `there are ways out`(keys: String) throws {
         #expect(try answer(to: keys) == .quit)

@@ -16,6 +16,7 @@ extension EndToEndTests {
             ":seek -30s": "The same.",
             ":tab local": "Another tab must be open; see two-tabs.journey.",
             ":tab close": "The same.",
+            ":move shop 2": "Another tab must be open; see TabTests.",
             ":heal": "A link must be in trouble; see partition.journey.",
             ":hold numbers_numbers-api": "An update must be under way.",
             ":resume numbers_numbers-api": "An update must stand still.",

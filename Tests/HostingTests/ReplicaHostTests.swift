@@ -148,6 +148,33 @@ import Testing
         await bench.host.close()
     }
 
+    @Test func `a signal by hand is sent, and stops nothing by itself`() async throws {
+        let bench = try await Bench()
+        _ = try await bench.host.perform(.createService(Self.spec(1, port: 8080)))
+        await bench.wait("it runs") { await bench.runs(1, "web") }
+        let task = try #require(await bench.tasks("web").first).id
+        _ = try await HostSession(bench.host).perform(.signalContainer(task, signal: "HUP"))
+        #expect(bench.runtime.deeds.contains("signal 1"))
+        #expect(await bench.host.replicaWork().endpoints[task]?.isEmpty == false)
+    }
+
+    @Test func `while the runtime is silent its nodes are down, also after a new start`()
+        async throws
+    {
+        let folder = try TemporaryFolder()
+        defer { withExtendedLifetime(folder) {} }
+        let bench = try await Bench(folder)
+        _ = try await bench.host.perform(.reportRuntime(isSilent: true))
+        try await bench.crash()
+        await bench.wait("all down") {
+            await bench.host.store.nodes.allSatisfy { $0.status.state == .down }
+        }
+        _ = try await bench.host.perform(.reportRuntime(isSilent: false))
+        await bench.wait("all back") {
+            await bench.host.store.nodes.allSatisfy { $0.status.state == .ready }
+        }
+    }
+
     @Test func `a replica is out of the load balancer before its stop signal`() async throws {
         let bench = try await Bench()
         _ = try await bench.host.perform(.createService(Self.spec(1, port: 8_080)))

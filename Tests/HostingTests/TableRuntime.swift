@@ -84,7 +84,7 @@ final class TableRuntime: ReplicaRuntime {
                 if state.rows[task] == nil { Self.prepare(replica, &state) }
                 Self.start(task, &state)
             case .stopped(let signal, _):
-                Self.end(task, signal == "SIGKILL" ? 137 : 143, &state)
+                Self.end(task, signal == 9 ? 137 : 143, &state)
             }
             state.rows[task]?.goal = goal
         }
@@ -97,6 +97,10 @@ final class TableRuntime: ReplicaRuntime {
             state.rows[task] = nil
         }
     }
+
+    func send(_ signal: UInt8, to task: TaskID) async { note("signal \(signal)") }
+
+    func removeVolume(_ name: String, on node: String) async { note("remove \(name) on \(node)") }
 
     func known() async -> [TaskID] { state.withLock { $0.rows.keys.sorted() } }
 
@@ -131,7 +135,7 @@ final class TableRuntime: ReplicaRuntime {
         switch goal {
         case .ready: "ready"
         case .running: "run"
-        case .stopped(let signal, _): signal
+        case .stopped(let signal, _): signal == 9 ? "SIGKILL" : "SIGTERM"
         }
     }
 

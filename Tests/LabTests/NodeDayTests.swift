@@ -1,4 +1,5 @@
 import Foundation
+import JourneyKit
 import ProgramKit
 import TerminalKit
 import Testing
@@ -55,6 +56,10 @@ extension LabTests {
         try skep.command("prune")
         try skep.see("stays", "crash.1")
         try skep.see("Nodes that did not tell")
+        // Other tests need the images.
+        try skep.see("[ Cancel ]")
+        try skep.terminal.type("<esc>")
+        try skep.terminal.seeNo("[ Cancel ]")
         // The prompt answers at once, whoever else is silent.
         try skep.terminal.type(":serv")
         try skep.terminal.wait(for: "the keys", within: .seconds(5), settling: false) {

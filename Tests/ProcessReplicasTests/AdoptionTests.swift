@@ -125,7 +125,7 @@ import Testing
                 }
                 await Processes.wait(for: 1, of: task)
             } else {
-                await runtime.bring(replica, to: .stopped(signal: "TERM", grace: .seconds(5)))
+                await runtime.bring(replica, to: .stopped(signal: nil, grace: .seconds(5)))
                 _ = await reports.end(of: task)
                 #expect(Processes.of(task) == [])
             }

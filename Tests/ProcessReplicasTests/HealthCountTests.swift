@@ -1,3 +1,4 @@
+import Replicas
 import SwarmModel
 import Testing
 

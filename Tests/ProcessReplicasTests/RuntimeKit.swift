@@ -69,7 +69,7 @@ final class RuntimeKit: Sendable {
     }
 
     func stop(_ replica: Replica, grace: Duration = .seconds(10)) async -> ReplicaReport.Event {
-        await runtime.bring(replica, to: .stopped(signal: "", grace: grace))
+        await runtime.bring(replica, to: .stopped(signal: nil, grace: grace))
         return await reports.end(of: replica.task)
     }
 

@@ -18,7 +18,7 @@ enum Runner {
             let isWanted = parts[1] == "running"
             await runtime.bring(
                 counted(task, in: words[1]),
-                to: isWanted ? .running : .stopped(signal: "TERM", grace: .seconds(5))
+                to: isWanted ? .running : .stopped(signal: nil, grace: .seconds(5))
             )
         }
         for await _ in reports {}

@@ -31,7 +31,12 @@ import Testing
             // Dispatch wakes it when a pipe has something; Synchronization: followers of logs are
             // told from there.
             "ProcessReplicas": model.union([
-                "Replicas", "CReplicaShim", "Dispatch", "Glibc", "Synchronization",
+                "Replicas", "ReplicaFiles", "CReplicaShim", "Dispatch", "Glibc", "Synchronization",
+            ]),
+            "ReplicaFiles": ["Basics", "CReplicaShim", "Glibc"],
+            // ContainerShell writes the archive in which secrets go to the engine.
+            "ContainerReplicas": model.union([
+                "Replicas", "ReplicaFiles", "EngineClient", "ContainerShell", "Glibc",
             ]),
             // The protocol knows nothing of what it agrees on.
             "RaftCore": ["Basics"],
@@ -83,6 +88,8 @@ import Testing
             "EngineServer": ports.union([
                 "EngineAPI", "Machines", "ContainerShell", "NIOCore", "NIOPosix", "NIOHTTP1", "TLS",
                 "Synchronization", "Ciphers",
+                // What is inside of real containers is asked of their engine.
+                "Replicas",
                 "Glibc", "Musl", "Darwin",
             ]),
             // Synchronization: the recording screen of the tests is a class that tests share.

@@ -26,7 +26,7 @@ struct Measurement: Sendable {
     /// All there is, in the order in which it is printed.
     static let all: [Measurement] =
         scheduling + store + raft + wholeCluster + copies + slopes + frames + usage + attaching
-        + program + day + server + balancing + reach
+        + program + day + server + balancing + reach + local + lessons
 }
 
 /// What is measured.

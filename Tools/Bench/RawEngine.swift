@@ -12,11 +12,38 @@ final class RawEngine {
     private let process = Process()
     private let folder: URL
     private let socketPath: String
+    /// The command that removes what outlives it.
+    private var lastWords: [String]?
 
     /// Starts skep on a new cluster of one node.
     static func skep(_ subject: BenchSubject) throws -> RawEngine {
         try RawEngine("skep", [subject.program]) { folder, socket in
             ["serve", "--state", folder + "/state", "--listen", "unix://" + socket]
+        }
+    }
+
+    /// Starts `skep local`, on an engine or with processes.
+    static func local(_ subject: BenchSubject, on engine: RawEngine?) throws -> RawEngine {
+        let local = try RawEngine("skep", [subject.program]) { folder, socket in
+            ["local", "--plain", "--state", folder + "/state", "--listen", "unix://" + socket]
+                + (engine.map { ["--engine", $0.address] } ?? [])
+        }
+        local.lastWords = [
+            subject.program, "local", "down", "--state", local.folder.path + "/state",
+        ]
+        return local
+    }
+
+    /// Runs a program to its end.
+    static func run(_ words: [String]) throws {
+        let process = Process()
+        process.executableURL = URL(filePath: words[0])
+        process.arguments = Array(words.dropFirst())
+        process.standardOutput = FileHandle.nullDevice
+        try process.run()
+        process.waitUntilExit()
+        guard process.terminationStatus == 0 else {
+            throw Unmeasurable("\(words.joined(separator: " ")) has failed")
         }
     }
 
@@ -71,6 +98,7 @@ final class RawEngine {
     deinit {
         process.terminate()
         process.waitUntilExit()
+        if let lastWords { try? Self.run(lastWords) }
         try? FileManager.default.removeItem(at: folder)
     }
 
@@ -116,12 +144,6 @@ final class RawEngine {
             for name in sh sleep; do ln -s busybox \(root)/bin/$name; done &&
             tar -C \(root) -c . | \(docker) -H \(address) import -c 'ENV PATH=/bin' - \(name)
             """
-        let making = Process()
-        making.executableURL = URL(filePath: "/bin/sh")
-        making.arguments = ["-c", script]
-        making.standardOutput = FileHandle.nullDevice
-        try making.run()
-        making.waitUntilExit()
-        guard making.terminationStatus == 0 else { throw Unmeasurable("no image can be made") }
+        try Self.run(["/bin/sh", "-c", script])
     }
 }

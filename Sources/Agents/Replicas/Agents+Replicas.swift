@@ -4,8 +4,6 @@ package import SwarmModel
 // Containers that a runtime runs: what it reports takes the place of chance. All other rules are
 // the same for them.
 extension Agents {
-    /// How long a replica that was sent a signal by hand may take: for ever, as nobody kills it.
-    private static let noLimit: Int64 = 1 << 60
     /// What a forecast takes a runtime to need for a step.
     private static let usualStep = Duration.milliseconds(300)
 
@@ -37,6 +35,10 @@ extension Agents {
             let replica = container.replica, container.phase != .ended, container.ending == nil
         else { return false }
         switch report.event {
+        case .created(let id, let isChecked):
+            guard replica.id != id else { return false }
+            containers[slot]?.replica?.id = id
+            containers[slot]?.replica?.health = isChecked ? .starting : .none
         case .ready:
             guard container.phase == .preparing else { return false }
             becomeReady(slot, at: now)
@@ -161,12 +163,12 @@ extension Agents {
     mutating func stopReplica(
         _ slot: Int32,
         by signal: UInt8?,
-        grace: Int64? = nil,
+        grace: Int64,
         at now: Moment
     ) -> Bool {
         guard let container = containers[slot], container.replica != nil else { return false }
         let reason = container.replica?.stop?.reason ?? .byHand
-        order(slot, reason, signal, grace: grace ?? Self.noLimit, at: now)
+        order(slot, reason, signal, grace: grace, at: now)
         return true
     }
 

@@ -21,6 +21,8 @@ struct ReplicaLife: Codable, Sendable {
     let number: UInt32
     /// `starting` until the runtime says that it is well; `none` if nobody asks.
     var health: ContainerHealth
+    /// As its engine calls it; `nil` for a process.
+    var id: ContainerID?
     var pid: Int32 = 0
     var endpoints: [ReplicaReport.Endpoint] = []
     var stop: Stop?

@@ -53,10 +53,7 @@ extension Agents {
             if container.ending != nil {
                 .over
             } else if let stop = replica.stop, stop.isDue {
-                .stopped(
-                    signal: StopSignal.name(stop.signal ?? StopSignal.terminate),
-                    grace: .nanoseconds(stop.grace)
-                )
+                .stopped(signal: stop.signal, grace: .nanoseconds(stop.grace))
             } else {
                 .running
             }
@@ -75,5 +72,5 @@ extension Agents {
 
 extension ReplicaGoal {
     /// Nothing of it may run any more.
-    fileprivate static let over = ReplicaGoal.stopped(signal: "SIGKILL", grace: .zero)
+    fileprivate static let over = ReplicaGoal.stopped(signal: StopSignal.kill, grace: .zero)
 }

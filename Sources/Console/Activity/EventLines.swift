@@ -113,6 +113,8 @@ package struct EventLines: Sendable {
         let source = cluster.snapshot.source
         let name =
             switch source {
+            case .simulated where cluster.snapshot.hasRealReplicas:
+                "cluster \(source.name) with real replicas"
             case .simulated: "simulated cluster \(source.name)"
             case .served: "simulated cluster, served at \(source.name)"
             case .live: "live cluster \(source.name)"

@@ -160,7 +160,7 @@ extension ClusterCommand {
             .removeTask, .createSecret, .updateSecret, .removeSecret, .createConfig, .updateConfig,
             .removeConfig, .removeVolume, .updateCluster, .rotateJoinToken, .rotateUnlockKey,
             .stopContainer, .signalContainer, .changeFiles, .createVolume, .joinSwarm,
-            .sendRequests, .request, .reportReplica:
+            .sendRequests, .request, .reportReplica, .reportRuntime:
             false
         }
     }

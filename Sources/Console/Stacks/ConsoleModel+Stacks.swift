@@ -15,7 +15,9 @@ extension ConsoleModel {
     {
         switch plan {
         case .success(let text): plans[id]?.plan = text
-        case .failure(let error): plans[id]?.end = .failed(error)
+        case .failure(let error):
+            plans[id]?.end = .failed(error)
+            lesson?.refusal = error.message
         }
         refreshText()
         return []
@@ -66,6 +68,9 @@ extension ConsoleModel {
         -> [ConsoleEffect]
     {
         let id = operations.takeID()
+        var call = call
+        // The files may have been edited since they were written.
+        call.moved = nil
         plans[id] = StackDeploymentState(call: call, line: plan.line)
         pages.top.body = .text(TextPage(.plan(id)))
         refreshText()

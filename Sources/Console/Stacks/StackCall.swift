@@ -1,4 +1,5 @@
 package import ClusterSession
+package import SwarmModel
 
 /// A stack that is to be deployed, as the user calls for it.
 package struct StackCall: Hashable, Sendable {
@@ -9,6 +10,8 @@ package struct StackCall: Hashable, Sendable {
     package var isForCompose = false
     /// What `-` stands for among the files.
     package var input: String?
+    /// Another cluster's services, which are written as the file before that is read.
+    package var moved: StackSpecs?
 
     package init(files: [String], name: String, options: StackOptions = StackOptions()) {
         self.files = files

@@ -68,6 +68,18 @@ extension ConsoleTabs {
             }
             return show((shown + count % tabs.count + tabs.count) % tabs.count)
         case .split: return toggleSplit()
+        case .plan(let call, let name, let line):
+            guard let index = index(named: name), tabs[index].id != asker else {
+                toast("no other tab is called \(name): :attach HOST or CONTEXT opens one")
+                return []
+            }
+            let id = tabs[index].id
+            let effects = show(index)
+            if let reason = tabs[index].model.situation.standstill {
+                tabs[index].model.toast(reason, .warning)
+                return effects
+            }
+            return effects + tabs[index].model.planStack(call, line: line).map { .console($0, id) }
         }
     }
 

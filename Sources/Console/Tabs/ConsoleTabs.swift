@@ -24,6 +24,8 @@ package enum TabRequest: Hashable, Sendable {
     case attach(String)
     /// The same in this tab's place, which is left once the other is open.
     case exchange(String)
+    /// The tab of a name or number, with the plan of a stack for its cluster.
+    case plan(StackCall, in: String, line: SafeText)
 }
 
 /// What several tabs want done.

@@ -34,7 +34,9 @@ extension TabSummary {
             snapshot?.replay != nil
             ? Span(" REPLAY ", .bannerProduction)
             : snapshot?.source.isSimulated == false
-                ? Span(" LIVE ", .bannerProduction) : Span(" SIM ", .bannerTraining)
+                ? Span(" LIVE ", .bannerProduction)
+                : snapshot?.hasRealReplicas == true
+                    ? Span(" LOCAL ", .bannerTraining) : Span(" SIM ", .bannerTraining)
         alarm = Self.alarm(of: tab.model)
     }
 

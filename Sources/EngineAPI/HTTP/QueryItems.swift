@@ -34,6 +34,11 @@ package struct QueryItems: Hashable, Sendable {
 
     package subscript(key: String) -> String? { items[key] }
 
+    /// Everything that was given, in the order of the keys.
+    package var pairs: [(name: String, value: String)] {
+        items.keys.sorted().flatMap { key in all(key).map { (name: key, value: $0) } }
+    }
+
     /// All values of a key, in order.
     package func all(_ key: String) -> [String] {
         [items[key]].compactMap(\.self) + (more[key] ?? [])

@@ -45,12 +45,14 @@ struct EngineEndpoint: Sendable {
         _ route: Route,
         _ request: APIRequest
     ) async throws(EngineError) -> APIAnswer {
-        if (session as? any ContainerFiles)?.hasRealReplicas == true {
-            try refuseSimulation(of: route)
-        }
         var view = try await roster.view(of: machine)
         view.form = request.target.form
         if route.concernsMachine { await lookAtMachine(&view, route) }
+        if (session as? any ContainerFiles)?.hasRealReplicas == true,
+            let answer = try await realAnswer(route, request, view)
+        {
+            return answer
+        }
         do throws(EngineError) {
             return try await answer(route, request, view)
         } catch  where error == .deadlineExceeded && view.readingRefusal == error {

@@ -1,6 +1,7 @@
 import Agents
 import Basics
 import ClusterSession
+package import Replicas
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -46,6 +47,10 @@ extension ClusterHost {
     func requireOwnTime() throws(EngineError) {
         if hasRealReplicas { throw .wallTime }
     }
+}
+
+extension HostSession: ReplicaEngineOwner {
+    package func replicaEngine() async -> (any ReplicaEngine)? { await host.replicas?.engine }
 }
 
 extension EngineError {

@@ -102,14 +102,22 @@ package actor ReplicaHost {
             Task { [runtime] in
                 for await report in await runtime.reports() { await take(report) }
             },
+            Task { [engine] in
+                guard let engine else { return }
+                for await isSilent in await engine.silences() {
+                    await take(.reportRuntime(isSilent: isSilent))
+                }
+            },
         ]
     }
 
+    private func take(_ report: ReplicaReport) async { await take(.reportReplica(report)) }
+
     /// Has the cluster know of a report, which it must not lose.
-    private func take(_ report: ReplicaReport) async {
+    private func take(_ report: ClusterCommand) async {
         while !Task.isCancelled {
             do throws(EngineError) {
-                _ = try await host.perform(.reportReplica(report))
+                _ = try await host.perform(report)
                 return
             } catch {
                 // Anything else is no news, or for nobody any more.
@@ -168,6 +176,23 @@ package actor ReplicaHost {
                     time: host.clock.wallTime
                 )
             )
+        }
+    }
+
+    // MARK: - By hand
+
+    /// The engine whose containers the replicas are; `nil` for processes.
+    nonisolated var engine: (any ReplicaEngine)? { runtime as? any ReplicaEngine }
+
+    /// Does the runtime's part of a command that the cluster has taken.
+    func complete(_ command: ClusterCommand) async {
+        switch command {
+        case .signalContainer(let task, let signal):
+            if let number = StopSignal.number(signal) { await runtime.send(number, to: task) }
+        case .removeVolume(let name, let node, _):
+            guard let node = await host.snapshot().store.node(node) else { return }
+            await runtime.removeVolume(name, on: node.description.hostname)
+        default: return
         }
     }
 

@@ -38,22 +38,10 @@ struct ReplicaLogs: Sendable {
 
     /// Oldest first; new ones in the order in which they come.
     func lines() -> AsyncStream<[LogLine]> {
-        let channel = LogChannel()
-        let reading = LogReading(
-            task: Task {
-                await read(into: channel)
-                await channel.finish()
-            },
-            channel: channel
-        )
-        return AsyncStream {
-            await reading.channel.next()
-        } onCancel: {
-            reading.end()
-        }
+        .paced { await read(into: $0) }
     }
 
-    private func read(into channel: LogChannel) async {
+    private func read(into channel: Handover<[LogLine]>) async {
         var tasks: [TaskID: SwarmTask] = [:]
         var ends: [TaskID: End] = [:]
         var old: [LogLine] = []
@@ -80,7 +68,7 @@ struct ReplicaLogs: Sendable {
     private func follow(
         _ known: [TaskID: SwarmTask],
         after ends: [TaskID: End],
-        into channel: LogChannel
+        into channel: Handover<[LogLine]>
     ) async {
         await withDiscardingTaskGroup { group in
             var followed: Set<TaskID> = []
@@ -109,7 +97,7 @@ struct ReplicaLogs: Sendable {
         _ task: SwarmTask,
         _ isNew: Bool,
         after end: End?,
-        into channel: LogChannel
+        into channel: Handover<[LogLine]>
     ) async {
         var end = end
         // Nothing old is wanted: what is there already was not asked for.
@@ -149,59 +137,5 @@ struct ReplicaLogs: Sendable {
         case .service(let id):
             snapshot.store.service(id) == nil && snapshot.store.tasks(of: id).isEmpty
         }
-    }
-}
-
-/// The reading behind a stream, which ends with it, also when nobody says that it does.
-private final class LogReading: Sendable {
-    let channel: LogChannel
-    private let task: Task<Void, Never>
-
-    init(task: Task<Void, Never>, channel: LogChannel) {
-        self.task = task
-        self.channel = channel
-    }
-
-    deinit { end() }
-
-    func end() {
-        task.cancel()
-        Task { [channel] in await channel.finish() }
-    }
-}
-
-/// Passes lines on, one batch at a time: a slow reader has the writers wait, and fills no memory.
-actor LogChannel {
-    private var waiting: [(lines: [LogLine], writer: CheckedContinuation<Void, Never>)] = []
-    private var reader: CheckedContinuation<[LogLine]?, Never>?
-    private var isFinished = false
-
-    /// Returns once somebody has taken the lines, or nobody will.
-    func put(_ lines: [LogLine]) async {
-        if isFinished { return }
-        if let reader {
-            self.reader = nil
-            return reader.resume(returning: lines)
-        }
-        await withCheckedContinuation { waiting.append((lines, $0)) }
-    }
-
-    /// The next lines; `nil` at the end.
-    func next() async -> [LogLine]? {
-        if !waiting.isEmpty {
-            let (lines, writer) = waiting.removeFirst()
-            writer.resume()
-            return lines
-        }
-        if isFinished { return nil }
-        return await withCheckedContinuation { reader = $0 }
-    }
-
-    func finish() {
-        isFinished = true
-        for (_, writer) in waiting { writer.resume() }
-        waiting = []
-        reader?.resume(returning: nil)
-        reader = nil
     }
 }

@@ -30,23 +30,36 @@ struct ReplicaMaker: Sendable {
     func replica(of task: SwarmTask) throws(TemplateError) -> Replica {
         let node = task.nodeID.flatMap { store.node($0) }?.description
         let container = try task.container(on: node)
-        return Replica(
+        let ports = Self.ports(of: task)
+        var seen: Set<UInt32> = []
+        var replica = Replica(
             task: task.id,
             name: task.name,
             node: node?.hostname ?? "",
             container: container,
             resources: task.spec.value.resources,
             files: try files(of: task, container, on: node),
-            ports: Self.ports(of: task),
-            networks: task.networks.compactMap { store.network($0.network)?.name }
+            ports: ports.map(\.targetPort).filter { seen.insert($0).inserted },
+            networks: networks(of: task)
         )
+        replica.datagramPorts = Set(ports.filter { $0.transport == .udp }.map(\.targetPort))
+        replica.logDriver = task.spec.value.logDriver
+        return replica
     }
 
-    private static func ports(of task: SwarmTask) -> [UInt32] {
+    private static func ports(of task: SwarmTask) -> [PortConfig] {
         let endpoint = task.endpoint
-        let ports = endpoint?.ports.isEmpty == false ? endpoint?.ports : endpoint?.spec.ports
-        var seen: Set<UInt32> = []
-        return (ports ?? []).map(\.targetPort).filter { seen.insert($0).inserted }
+        return (endpoint?.ports.isEmpty == false ? endpoint?.ports : endpoint?.spec.ports) ?? []
+    }
+
+    /// Without the ingress network, on which nobody has a name.
+    private func networks(of task: SwarmTask) -> [ReplicaNetwork] {
+        task.spec.value.networks.compactMap { attachment in
+            guard let network = store.network(attachment.target) else { return nil }
+            let own = [task.serviceName] + attachment.aliases
+            let names = own + own.map { "tasks.\($0)" } + [task.name]
+            return ReplicaNetwork(id: network.id, spec: network.spec, names: names)
+        }
     }
 
     private func files(

@@ -267,6 +267,10 @@ extension KoreanTexts {
             빈 클러스터
         A Docker engine
             도커 엔진
+        Real replicas
+            실제 레플리카
+        services run as processes; later: skep local
+            프로세스로 실행, 다음부터는 skep local
         five nodes, four stacks, an update on its way
             노드 5개, 스택 4개, 진행 중인 업데이트
         simulated nodes; deploy what you like

@@ -15,7 +15,7 @@ extension KoreanTexts {
         ✓ stack %@ is deployed
             ✓ 스택 %@{을} 배포했습니다
         r plans it again, from the files as they are then
-            r을 누르면 그때의 파일로 다시 계획합니다
+            r을 누르면 파일을 다시 읽어 계획합니다
         enter shows its services
             enter를 누르면 서비스를 봅니다
         enter carries it out, after asking once more

@@ -16,6 +16,10 @@ extension KoreanTexts {
             두 탭을 나란히 보기, 또는 다시 하나만 보기
         no tab is called %@: there are %@
             %@{이라}는 탭이 없습니다. 열린 탭: %@
+        no other tab is called %@: :attach HOST or CONTEXT opens one
+            %@{이라}는 다른 탭이 없습니다. :attach HOST 또는 CONTEXT로 엽니다
+        write it as files, and plan them on the cluster of another tab
+            파일로 저장하고 다른 탭의 클러스터에 배포 계획 세우기
         there is one tab: :attach HOST or CONTEXT opens another
             탭이 하나뿐입니다. :attach HOST 또는 CONTEXT로 새로 엽니다
         there is no tab %@

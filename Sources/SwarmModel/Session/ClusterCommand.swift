@@ -49,6 +49,8 @@ package enum ClusterCommand: Hashable, Codable, Sendable {
     case createVolume(NewVolume)
     /// What became of a replica that runs for real.
     case reportReplica(ReplicaReport)
+    /// The engine that runs all nodes' replicas has fallen silent, or answers again.
+    case reportRuntime(isSilent: Bool)
 
     /// Only the embedded cluster can do what follows: its nodes are simulated.
     case addNode(NewNode)
@@ -72,7 +74,7 @@ package enum ClusterCommand: Hashable, Codable, Sendable {
     package var isSimulationOnly: Bool {
         switch self {
         case .addNode, .joinSwarm, .leaveSwarm, .unlockSwarm, .forceNewCluster, .fault,
-            .sendRequests, .request, .changeFiles, .reportReplica:
+            .sendRequests, .request, .changeFiles, .reportReplica, .reportRuntime:
             true
         default: false
         }

@@ -3,6 +3,8 @@ package import Basics
 /// What became of a replica, as its runtime saw it.
 package struct ReplicaReport: Hashable, Codable, Sendable {
     package enum Event: Hashable, Codable, Sendable {
+        /// An engine has made a container for it, whose image may bring a health check along.
+        case created(ContainerID, isChecked: Bool)
         /// It can be started at once.
         case ready
         /// It cannot be made, in words for the user, such as docker's `No such image: web:2`.
@@ -20,8 +22,16 @@ package struct ReplicaReport: Hashable, Codable, Sendable {
         package var port: UInt32
         package var address: String
         package var localPort: UInt32
+        /// `nil` = any.
+        package var transport: PortConfig.TransportProtocol?
 
-        package init(port: UInt32, address: String, localPort: UInt32) {
+        package init(
+            port: UInt32,
+            address: String,
+            localPort: UInt32,
+            transport: PortConfig.TransportProtocol? = nil
+        ) {
+            self.transport = transport
             self.port = port
             self.address = address
             self.localPort = localPort

@@ -73,7 +73,11 @@ extension World {
     }
 
     private mutating func follow(_ node: NodeID, canReach: Bool) {
-        if canReach { agents.reconnect(node, now: now) } else { agents.disconnect(node, now: now) }
+        if canReach, !agents.isRuntimeSilent {
+            agents.reconnect(node, now: now)
+        } else {
+            agents.disconnect(node, now: now)
+        }
     }
 
     /// Whether some manager that the node can call can call the leader.

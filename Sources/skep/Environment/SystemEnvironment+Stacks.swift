@@ -13,6 +13,10 @@ extension SystemEnvironment {
         operation: OperationID
     ) async -> Result<StackPlanText, EngineError> {
         do {
+            var notes: [String] = []
+            if let moved = call.moved, let file = call.files.first {
+                notes = try MovedStack.write(moved, to: file, for: await session.snapshot().store)
+            }
             let rules: StackRules = call.isForCompose ? .compose : .stack
             let stack = try StackFiles.load(call.files, rules: rules, input: call.input ?? "")
             let request = try await StackRequest(stack, as: call.name, options: call.options)
@@ -20,7 +24,7 @@ extension SystemEnvironment {
             let plan = StackPlan(request, in: await session.snapshot().store)
             if let refusal = plan.refusal, !refusal.hasSuccessor { throw refusal }
             if plan.successors.isEmpty { remember(request, for: operation) }
-            return .success(Self.text(of: plan, warnings: stack.warnings))
+            return .success(Self.text(of: plan, warnings: notes + stack.warnings.map(\.message)))
         } catch {
             return .failure(EngineError(status: 400, message: "\(error)"))
         }
@@ -139,9 +143,9 @@ extension SystemEnvironment {
         }
     }
 
-    private static func text(of plan: StackPlan, warnings: [ComposeWarning]) -> StackPlanText {
+    private static func text(of plan: StackPlan, warnings: [String]) -> StackPlanText {
         let complaints = warnings.map {
-            StackPlanText.Line(.warning, LocalizedText(named: $0.message))
+            StackPlanText.Line(.warning, LocalizedText(named: $0))
         }
         let items = plan.items.map { item in
             StackPlanText.Line(mark(of: item.change), phrase(item.line))

@@ -9,6 +9,13 @@ import Hosting
 extension ConsoleRun {
     /// Opens the console on a cluster whose replicas run for real.
     func open(_ local: LocalCluster, nodes: Int) async throws {
+        if !options.serving.tlsverify, let address = options.serving.listen,
+            case .tcp = try ServeAddress.parse(address)
+        {
+            throw Failure(
+                "whoever reaches \(address) could run programs as you: use --listen unix:///PATH, or --tlsverify"
+            )
+        }
         if options.view.isPlain { return try await tell(local, nodes: nodes) }
         let theme = try loadTheme(for: LocalCluster.name)
         // First, so that nothing is started for a terminal that cannot show it.

@@ -4,42 +4,36 @@ import ClusterSession
 import FoundationEssentials
 import Hosting
 import PortBalancing
-import ProcessReplicas
+import Replicas
 import SwarmModel
 
 /// A cluster of this machine whose replicas run for real, and all that belongs to it.
 struct LocalCluster: Sendable {
     /// Its folder below the one of the user's own cluster.
     static let name = "local"
+    static let usualNodes = 5
     private static let settlingTime = Duration.seconds(5)
 
     let folder: StateFolder
+    let runtime: RuntimeChoice
+
+    init(_ options: ClusterOptions, runtime kind: RuntimeChoice.Kind? = nil, engine: String? = nil)
+        throws
+    {
+        folder = try options.stateFolder(below: Self.name)
+        runtime = try RuntimeChoice(in: folder, kind: kind, engine: engine)
+    }
 
     /// A cluster at work.
     struct Opened: Sendable {
         let host: ClusterHost
         let ports: PortBalancer
-        /// Ports that cannot be opened, in words for the user, as that comes up.
+        /// Ports that cannot be opened and an engine that is silent, in words for the user.
         let troubles: AsyncStream<String>
 
         func close() async {
             await host.close()
             await ports.close()
-        }
-    }
-
-    /// Processes begin in an empty folder of the cluster's own unless their service names one.
-    private func runtime() throws -> ProcessRuntime {
-        let place = folder.path + "/processes"
-        let workFolder = place + "/work"
-        do {
-            try FileManager.default.createDirectory(
-                atPath: workFolder,
-                withIntermediateDirectories: true
-            )
-            return try ProcessRuntime(ProcessSettings(folder: place, workFolder: workFolder))
-        } catch {
-            throw Failure(error)
         }
     }
 
@@ -60,21 +54,29 @@ struct LocalCluster: Sendable {
                 try await ClusterSetup(session: HostSession(host)).addNodes(nodes)
                 await host.skip(Self.settlingTime)
             }
-            _ = await ReplicaHost.begin(host, try runtime()) { snapshot, endpoints in
+            let replicas = try await runtime.open(in: folder) { report.yield($0) }
+            try runtime.keep(in: folder)
+            _ = await ReplicaHost.begin(host, replicas) { snapshot, endpoints in
                 ports.follow(PortTable(snapshot.store, endpoints: endpoints))
             }
         } catch {
             await host.close()
-            throw error
+            if host.isNew { try? await folder.remove {} }
+            throw Failure(error)
         }
         return Opened(host: host, ports: ports, troubles: troubles)
     }
 
     /// Ends and removes all that the cluster ever made, and nothing else.
     func remove() async throws {
-        guard folder.holdsCluster else { return }
+        guard FileManager.default.fileExists(atPath: RuntimeChoice.file(in: folder)) else {
+            throw Failure("\(folder.path) holds no cluster of skep local, and was left as it is")
+        }
         do {
-            try await folder.remove { try await runtime().removeEverything() }
+            try await folder.remove {
+                try await runtime.open(in: folder).removeEverything()
+                try FileManager.default.removeItem(atPath: RuntimeChoice.file(in: folder))
+            }
         } catch {
             throw Failure(error)
         }

@@ -5,7 +5,8 @@ import Hosting
 struct LocalCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "local",
-        abstract: "Open the console on a cluster whose replicas are processes of this machine.",
+        abstract:
+            "Open the console on a cluster whose replicas are processes or containers of this machine.",
         discussion: """
             Its nodes are simulated, so that one can be drained or lost; what services ask for runs. \
             Replicas run on when skep ends, and it takes them over when it starts again. \
@@ -15,11 +16,9 @@ struct LocalCommand: AsyncParsableCommand {
     )
 
     @Option(help: "How many nodes a cluster has that is created now.")
-    var nodes = 5
+    var nodes = LocalCluster.usualNodes
 
-    @Option(help: "What a replica is: a process of this machine.")
-    var runtime = LocalRuntime.process
-
+    @OptionGroup var replicas: RuntimeOptions
     @OptionGroup var options: ConsoleOptions
 
     func validate() throws {
@@ -34,14 +33,35 @@ struct LocalCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let local = LocalCluster(folder: try options.cluster.stateFolder(below: LocalCluster.name))
+        let local = try LocalCluster(
+            options.cluster,
+            runtime: replicas.runtime,
+            engine: replicas.engine
+        )
         try await ConsoleRun(options: options).open(local, nodes: nodes)
     }
 }
 
-/// What can run the replicas of a cluster of this machine.
-enum LocalRuntime: String, CaseIterable, ExpressibleByArgument {
-    case process
+/// What runs the replicas of a cluster of this machine.
+struct RuntimeOptions: ParsableArguments {
+    @Option(
+        help: "What runs the replicas of a cluster that is created now; process if none is named."
+    )
+    var runtime: RuntimeChoice.Kind?
+
+    @Option(
+        help: ArgumentHelp(
+            "The socket of Docker or Podman, if not where their commands look.",
+            valueName: "address"
+        )
+    )
+    var engine: String?
+
+    func validate() throws {
+        guard runtime != .process || engine == nil else {
+            throw ValidationError("--engine is for --runtime docker or podman: processes need none")
+        }
+    }
 }
 
 /// `skep local down`: ends all replicas and removes the cluster.
@@ -51,10 +71,15 @@ struct LocalDownCommand: AsyncParsableCommand {
         abstract: "End all replicas and remove the cluster with all that it made, volumes included."
     )
 
+    @OptionGroup var replicas: RuntimeOptions
     @OptionGroup var options: ConsoleOptions
 
     func run() async throws {
-        let local = LocalCluster(folder: try options.cluster.stateFolder(below: LocalCluster.name))
+        let local = try LocalCluster(
+            options.cluster,
+            runtime: replicas.runtime,
+            engine: replicas.engine
+        )
         guard local.folder.holdsCluster else { return print("there is no such cluster") }
         try await local.remove()
         print("removed the cluster, its replicas and their volumes")

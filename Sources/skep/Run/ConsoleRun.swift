@@ -49,6 +49,13 @@ struct ConsoleRun {
                     screen.close()
                     return try await AttachCommand.open(options: options)
                 }
+                if answer == .local {
+                    screen.close()
+                    return try await open(
+                        LocalCluster(options.cluster),
+                        nodes: LocalCluster.usualNodes
+                    )
+                }
             }
             let isDemo = answer == .demo
             let actions = ExternalOperationFile(folder).read()

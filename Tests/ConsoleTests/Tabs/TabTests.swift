@@ -93,6 +93,23 @@ struct TabTests {
         #expect(driver.text == alone.text)
     }
 
+    @Test func `a stack that is moved is planned on the other tab's cluster`() throws {
+        var driver = two()
+        driver.type("<f6>")
+        _ = driver.take()
+        driver.type(":move shop demo<enter>")
+        #expect(driver.text.contains("no other tab is called demo"))
+        driver.type(":move shop prod<enter>")
+        #expect(driver.text.contains("skep  LIVE  production"))
+        let calls = driver.take().compactMap { effect -> StackCall? in
+            guard case .console(.planStack(let call, _), driver.ids[1]) = effect else { return nil }
+            return call
+        }
+        #expect(calls.map(\.files) == [["shop-stack/stack.yml"]])
+        let services = try #require(calls.first?.moved?.services)
+        #expect(services.map(\.name) == ["shop_api", "shop_db", "shop_proxy", "shop_web"])
+    }
+
     @Test func `each tab has its badge, and the keys go to the one that is shown`() {
         var driver = two()
         #expect(driver.bar.contains("1 demo  SIM"))

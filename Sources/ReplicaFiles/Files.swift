@@ -1,10 +1,10 @@
 import CReplicaShim
-import Glibc
+package import Glibc
 
 /// The few calls about files that a runtime needs.
-enum Files {
+package enum Files {
     /// Makes a folder and those above it that are missing, all with this mode.
-    static func makeFolder(_ path: String, mode: mode_t = 0o700) throws(ReplicaRefusal) {
+    package static func makeFolder(_ path: String, mode: mode_t = 0o700) throws(ReplicaRefusal) {
         if mkdir(path, mode) == 0 { return }
         if errno == ENOENT, let slash = path.lastIndex(of: "/"), slash != path.startIndex {
             try makeFolder(String(path[..<slash]), mode: mode)
@@ -13,15 +13,15 @@ enum Files {
         guard errno == EEXIST, isFolder(path) else { throw .last(path) }
     }
 
-    static func isFolder(_ path: String) -> Bool {
+    package static func isFolder(_ path: String) -> Bool {
         var status = stat()
         return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
     }
 
-    static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
+    package static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
 
     /// The names in a folder, in their order; none if there is no such folder.
-    static func names(in path: String) -> [String] {
+    package static func names(in path: String) -> [String] {
         guard let folder = opendir(path) else { return [] }
         defer { closedir(folder) }
         var names: [String] = []
@@ -35,7 +35,7 @@ enum Files {
     }
 
     /// A small text; `nil` if there is none.
-    static func read(_ path: String) -> String? {
+    package static func read(_ path: String) -> String? {
         let file = open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { return nil }
         defer { close(file) }
@@ -45,7 +45,7 @@ enum Files {
     }
 
     /// Writes a file that was not there.
-    static func create(_ path: String, _ bytes: [UInt8], mode: mode_t = 0o600)
+    package static func create(_ path: String, _ bytes: [UInt8], mode: mode_t = 0o600)
         throws(ReplicaRefusal)
     {
         let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
@@ -56,7 +56,7 @@ enum Files {
     }
 
     /// Writes a file whole or not at all, over the one that is there.
-    static func replace(_ path: String, with text: String) throws(ReplicaRefusal) {
+    package static func replace(_ path: String, with text: String) throws(ReplicaRefusal) {
         let draft = path + ".draft"
         unlink(draft)
         try create(draft, Array(text.utf8))
@@ -65,7 +65,7 @@ enum Files {
 
     /// Writes into a file of the system's, such as a cgroup's.
     @discardableResult
-    static func put(_ text: String, into path: String) -> Bool {
+    package static func put(_ text: String, into path: String) -> Bool {
         let file = open(path, O_WRONLY | O_CLOEXEC)
         guard file >= 0 else { return false }
         defer { close(file) }
@@ -74,5 +74,5 @@ enum Files {
     }
 
     /// Removes a file, or a folder with all that is in it.
-    static func remove(_ path: String) { creplica_remove(path) }
+    package static func remove(_ path: String) { creplica_remove(path) }
 }

@@ -1,22 +1,22 @@
-import SwarmModel
+package import SwarmModel
 
 /// What the checks of a replica's health come to.
 ///
 /// - Source: moby: daemon/health.go, `handleProbeResult` and `monitor`.
-struct HealthCount {
-    let words: [String]
-    let timeout: Duration
+package struct HealthCount: Sendable {
+    package let words: [String]
+    package let timeout: Duration
     private let interval: Duration
     private let startPeriod: Duration
     private let startInterval: Duration
     private let retries: Int
 
     /// `nil` = nothing has been decided.
-    private(set) var isWell: Bool?
+    package private(set) var isWell: Bool?
     private var failures = 0
 
     /// Goes on from what was decided before; `nil` for a check that asks nothing.
-    init?(_ check: HealthConfig?, isWell: Bool?) {
+    package init?(_ check: HealthConfig?, isWell: Bool?) {
         guard let check, check.test.count > 1 else { return nil }
         switch check.test[0] {
         case "CMD": words = Array(check.test.dropFirst())
@@ -35,12 +35,12 @@ struct HealthCount {
     }
 
     /// How long to wait for the next check, so long after the start.
-    func pause(after age: Duration) -> Duration {
+    package func pause(after age: Duration) -> Duration {
         isWell == nil && age < startPeriod ? min(startInterval, interval) : interval
     }
 
     /// Counts a check that began so long after the start; whether anything has changed by it.
-    mutating func take(succeeded: Bool, after age: Duration) -> Bool {
+    package mutating func take(succeeded: Bool, after age: Duration) -> Bool {
         let before = isWell
         if succeeded {
             failures = 0
@@ -50,5 +50,26 @@ struct HealthCount {
             if failures >= retries { isWell = false }
         }
         return isWell != before
+    }
+
+    /// Checks again and again, until it is called off.
+    ///
+    /// - Parameters:
+    ///   - age: how long the replica has run.
+    ///   - probe: one check; `nil` if it could not be made, which says nothing of the replica.
+    ///   - tell: gets each new verdict, with what the check has printed.
+    package func watch(
+        age: () -> Duration,
+        probe: () async -> (isWell: Bool, output: String)?,
+        tell: (Bool, String) async -> Void
+    ) async {
+        var count = self
+        while (try? await Task.sleep(for: count.pause(after: age()))) != nil {
+            let begun = age()
+            guard let answer = await probe(), !Task.isCancelled,
+                count.take(succeeded: answer.isWell, after: begun), let isWell = count.isWell
+            else { continue }
+            await tell(isWell, answer.output)
+        }
     }
 }

@@ -1,0 +1,37 @@
+import Glibc
+
+/// The hardware address of an engine's bridge on this machine.
+///
+/// Until it is set, a bridge takes the lowest one of its ports anew whenever a container comes or
+/// goes, and what the others send to the old one is lost. Docker sets it; netavark 1.4 does not.
+enum BridgeAddress {
+    /// Sets it to what it is, for the bridge with that IPv4 address; only root may.
+    static func pin(ofGateway gateway: String) {
+        var wanted = in_addr()
+        var list: UnsafeMutablePointer<ifaddrs>?
+        guard inet_pton(AF_INET, gateway, &wanted) == 1, getifaddrs(&list) == 0, let list else {
+            return
+        }
+        defer { freeifaddrs(list) }
+        for entry in sequence(first: list, next: { $0.pointee.ifa_next }).map(\.pointee) {
+            guard let address = entry.ifa_addr, address.pointee.sa_family == AF_INET,
+                UnsafeRawPointer(address).load(as: sockaddr_in.self).sin_addr.s_addr
+                    == wanted.s_addr
+            else { continue }
+            pin(String(cString: entry.ifa_name))
+        }
+    }
+
+    private static func pin(_ interface: String) {
+        let handle = socket(AF_INET, Int32(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
+        guard handle >= 0 else { return }
+        defer { close(handle) }
+        var request = ifreq()
+        withUnsafeMutableBytes(of: &request) { bytes in
+            bytes.copyBytes(from: interface.utf8.prefix(Int(IFNAMSIZ) - 1))
+            guard let start = bytes.baseAddress, ioctl(handle, UInt(SIOCGIFHWADDR), start) == 0
+            else { return }
+            _ = ioctl(handle, UInt(SIOCSIFHWADDR), start)
+        }
+    }
+}

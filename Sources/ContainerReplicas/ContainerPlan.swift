@@ -1,0 +1,172 @@
+import Basics
+import Replicas
+import SwarmModel
+
+/// What an engine is asked to make for a replica.
+///
+/// - Source: moby: daemon/cluster/executor/container/container.go.
+struct ContainerPlan {
+    /// A bridge of the engine that stands for one of the cluster's networks.
+    struct Bridge: Hashable {
+        var name: String
+        var isInternal = false
+        var aliases: [String] = []
+
+        var endpoint: JSONValue { ["Aliases": JSONValue(aliases)] }
+    }
+
+    let replica: Replica
+    let mark: String
+    let traits: ContainerEngine.Traits
+
+    var name: String { Self.name(mark, replica.name) }
+
+    /// Joins parts to a name that every engine takes.
+    static func name(_ parts: String...) -> String {
+        let signs = parts.joined(separator: "_").utf8.map { byte in
+            let sign = Character(Unicode.Scalar(byte))
+            let isTaken = sign.isASCII && (sign.isLetter || sign.isNumber || "_.-".contains(sign))
+            return isTaken ? String(sign) : "-" + String(byte, radix: 16)
+        }
+        return signs.joined()
+    }
+
+    // MARK: - Networks
+
+    var usesHostNetwork: Bool { replica.networks.contains { $0.spec.driver.name == "host" } }
+
+    var bridges: [Bridge] {
+        if usesHostNetwork { return [] }
+        let own = replica.networks.map { network in
+            // With its id, as one of the same name may follow while the first is being removed.
+            let name = Self.name(mark, network.spec.name, String(network.id.description.prefix(6)))
+            return Bridge(name: name, isInternal: network.spec.isInternal, aliases: network.names)
+        }
+        let needsWayIn = own.allSatisfy(\.isInternal) && (own.isEmpty || !replica.ports.isEmpty)
+        let outer =
+            needsWayIn ? [Bridge(name: Self.name(mark, "ingress"))] : own.filter { !$0.isInternal }
+        return outer + own.filter(\.isInternal)
+    }
+
+    private var ports: [String] {
+        replica.ports.map { "\($0)/tcp" } + replica.datagramPorts.sorted().map { "\($0)/udp" }
+    }
+
+    // MARK: - Volumes
+
+    /// Named volumes are their node's own.
+    var mounts: [Mount] {
+        replica.container.mounts.map { mount in
+            guard mount.kind == .volume, !mount.source.isEmpty else { return mount }
+            var mount = mount
+            mount.source = Self.name(mark, replica.node, mount.source)
+            mount.volumeLabels[ContainerEngine.Label.cluster] = mark
+            return mount
+        }
+    }
+
+    // MARK: - The container
+
+    /// The body of `POST /containers/create`, with the secrets and configs that lie in a folder.
+    func request(filesIn folder: String) -> JSONValue {
+        let spec = replica.container
+        let own = [
+            ContainerEngine.Label.cluster: mark,
+            ContainerEngine.Label.task: replica.task.description,
+            ContainerEngine.Label.node: replica.node,
+        ]
+        // Older engines take one network at first.
+        let first = bridges.prefix(1).map { JSONValue.Member(key: $0.name, value: $0.endpoint) }
+        return Self.given([
+            "Image": .string(spec.image),
+            "Labels": JSONValue(spec.labels.merging(own) { $1 }),
+            "Entrypoint": JSONValue(spec.command),
+            "Cmd": JSONValue(spec.args),
+            "Env": JSONValue(spec.environment),
+            "Hostname": .string(spec.hostname),
+            "User": .string(spec.user),
+            "WorkingDir": .string(spec.directory),
+            "StopSignal": .string(spec.stopSignal),
+            "Tty": .bool(spec.tty),
+            "OpenStdin": .bool(spec.openStdin),
+            "Healthcheck": traits.checksHealth ? Self.json(spec.healthCheck) : nil,
+            "ExposedPorts": .object(ports.map { .init(key: $0, value: [:]) }),
+            "NetworkingConfig": ["EndpointsConfig": .object(first)],
+            "HostConfig": host(filesIn: folder),
+        ])
+    }
+
+    private func host(filesIn folder: String) -> JSONValue {
+        let (spec, limits) = (replica.container, replica.resources.limits)
+        let published = traits.hidesAddresses && !usesHostNetwork ? ports : []
+        let anyPort: JSONValue = [["HostIp": "127.0.0.1", "HostPort": ""]]
+        let hosts = spec.hosts.map { $0.split(whereSeparator: \.isWhitespace) }.filter {
+            $0.count > 1
+        }
+        let files = replica.files.enumerated().map { "\(folder)/\($0):\($1.path):ro,z" }
+        let log = replica.logDriver ?? DriverSpec(name: "json-file", options: ["max-size": "10m"])
+        return Self.given([
+            "NetworkMode": .string(bridges.first?.name ?? "host"),
+            "PortBindings": .object(published.map { .init(key: $0, value: anyPort) }),
+            "Mounts": Self.json(mounts),
+            "Binds": JSONValue(files),
+            "ReadonlyRootfs": .bool(spec.readOnly),
+            "Init": Self.json(spec.initProcess),
+            "GroupAdd": JSONValue(spec.groups),
+            "Sysctls": JSONValue(spec.sysctls),
+            "CapAdd": JSONValue(spec.capabilitiesAdded),
+            "CapDrop": JSONValue(spec.capabilitiesDropped),
+            "Ulimits": Self.json(spec.ulimits),
+            "OomScoreAdj": JSONValue(spec.oomScoreAdjustment),
+            "SecurityOpt": JSONValue(security),
+            "Dns": JSONValue(spec.dns.nameservers),
+            "DnsSearch": JSONValue(spec.dns.search),
+            "DnsOptions": JSONValue(spec.dns.options),
+            "ExtraHosts": JSONValue(hosts.map { "\($0[1]):\($0[0])" }),
+            "LogConfig": ["Type": .string(log.name), "Config": JSONValue(log.options)],
+            "Memory": JSONValue(limits.memoryBytes),
+            "MemorySwap": JSONValue(swap),
+            "PidsLimit": JSONValue(limits.pids),
+            // As a quota: a simulated node may have more processors than this machine.
+            "CpuPeriod": limits.nanoCPUs > 0 ? 100_000 : nil,
+            "CpuQuota": limits.nanoCPUs > 0 ? JSONValue(max(1_000, limits.nanoCPUs / 10_000)) : nil,
+        ])
+    }
+
+    /// An engine counts memory and swap together.
+    private var swap: Int64 {
+        let memory = replica.resources.limits.memoryBytes
+        guard memory > 0, let swap = replica.resources.swapBytes else { return 0 }
+        return swap < 0 || swap > .max - memory ? -1 : memory + swap
+    }
+
+    private var security: [String] {
+        guard let privileges = replica.container.privileges else { return [] }
+        var options = privileges.noNewPrivileges ? ["no-new-privileges"] : []
+        if let context = privileges.seLinux {
+            let parts = [
+                ("user", context.user), ("role", context.role), ("level", context.level),
+                ("type", context.type),
+            ]
+            options +=
+                context.isDisabled
+                ? ["label=disable"] : parts.filter { !$1.isEmpty }.map { "label=\($0):\($1)" }
+        }
+        if let seccomp = privileges.seccomp, seccomp.mode != .standard {
+            let profile = String(decoding: seccomp.profile, as: UTF8.self)
+            options.append("seccomp=" + (seccomp.mode == .custom ? profile : "unconfined"))
+        }
+        if privileges.appArmor == .disabled { options.append("apparmor=unconfined") }
+        return options
+    }
+
+    private static func json(_ value: (some Encodable)?) -> JSONValue {
+        value.flatMap { try? JSONValue(encoding: $0) } ?? .null
+    }
+
+    /// Without what says nothing: an empty list would take the place of the image's own.
+    private static func given(_ object: JSONValue) -> JSONValue {
+        let nothing: [JSONValue] = [.null, "", 0, [], [:]]
+        return .object(object.members.filter { !nothing.contains($0.value) })
+    }
+}

@@ -1,0 +1,106 @@
+import Basics
+import EngineClient
+import ReplicaFiles
+import Replicas
+import SwarmModel
+
+// What happens without being asked for.
+extension ContainerRuntime {
+    /// As often as a node's heart beats (DIS-1): a stream of events is silent, too, when all is well.
+    private static let heartbeat = Duration.seconds(5)
+    /// As much of a check's output as docker keeps.
+    private static let longestOutput = 4_096
+
+    func followEvents() async {
+        let filter = EngineRequest.filters(
+            engine.ownOnly.merging(["type": ["container"]]) { own, _ in own }
+        )
+        while !Task.isCancelled {
+            // An engine sends the head of its answer before it listens.
+            let since = EngineRequest.seconds((WallTime.now + .seconds(-1)).nanoseconds)
+            let request = EngineRequest(.get, "/events", query: [filter, ("since", since)])
+            if let events = try? await engine.connection.stream(request) {
+                for task in residents.keys { look(at: task) }
+                try? await read(events)
+            }
+            try? await Task.sleep(for: Self.pause)
+        }
+    }
+
+    private func read(_ events: EngineStream) async throws {
+        var lines = LineCutter()
+        for try await piece in events {
+            for line in lines.feed(piece) {
+                guard let event = try? JSONValue(bytes: line), let action = event["Action"]?.text,
+                    ["start", "die", "destroy", "remove", "health_status"].contains(
+                        where: action.hasPrefix
+                    ),
+                    let label = event["Actor"]?["Attributes"]?[ContainerEngine.Label.task]?.text,
+                    let task = TaskID(label)
+                else { continue }
+                look(at: task)
+            }
+        }
+    }
+
+    func followHeartbeat() async {
+        var wasSilent = false
+        silence.continuation.yield(false)
+        while (try? await Task.sleep(for: wasSilent ? Self.pause : Self.heartbeat)) != nil {
+            let isSilent =
+                (try? await engine.connection.quick.send(EngineRequest(.get, "/_ping"))) == nil
+            guard isSilent != wasSilent, !Task.isCancelled else { continue }
+            wasSilent = isSilent
+            silence.continuation.yield(isSilent)
+            let news =
+                isSilent ? "does not answer: the nodes go down until it does" : "answers again"
+            say("the engine at \(engine.connection.target.address) \(news)")
+        }
+    }
+
+    // MARK: - Health
+
+    /// Checks a container whose engine does not, from now on.
+    func watchHealth(of container: InspectedContainer, _ task: TaskID, _ check: HealthCount) {
+        guard residents[task]?.life.health == nil else { return }
+        let (id, start) = (container.id, container.startedAt ?? .now)
+        residents[task]?.life.health = Task.detached { [self] in
+            await check.watch {
+                WallTime.now - start
+            } probe: {
+                await self.probe(id, check)
+            } tell: { isWell, output in
+                await self.note(task, isWell: isWell, output: output)
+            }
+        }
+    }
+
+    private nonisolated func probe(_ id: String, _ check: HealthCount) async -> (
+        isWell: Bool, output: String
+    )? {
+        do throws(EngineError) {
+            let command = try await engine.connection.start(ExecWish(check.words), in: id)
+            let alarm = Task {
+                guard (try? await Task.sleep(for: check.timeout)) != nil else { return false }
+                await command.close()
+                return true
+            }
+            var frames = LogFrames()
+            var output: [UInt8] = []
+            for await piece in command.output where output.count < Self.longestOutput {
+                output += frames.feed(piece).flatMap(\.payload)
+            }
+            alarm.cancel()
+            await command.close()
+            if await alarm.value {
+                return (
+                    false, "Health check exceeded timeout (\(GoDuration.format(check.timeout)))"
+                )
+            }
+            let text = String(decoding: output.prefix(Self.longestOutput), as: UTF8.self)
+            return (try await command.exitCode() == 0, text)
+        } catch {
+            return error.isSilence ? nil : (false, error.message)
+        }
+    }
+}

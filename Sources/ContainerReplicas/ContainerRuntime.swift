@@ -1,0 +1,193 @@
+package import Basics
+package import EngineClient
+import ReplicaFiles
+package import Replicas
+package import SwarmModel
+
+/// Runs replicas as containers of this machine's Docker or Podman.
+///
+/// The engine is its only record. An event, a new goal and a new start all lead to the same: the
+/// container is inspected, what is new is reported, and one step is taken towards the goal. So
+/// either side may be killed between any two calls.
+package actor ContainerRuntime: ReplicaEngine {
+    /// What is known of one task's container.
+    struct Resident {
+        let name: String
+        /// `nil` for one that was found and is not asked for yet.
+        var wish: (replica: Replica, goal: ReplicaGoal)?
+        var bridges: Set<String> = []
+        /// Whether the container that there is has to go, whatever is wished.
+        var isDiscarded = false
+        var needsLook = false
+        var work: Task<Void, Never>?
+        var life = Life()
+    }
+
+    /// What is over with one container.
+    struct Life {
+        /// `nil` = it was never seen.
+        var stage: InspectedContainer.Stage?
+        var isRefused = false
+        var told: Set<ReplicaReport.Event> = []
+        var isWell: Bool?
+        /// The last order to stop that was carried out.
+        var stop: ReplicaGoal?
+        var isGraceOver = false
+        var grace: Task<Void, Never>?
+        var health: Task<Void, Never>?
+        /// End when it has started, or never will.
+        var readers: [AsyncStream<Never>.Continuation] = []
+
+        func end() {
+            grace?.cancel()
+            health?.cancel()
+            for reader in readers { reader.finish() }
+        }
+    }
+
+    /// Before an engine is asked again that has not answered.
+    static let pause = Duration.seconds(1)
+
+    let engine: ContainerEngine
+    let logins: RegistryLogins
+    /// Where secrets and configs lie; `nil` = this machine has no folder in memory.
+    let memory: String?
+    let say: @Sendable (String) -> Void
+    /// More at a time make an engine slower, and its answers late.
+    let starts = Turns(atOnce: 6)
+    /// Older engines make two networks of one name if they are asked at once.
+    let shared = Turns(atOnce: 1)
+    let news = AsyncStream.makeStream(of: ReplicaReport.self)
+    let silence = AsyncStream.makeStream(of: Bool.self)
+
+    var residents: [TaskID: Resident] = [:]
+    /// Who waits for which image.
+    var pulls: [String: (work: Task<Void, Never>, tasks: Set<TaskID>)] = [:]
+    var watches: [Task<Void, Never>] = []
+    var hasLeft = false
+
+    /// Reaches the engine, and finds what an earlier run has left there.
+    ///
+    /// - Parameters:
+    ///   - target: the engine.
+    ///   - folder: the cluster's, by which its objects are told from others'.
+    ///   - say: gets what the user should know of the engine.
+    /// - Throws: why the engine cannot be had.
+    package init(
+        _ target: EngineTarget,
+        folder: String,
+        say: @escaping @Sendable (String) -> Void = { _ in }
+    ) async throws {
+        let mark = RuntimePlaces.name(of: folder)
+        engine = try await ContainerEngine(.open(target), mark: mark)
+        memory = try RuntimePlaces.memory.map { try RuntimePlaces.shared(at: $0, name: mark) }
+        logins = RegistryLogins(environment: target.environment)
+        self.say = say
+        for container in try await engine.containers() {
+            guard let name = container["Names"]?.elements.first?.text?.dropFirst() else { continue }
+            guard let text = container["Labels"]?[ContainerEngine.Label.task]?.text,
+                let task = TaskID(text)
+            else {
+                try? await engine.remove(String(name))
+                continue
+            }
+            let bridges = Set(InspectedContainer(json: container).networks.map(\.key))
+            residents[task] = Resident(
+                name: String(name),
+                bridges: bridges,
+                life: Life(stage: .created)
+            )
+        }
+        removeStrayFiles()
+    }
+
+    package func reports() async -> AsyncStream<ReplicaReport> {
+        if watches.isEmpty, !hasLeft {
+            watches = [Task { await followEvents() }, Task { await followHeartbeat() }]
+        }
+        return news.stream
+    }
+
+    package func silences() async -> AsyncStream<Bool> { silence.stream }
+
+    package func bring(_ replica: Replica, to goal: ReplicaGoal) async {
+        let plan = plan(of: replica)
+        var resident = residents[replica.task] ?? Resident(name: plan.name)
+        if case .stopped = goal {
+            // An order to stop comes without ports and networks.
+            resident.wish = (resident.wish?.replica ?? replica, goal)
+        } else {
+            resident.wish = (replica, goal)
+            resident.bridges = Set(plan.bridges.map(\.name))
+        }
+        residents[replica.task] = resident
+        look(at: replica.task)
+    }
+
+    package func remove(_ task: TaskID) async {
+        residents[task]?.wish = nil
+        residents[task]?.isDiscarded = true
+        look(at: task)
+    }
+
+    package func send(_ signal: UInt8, to task: TaskID) async {
+        guard let name = residents[task]?.name else { return }
+        try? await engine.send("\(signal)", to: name)
+    }
+
+    package func removeVolume(_ name: String, on node: String) async {
+        let volume = ContainerPlan.name(engine.mark, node, name)
+        do throws(EngineError) {
+            guard try await engine.volumes().contains(volume) else { return }
+            // Containers that are kept for their logs hold on to it.
+            for holder in try await engine.containers(["volume": [volume]]) {
+                if holder["State"] != "running", let id = holder["Id"]?.text {
+                    try await engine.remove(id)
+                }
+            }
+            try await engine.call(.delete, "/volumes/\(volume)")
+        } catch {
+            say("the data of volume \(name) stays on the engine as \(volume): \(error.message)")
+        }
+    }
+
+    package func known() async -> [TaskID] { residents.keys.sorted() }
+
+    package func leave() async {
+        stopWork()
+        await engine.connection.close()
+    }
+
+    package func removeEverything() async throws {
+        stopWork()
+        let containers = try await engine.containers().compactMap { $0["Id"]?.text }
+        try await withThrowingDiscardingTaskGroup { [engine, starts] group in
+            for id in containers {
+                group.addTask {
+                    try await starts.take { () throws(EngineError) in try await engine.remove(id) }
+                }
+            }
+        }
+        if let memory { Files.remove(memory) }
+        for name in try await engine.networks() {
+            try await engine.call(.delete, "/networks/\(name)")
+        }
+        for name in try await engine.volumes() {
+            try await engine.call(.delete, "/volumes/\(name)")
+        }
+        await engine.connection.close()
+    }
+
+    private func stopWork() {
+        hasLeft = true
+        let all = watches + pulls.values.map(\.work) + residents.values.compactMap(\.work)
+        for work in all { work.cancel() }
+        for resident in residents.values { resident.life.end() }
+        news.continuation.finish()
+        silence.continuation.finish()
+    }
+
+    func plan(of replica: Replica) -> ContainerPlan {
+        ContainerPlan(replica: replica, mark: engine.mark, traits: engine.traits)
+    }
+}

@@ -1,0 +1,69 @@
+/// Passes values on, one at a time: a slow reader has the writers wait, and fills no memory.
+package actor Handover<Value: Sendable> {
+    private var waiting: [(value: Value, writer: CheckedContinuation<Void, Never>)] = []
+    private var reader: CheckedContinuation<Value?, Never>?
+    private var isFinished = false
+
+    /// Returns once somebody has taken the value, or nobody will.
+    package func put(_ value: Value) async {
+        if isFinished { return }
+        if let reader {
+            self.reader = nil
+            return reader.resume(returning: value)
+        }
+        await withCheckedContinuation { waiting.append((value, $0)) }
+    }
+
+    /// `nil` at the end.
+    fileprivate func next() async -> Value? {
+        if !waiting.isEmpty {
+            let (value, writer) = waiting.removeFirst()
+            writer.resume()
+            return value
+        }
+        if isFinished { return nil }
+        return await withCheckedContinuation { reader = $0 }
+    }
+
+    fileprivate func finish() {
+        isFinished = true
+        for (_, writer) in waiting { writer.resume() }
+        waiting = []
+        reader?.resume(returning: nil)
+        reader = nil
+    }
+}
+
+extension AsyncStream where Element: Sendable {
+    /// What `write` hands over, no faster than it is read; `write` is called off with the stream.
+    package static func paced(
+        _ write: @escaping @Sendable (Handover<Element>) async -> Void
+    ) -> Self {
+        let writing = Writing(write)
+        return AsyncStream {
+            await writing.handover.next()
+        } onCancel: {
+            writing.end()
+        }
+    }
+}
+
+/// The work behind a stream, which ends with it, also when nobody says that it does.
+private final class Writing<Value: Sendable>: Sendable {
+    let handover = Handover<Value>()
+    private let task: Task<Void, Never>
+
+    init(_ write: @escaping @Sendable (Handover<Value>) async -> Void) {
+        task = Task { [handover] in
+            await write(handover)
+            await handover.finish()
+        }
+    }
+
+    deinit { end() }
+
+    func end() {
+        task.cancel()
+        Task { [handover] in await handover.finish() }
+    }
+}

@@ -1,0 +1,14 @@
+package import SwarmModel
+
+extension Store {
+    /// Some services as a stack of that name.
+    package func stackSpecs(of services: [Service], named name: String) -> StackSpecs {
+        var stack = StackSpecs(name: name)
+        stack.services = services.map(\.spec).sorted { $0.name < $1.name }
+        for task in stack.services.map(\.task) {
+            for id in task.networks.map(\.target) { stack.networks[id] = network(id)?.spec }
+            for id in task.container.configs.map(\.id) { stack.configs[id] = config(id)?.spec }
+        }
+        return stack
+    }
+}

@@ -1,0 +1,201 @@
+import Foundation
+import ProgramKit
+import Testing
+
+/// A machine with `skep local` on it, and the engine that runs its replicas.
+///
+/// It has namespaces of its own, so that nothing outlives it and ending them is a loss of power.
+/// In its shell `docker` speaks to skep, and `engine` is docker's command for the engine itself.
+final class LocalMachine: Sendable {
+    enum Runtime: String, CaseIterable, Sendable {
+        case process, docker, podman
+
+        /// Those of this machine, or of them the ones that `SKEP_LOCAL_RUNTIMES` names.
+        static let found = allCases.filter { runtime in
+            let chosen = ProcessInfo.processInfo.environment["SKEP_LOCAL_RUNTIMES"]
+            return chosen?.contains(runtime.rawValue) != false && (runtime != .podman || hasPodman)
+        }
+        static let engines = found.filter { $0 != .process }
+        static let hasPodman =
+            Installed.path(of: "podman") != nil
+            && FileManager.default.fileExists(atPath: "/usr/lib/podman/aardvark-dns")
+    }
+
+    let runtime: Runtime
+    private let folder: ScratchFolder
+    private let enclosure = Enclosure()
+
+    private init(_ runtime: Runtime) throws {
+        self.runtime = runtime
+        folder = try ScratchFolder("local")
+    }
+
+    /// Lends one out, with the notes' images and a cluster of three nodes.
+    static func with(_ runtime: Runtime, _ body: (LocalMachine) async throws -> Void) async throws {
+        let machine = try LocalMachine(runtime)
+        defer { machine.enclosure.end() }
+        try await machine.boot()
+        if runtime != .process {
+            try await machine.run("engine load -q -i \(try await RealImages.archive())")
+        }
+        try await machine.startSkep()
+        try await body(machine)
+        try await machine.killSkep()
+        try await machine.run("skep local down --state $HOME/state")
+        #expect(
+            try await machine.run(
+                "ls -d /dev/shm/skep-* $HOME/state 2>&-; pgrep -x 'sleep|httpd'; :"
+            ) == ""
+        )
+        guard runtime != .process else { return }
+        #expect(
+            try await machine.run(
+                "{ engine ps -a; engine network ls; engine volume ls; } | grep skep-; :"
+            ) == ""
+        )
+    }
+
+    // MARK: - Power
+
+    private static let firstProcess = """
+        set -e
+        mount -t proc proc /proc
+        mount -t tmpfs tmpfs /run
+        mount -t tmpfs tmpfs /dev/shm
+        ip link set lo up
+        echo ready
+        while read -r go; do :; done
+        """
+
+    /// Ends all that runs, and starts the engine.
+    func boot() async throws {
+        try await OwnThread.run { [enclosure] in
+            enclosure.end()
+            try enclosure.start(
+                ["--net", "--mount", "--ipc", "--pid"],
+                script: Self.firstProcess,
+                []
+            )
+        }
+        try await startEngine()
+    }
+
+    func startEngine() async throws {
+        switch runtime {
+        case .process: return
+        case .docker:
+            try await run("rm -f /run/docker.pid")
+            try await start(
+                "engine",
+                "dockerd --data-root $HOME/data --storage-driver vfs --exec-opt native.cgroupdriver=cgroupfs -H $ENGINE"
+            )
+        case .podman:
+            // Podman's own limits are above what a build machine may grant.
+            try await run(
+                #"printf '[containers]\ndefault_ulimits=["nofile=1024:1024","nproc=4096:4096"]\n' >$HOME/conf"#
+            )
+            try await start(
+                "engine",
+                "env CONTAINERS_CONF=$HOME/conf podman --root $HOME/data --network-config-dir $HOME/networks "
+                    + "--storage-driver vfs --cgroup-manager cgroupfs --events-backend file --runtime runc "
+                    + "system service --time 0 $ENGINE"
+            )
+        }
+        try await wait("engine ps >/dev/null && echo up", for: "up")
+    }
+
+    func startSkep() async throws {
+        let engine = runtime == .process ? "" : "--engine $ENGINE"
+        try await start(
+            "skep",
+            "$SKEP local --plain --nodes 3 --state $HOME/state --listen $DOCKER_HOST "
+                + "--listen-all /run/nodes --runtime \(runtime) \(engine)"
+        )
+        try await wait("docker node ls -q | wc -l", for: "3")
+    }
+
+    func killSkep() async throws { try await kill("skep") }
+
+    /// Runs a program beside the test; what it prints is in `$HOME/NAME.log`.
+    func start(_ name: String, _ line: String) async throws {
+        try await run(
+            "setsid \(line) </dev/null >>$HOME/\(name).log 2>&1 & echo $! >/run/\(name).own"
+        )
+    }
+
+    func kill(_ name: String) async throws {
+        try await signal("KILL", name)
+        try await wait("ls /proc/$(cat /run/\(name).own)/task/*/fd/* 2>/dev/null | wc -l", for: "0")
+    }
+
+    func signal(_ signal: String, _ name: String) async throws {
+        try await run("kill -\(signal) $(cat /run/\(name).own)")
+    }
+
+    // MARK: - Its shell
+
+    private func answer(to line: String) async throws -> ShellAnswer {
+        let spaces = "/proc/\(try #require(enclosure.pid))/ns"
+        let words = #"skep() { "$SKEP" "$@"; }; engine() { docker -H $ENGINE "$@"; }; cd "$ROOT"; "#
+        let own = [
+            "HOME": folder.path, "SKEP": Installed.skep, "ROOT": ShellRun.root.path,
+            "DOCKER_HOST": "unix:///run/skep.sock", "ENGINE": "unix:///run/engine.sock",
+        ]
+        let answer = try await Command(
+            [
+                "nsenter", "--net=\(spaces)/net", "--mount=\(spaces)/mnt", "--ipc=\(spaces)/ipc",
+                "--pid=\(spaces)/pid_for_children", "sh", "-c", words + line,
+            ],
+            environment: Lab.environment.merging(own) { $1 },
+            patience: 180
+        ).runMerged()
+        return ShellAnswer(
+            text: answer.output.trimmingCharacters(in: .whitespacesAndNewlines),
+            code: answer.code
+        )
+    }
+
+    /// What a line prints that has to succeed.
+    @discardableResult
+    func run(_ line: String) async throws -> String {
+        let answer = try await answer(to: line)
+        guard answer.code == 0 else { throw await failure("\(line): \(answer.whole)") }
+        return answer.text
+    }
+
+    /// Runs a line until it prints that.
+    func wait(_ line: String, for text: String) async throws {
+        let deadline = ContinuousClock.now + .seconds(180)
+        while case let answer = try await answer(to: line), answer.text != text {
+            guard ContinuousClock.now < deadline else {
+                throw await failure("\(line): \(answer.whole), not \(text)")
+            }
+            try await Task.sleep(for: .milliseconds(200))
+        }
+    }
+
+    private func failure(_ words: String) async -> LabError {
+        let logs = try? await answer(to: "tail -n 12 $HOME/*.log | cut -c 1-240")
+        return LabError(text: "\(words)\n\(logs?.text ?? "")")
+    }
+
+    // MARK: - Services
+
+    func create(_ name: String, _ words: String) async throws {
+        try await run("docker service create -d --no-resolve-image --name \(name) \(words)")
+    }
+
+    func waitForReplicas(_ count: Int, of service: String) async throws {
+        let line = "docker service ls --format '{{.Name}} {{.Replicas}}' | grep '^\(service) '"
+        try await wait(line, for: "\(service) \(count)/\(count)")
+    }
+
+    func waitForUpdate(of service: String, _ state: String = "completed") async throws {
+        try await wait("docker service inspect -f '{{.UpdateStatus.State}}' \(service)", for: state)
+    }
+
+    /// The line that runs a script in a service's first replica, by way of skep.
+    func inside(_ service: String, _ script: String) -> String {
+        "skep exec \(service).1 sh -c '\(script)'"
+    }
+}
