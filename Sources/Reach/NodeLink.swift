@@ -21,7 +21,46 @@ struct EngineFacts: Sendable {
     /// How far its clock is ahead of this machine's.
     let clockLead: Duration?
 
+    /// How long `/info` has before the engine is asked in another way as well.
+    private static let headStart = Duration.seconds(1)
+
+    /// A manager asks its leader for `/info`, and is silent while there is none: just when somebody
+    /// needs a shell there.
     init(of connection: EngineConnection) async throws(EngineError) {
+        let first = await withTaskGroup(of: Result<Self, EngineError>?.self) { group in
+            group.addTask {
+                do throws(EngineError) { return .success(try await Self(infoOf: connection)) } catch
+                { return .failure(error) }
+            }
+            group.addTask {
+                guard (try? await Task.sleep(for: Self.headStart)) != nil else { return nil }
+                return (try? await Self(containersOf: connection)).map { .success($0) }
+            }
+            defer { group.cancelAll() }
+            for await case let answer? in group { return answer }
+            return .failure(EngineError(status: 0, message: "it was called off"))
+        }
+        self = try first.get()
+    }
+
+    /// From what an engine knows without its swarm; `nil` if it runs no task that names its node.
+    private init?(containersOf connection: EngineConnection) async throws {
+        let start = ContinuousClock.now
+        let about = try JSONValue(bytes: await connection.send(EngineRequest(.get, "/version")))
+        answeredIn = .now - start
+        let list = try JSONValue(
+            bytes: await connection.send(EngineRequest(.get, "/containers/json"))
+        )
+        let named = list.elements.lazy.compactMap {
+            $0["Labels"]?["com.docker.swarm.node.id"]?.text
+        }
+        guard let id = named.first.flatMap({ NodeID($0) }) else { return nil }
+        node = id
+        version = about["Version"]?.text ?? ""
+        clockLead = nil
+    }
+
+    private init(infoOf connection: EngineConnection) async throws(EngineError) {
         let start = (tick: ContinuousClock.now, wall: Self.wallNow)
         let bytes = try await connection.send(EngineRequest(.get, "/info"))
         answeredIn = .now - start.tick

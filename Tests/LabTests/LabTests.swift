@@ -127,7 +127,6 @@ struct LabTests {
         try skep.tasksAgree(of: "app_site", "it is edited", where: Self.all(2, of: "lab/web:3"))
         try skep.command("stack rm app")
         try skep.see("type app to confirm")
-        try skep.terminal.type("app")
         try skep.agree("Remove")
         try skep.command("services")
         try skep.seeNo("app_site")

@@ -37,7 +37,7 @@ extension LabTests {
         try skep.terminal.type("U")
         for node in Self.nodeNames { try skep.see("│day@\(node)", "%", "K") }
         try skep.command("why crash.1")
-        try skep.see("crash.1 died with exit code 3")
+        try skep.see("crash.1 died", "with exit code 3")
         try skep.see("last words")
         try skep.command("disks")
         try skep.see("5 of 5 nodes have told")

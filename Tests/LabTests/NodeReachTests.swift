@@ -48,12 +48,19 @@ extension LabTests {
         try skep.see("w2", "tcp://")
         try skep.command("tasks reach")
         for node in ["w1", "w2"] { try skep.useShell(in: "reach@\(node)") }
+        defer { _ = try? lab.script("heal") }
         try lab.script("partition", "m3")
         try lab.script("partition", "w2")
         for node in ["w1", "m2"] { try skep.useShell(in: "reach@\(node)") }
         try skep.command("reach")
         try skep.see("3/5 nodes were reached")
+        // Without a quorum a manager is silent about itself, and reached all the same.
+        try lab.script("partition", "m2")
+        try skep.see("QUORUM")
+        try skep.command("reach m1")
+        try skep.see("m1 was reached")
         try lab.script("heal")
+        try skep.nodesAgree("all back") { $0.allSatisfy { $0.contains(" ready ") } }
         try skep.command("reach w2")
         try skep.see("w2 was reached")
         try skep.leave()

@@ -13,6 +13,7 @@ struct APIStream: Sendable {
     var contentType: String?
     /// Asked for the next piece only when the last one is on its way; ends the answer.
     var pieces: AsyncStream<[UInt8]>
+    var headers: [APIReply.Header] = []
 }
 
 /// A connection that becomes the client's own: raw bytes in both directions.

@@ -44,12 +44,13 @@ extension EngineEndpoint {
         case .reply(let status, let headers, let body):
             let type = headers["content-type"]
             let file = headers[Self.fileStatusHeader.lowercased()]
-            if status == 200, file == nil {
-                return .stream(APIStream(contentType: type, pieces: body))
+            let others = file.map { [APIReply.Header(Self.fileStatusHeader, $0)] } ?? []
+            if status == 200, request.method != "HEAD" {
+                return .stream(APIStream(contentType: type, pieces: body, headers: others))
             }
             var reply = APIReply(status: status, contentType: type)
             for await piece in body { reply.body += piece }
-            reply.headers = file.map { [.init(Self.fileStatusHeader, $0)] } ?? []
+            reply.headers = others
             return .reply(reply)
         }
     }

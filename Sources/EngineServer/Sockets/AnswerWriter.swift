@@ -31,7 +31,7 @@ struct AnswerWriter: Sendable {
                 return !Task.isCancelled
             case .hijack(let hijack):
                 // A client that does not ask for the connection gets a stream that ends with it.
-                try await sendHead(.ok, contentType: hijack.contentType, length: nil, closes: true)
+                try await sendHead(.ok, contentType: hijack.contentType, closes: true)
                 await hijack.run(
                     RawConnection(input: AsyncStream { nil }, write: { await write($0) })
                 )
@@ -70,7 +70,7 @@ struct AnswerWriter: Sendable {
         try await sendHead(
             .ok,
             contentType: stream.contentType,
-            length: nil,
+            headers: stream.headers,
             closes: !staysOpen
         )
         for await piece in stream.pieces where !piece.isEmpty {
@@ -82,11 +82,12 @@ struct AnswerWriter: Sendable {
     private func sendHead(
         _ status: HTTPResponseStatus,
         contentType: String?,
-        length: Int?,
+        headers: [APIReply.Header] = [],
         closes: Bool
     ) async throws {
         var head = HTTPResponseHead(version: .http1_1, status: status)
         head.headers = Self.commonHeaders
+        for header in headers { head.headers.add(name: header.name, value: header.value) }
         if let contentType { head.headers.add(name: "Content-Type", value: contentType) }
         if closes { head.headers.add(name: "Connection", value: "close") }
         // At once: clients wait for it before there is anything to send.

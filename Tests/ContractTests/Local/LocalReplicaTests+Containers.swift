@@ -161,6 +161,10 @@ extension LocalReplicaTests {
             let own = "docker -H unix:///run/nodes/node1.sock"
             let held = "\(own) system df -v --format '{{range .Volumes}}{{.Name}}{{end}}'"
             #expect(try await machine.run(held) == "data")
+            let file = "$(\(own) ps -q -f name=box):/data/LICENSE"
+            try await machine.run(
+                "\(own) cp LICENSE \(file) && \(own) cp \(file) - | tar xO | cmp LICENSE"
+            )
             let log = "docker service logs --raw box | xargs"
             try await machine.run("\(own) kill -s HUP $(\(own) ps -q -f name=box)")
             try await machine.wait(log, for: "up again")
