@@ -69,7 +69,7 @@ extension LabTests {
         try lab.script("heal")
         try skep.nodesAgree("all back") { $0.allSatisfy { $0.contains(" ready ") } }
 
-        try skep.terminal.type("^z")
+        try skep.command("checks")
         try skep.see("checks of the swarm")
         try skep.see("crash: 0/1 running")
         try rebalance(skep)

@@ -56,7 +56,7 @@ extension LabTests {
         try skep.see("3/5 nodes were reached")
         // Without a quorum a manager is silent about itself, and reached all the same.
         try lab.script("partition", "m2")
-        try skep.see("QUORUM")
+        try skep.see("does not have a leader")
         try skep.command("reach m1")
         try skep.see("m1 was reached")
         try lab.script("heal")
