@@ -78,7 +78,7 @@ extension LabTests {
 
     private static let nodeNames = ["m1", "m2", "m3", "w1", "w2"]
 
-    private func create(_ name: String, _ words: String...) throws {
+    func create(_ name: String, _ words: String...) throws {
         _ = try lab.run(
             on: "m1",
             ["service", "create", "--detach", "--no-resolve-image", "--name", name] + words
