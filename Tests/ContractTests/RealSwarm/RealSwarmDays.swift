@@ -216,7 +216,8 @@ struct RealSwarmDays {
             line: "skep deploy -c next.yml shop --wait --timeout 100s",
             says: ["the cluster does not answer", "shop_web: done"],
             question: "service ls --format '{{.Name}} {{.Replicas}}'",
-            answer: "shop_web 5/5"
+            answer: "shop_web 5/5",
+            isEventual: true
         )
         async let end: Void = day.pass(on: engine)
         try await restart(1, of: engine, when: "update") {
@@ -275,7 +276,8 @@ struct RealSwarmDays {
                 // How much of its absence is seen depends on its speed.
                 says: ["shop_web: done"],
                 question: "service ls --format '{{.Name}} {{.Replicas}}'",
-                answer: "shop_web 1/1"
+                answer: "shop_web 1/1",
+                isEventual: true
             )
             async let end: Void = day.pass(on: engine)
             try await restart(1, of: engine, when: "service") {

@@ -13,6 +13,9 @@ struct ScriptDay: Sendable {
     /// What docker is asked afterwards, and has to answer.
     var question = ""
     var answer = ""
+    /// Whether the answer is awaited: after a loss of power docker counts replaced tasks as running
+    /// until their nodes have reported again.
+    var isEventual = false
 
     /// Runs the line, and asks docker how the swarm is.
     func pass(on engine: RealEngine) async throws {
@@ -22,6 +25,12 @@ struct ScriptDay: Sendable {
             #expect(told.errors.contains(words), "\(line)\n\(told.errors)\(told.output)")
         }
         guard !question.isEmpty else { return }
+        if isEventual {
+            return try await engine.awaited(answer) {
+                let found = try await engine.docker(question)
+                return found.trimmingCharacters(in: .whitespacesAndNewlines) == answer ? () : nil
+            }
+        }
         let found = try await engine.docker(question)
         #expect(found.trimmingCharacters(in: .whitespacesAndNewlines) == answer, "\(line)")
     }
