@@ -186,8 +186,13 @@ extension Agents {
         for task: SwarmTask,
         _ store: Store
     ) -> (ContainerTemplate, refusal: String) {
-        let refusal = unsupportedRuntime(of: task.spec.value)
+        var refusal = unsupportedRuntime(of: task.spec.value)
         let recipe = recipe(for: task.spec)
+        if let words = recipe.mountRefusal, refusal.isEmpty, store.rules >= .third,
+            task.nodeID.flatMap({ store.node($0) })?.description.platform.os != "windows"
+        {
+            refusal = words
+        }
         guard refusal.isEmpty, recipe.hasTemplates else { return (recipe, refusal) }
         do throws(TemplateError) {
             var spec = task.spec.value

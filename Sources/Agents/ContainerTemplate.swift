@@ -47,6 +47,8 @@ struct ContainerTemplate: Sendable {
     let needsFiles: Bool
     /// Why none of them can be started; empty = nothing is known against it.
     let startFailure: String
+    /// Why a node makes none of them (AGT-25).
+    let mountRefusal: String?
     /// Whether each task's container differs by its templates (LIF-52).
     let hasTemplates: Bool
     /// Whether the shell knows the command, so that it is carried out.
@@ -61,6 +63,7 @@ struct ContainerTemplate: Sendable {
         stopGrace = (container.stopGracePeriod ?? ContainerSpec.standardStopGracePeriod).nanoseconds
         stopSignal = StopSignal.number(container.stopSignal)
         startFailure = MissingCommand.failure(of: container)
+        mountRefusal = container.mounts.lazy.compactMap(\.refusalOfNode).first
         hasTemplates = container.hasTemplates
         runsCommand = spec.value.runtime == .container && Agents.isCommandKnown(container)
         needsFiles = !container.secrets.isEmpty || !container.configs.isEmpty

@@ -36,6 +36,8 @@ package struct ClusterSnapshot: Sendable {
     package var singleContainers: [SingleContainerInfo] = []
     /// What to be wary of with the engine attached to, in words for the user.
     package var caution: String?
+    /// Whether its nodes are simulated and their replicas run for real, as with `skep local`.
+    package var hasRealReplicas = false
 
     package init(
         store: Store,
@@ -59,6 +61,23 @@ package struct ClusterSnapshot: Sendable {
 
     /// The wall time of a moment of this cluster.
     package func wallTime(of moment: Moment) -> WallTime { epoch + (moment - .zero) }
+
+    /// What an engine of skep's warns of in its info.
+    package var simulationWarning: String {
+        hasRealReplicas
+            ? "WARNING: this is skep: its nodes are simulated, and their replicas run for real"
+            : "WARNING: this is skep: its nodes and containers are simulated, without Docker"
+    }
+
+    /// What it calls its platform.
+    package var simulationPlatform: String {
+        hasRealReplicas
+            ? "skep (simulated nodes, real replicas)"
+            : "skep (simulated nodes and containers, no Docker)"
+    }
+
+    /// The default runtime in the info of an engine whose replicas are real; by it another skep knows.
+    package static let localRuntime = "skep-local"
 }
 
 /// A cluster that does not answer any more.

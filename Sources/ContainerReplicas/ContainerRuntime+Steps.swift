@@ -7,6 +7,8 @@ import SwarmModel
 extension ContainerRuntime {
     /// What docker's `rm --force` leaves of a process.
     private static let killed: Int32 = 137
+    /// Some refusals pass by themselves, as that a removal is in progress.
+    private static let refusalsUntold = 5
 
     /// Has a container looked at, once more if that is being done just now.
     func look(at task: TaskID) {
@@ -16,12 +18,19 @@ extension ContainerRuntime {
     }
 
     private func attend(_ task: TaskID) async {
-        while residents[task]?.needsLook == true, !Task.isCancelled {
+        var refusals = 0
+        while let resident = residents[task], resident.needsLook, !Task.isCancelled {
             residents[task]?.needsLook = false
             do {
                 try await step(task)
+                refusals = 0
             } catch {
                 residents[task]?.needsLook = true
+                // An engine that is silent is told of as a whole.
+                if !error.isSilence { refusals += 1 }
+                if !error.isSilence, refusals == Self.refusalsUntold {
+                    say("the engine refuses, and is asked on: \(resident.name): \(error.message)")
+                }
                 try? await Task.sleep(for: Self.pause)
             }
         }

@@ -31,6 +31,8 @@ package actor EngineSession: ClusterSession {
     let forecaster: MirrorForecaster
     /// Whether the engine is another skep's, whose nodes and containers are simulated.
     private(set) var isSimulated = false
+    /// Whether that skep's replicas run for real all the same.
+    private var hasRealReplicas = false
     var isClosed = false
     /// How many requests were sent, for those who measure.
     package internal(set) var requestCount = 0
@@ -78,6 +80,7 @@ package actor EngineSession: ClusterSession {
         let standing = try await EngineStanding(of: connection)
         mirror.ownNode = standing.node
         isSimulated = standing.isSimulated
+        hasRealReplicas = standing.hasRealReplicas
         if standing.isLocked {
             trouble = EngineStanding.lockedWords
         } else {
@@ -127,6 +130,7 @@ package actor EngineSession: ClusterSession {
             managers: ManagersSummary(nodes: mirror.store.nodes)
         )
         snapshot.forecasts = .estimate
+        snapshot.hasRealReplicas = hasRealReplicas
         snapshot.unreadable = mirror.unreadable
         snapshot.singleContainers = mirror.singleContainers
         snapshot.caution = connection.caution
@@ -167,6 +171,7 @@ struct EngineStanding: Sendable {
     let isLocked: Bool
     /// Whether it says that nothing of it is real, as a skep that serves its cluster does.
     let isSimulated: Bool
+    let hasRealReplicas: Bool
 
     /// Asks the engine.
     ///
@@ -185,6 +190,7 @@ struct EngineStanding: Sendable {
         node = swarm["NodeID"]?.text.flatMap { NodeID($0) }
         isLocked = state == "locked"
         isSimulated = Self.isSimulated(info)
+        hasRealReplicas = info["DefaultRuntime"]?.text == ClusterSnapshot.localRuntime
         switch state {
         case "locked": break
         case "active", "pending", "error":

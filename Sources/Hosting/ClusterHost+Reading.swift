@@ -24,6 +24,7 @@ extension ClusterHost {
         )
         snapshot.loadBalancers = world.loadBalancers
         snapshot.forecasts = hasRealReplicas ? .estimate : .exact
+        snapshot.hasRealReplicas = hasRealReplicas
         snapshot.era = era
         snapshot.earliest = hasRealReplicas ? nil : earliestMoment
         snapshot.singleContainers = singleContainers

@@ -43,7 +43,9 @@ struct LessonField {
     let path: String
     let problems: LessonProblems
 
-    func complain(_ words: String) { problems.add(words, at: node.place.line, path) }
+    var line: Int { node.place.line }
+
+    func complain(_ words: String) { problems.add(words, at: line, path) }
 
     /// A single value; empty, with a complaint, where there is none.
     var text: String {

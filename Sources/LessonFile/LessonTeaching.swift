@@ -143,11 +143,11 @@ extension Lesson {
     /// What its solutions use although neither it nor earlier lessons have told it.
     ///
     /// Who comes to a cluster in trouble knows all that.
-    package func untaughtWords(after earlier: [Lesson]) -> [String] {
+    package func untaughtWords(after earlier: [Lesson]) -> [(line: Int, words: String)] {
         kind == .trouble
             ? []
             : LessonTeaching.untaught(in: self, after: earlier).map {
-                "\(steps[$0.step].name): \($0.words)"
+                (steps[$0.step].solution.dockerLineInFile, "\(steps[$0.step].name): \($0.words)")
             }
     }
 }

@@ -12,6 +12,7 @@ struct StartReader {
             "nodes", "managers", "machines", "images", "files", "do", "speed", "seed",
         ])
         var start = LessonStart()
+        start.lineInFile = (keys["do"] ?? field).line
         let managers = keys["managers"]?.number(1...7)
         if let nodes = keys["nodes"] {
             if nodes.node.items != nil {

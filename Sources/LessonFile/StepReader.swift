@@ -20,6 +20,7 @@ struct StepReader {
         }
         step.text = text(keys["text"])
         step.goal = ConditionReader.conditions(keys["goal"])
+        step.goalLineInFile = (keys["goal"] ?? field).line
         if let goal = keys["goal"], step.goal.isEmpty { goal.complain("nothing is to be reached") }
         step.wrongTurns = keys["wrong"]?.items.map(wrongTurn) ?? []
         step.hints = keys["hints"]?.items.map { text($0) } ?? []
@@ -31,6 +32,8 @@ struct StepReader {
             let ways = solution.table(["docker", "keys"], needed: ["docker", "keys"])
             step.solution.docker = LessonFile.lines(ways["docker"])
             step.solution.keys = LessonFile.lines(ways["keys"], asKeys: true)
+            step.solution.dockerLineInFile = (ways["docker"] ?? solution).line
+            step.solution.keysLineInFile = (ways["keys"] ?? solution).line
         }
         return step
     }
@@ -41,6 +44,7 @@ struct StepReader {
         turn.conditions = ConditionReader.conditions(keys["when"])
         turn.answer = text(keys["say"])
         turn.lines = LessonFile.lines(keys["try"])
+        turn.lineInFile = field.line
         return turn
     }
 
@@ -63,6 +67,7 @@ struct StepReader {
         question.lines = LessonFile.lines(keys["then"])
         question.outcome = ConditionReader.conditions(keys["outcome"])
         question.explanation = text(keys["explanation"])
+        question.lineInFile = (keys["outcome"] ?? field).line
         return question
     }
 

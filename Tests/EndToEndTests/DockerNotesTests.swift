@@ -210,7 +210,10 @@ extension EndToEndTests {
                     .appending(path: "../../stacks/\(folder)").standardized
                 try FileManager.default.copyItem(at: source, to: place.appending(path: folder))
             }
-            let skep = try Skep.start(["--state", home.state, "--speed", "10"], in: home)
+            let skep = try Skep.start(
+                ["--state", home.state, "--speed", "10", "--seed", "7"],
+                in: home
+            )
             try skep.see("An empty cluster")
             try skep.type("<down><enter>")
             try skep.see("node1", "leader")
@@ -240,7 +243,7 @@ extension EndToEndTests {
                     try see([], under: "docker container exec", in: skep)
                 }
                 // Without a leader, the next lines would wait for one, and give up.
-                if line.contains("swarm leave") { try skep.see("2 reachable", "leader") }
+                if line.contains("swarm leave") { try skep.see("2 reachable", "leader node") }
             }
             try skep.leave()
         }
@@ -256,8 +259,10 @@ extension EndToEndTests {
                 guard let start = rows.lastIndex(where: { $0.hasPrefix("$ ") }),
                     rows[start].hasPrefix("$ " + line.prefix(60)), !rows[start...].contains("…")
                 else { return false }
-                let answer = rows[start...].joined(separator: " ")
-                return words.allSatisfy { answer.contains($0) }
+                // The line itself, which may take several rows, is no part of its answer.
+                let typed = ("$ " + line).filter { $0 != " " }
+                let answer = rows[start...].joined().filter { $0 != " " }.dropFirst(typed.count)
+                return words.allSatisfy { answer.contains($0.filter { $0 != " " }) }
             }
         }
     }

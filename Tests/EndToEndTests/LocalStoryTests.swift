@@ -13,6 +13,20 @@ extension EndToEndTests {
             return skep
         }
 
+        @Test func `a console that attaches is told that the replicas are real`() throws {
+            let home = try Home()
+            let address = "unix://" + home.folder.appending(path: "local.sock").path
+            defer { _ = try? Skep.output(["local", "down"], in: home) }
+            let skep = try Skep.start(["local", "--nodes", "1", "--listen", address], in: home)
+            try skep.see("LOCAL", "node1")
+            let other = try Skep.start(["attach", address], in: home)
+            try other.see("LOCAL (served)")
+            try other.command("docker version")
+            try other.see("simulated nodes, real replicas")
+            try other.leave()
+            try skep.leave()
+        }
+
         @Test func `what a service runs goes on without skep, and ends with its cluster`() throws {
             let home = try Home()
             let note = home.folder.appending(path: "pid").path

@@ -105,7 +105,7 @@ import Testing
         #expect(lesson.untaughtWords(after: []).isEmpty)
         let other = Self.good.replacing("docker service scale web=3", with: "docker node ls -q")
         let untaught = Self.read(other).lesson.untaughtWords(after: [])
-        #expect(untaught.first?.hasPrefix("scale: uses `docker node ls`") == true)
+        #expect(untaught.first?.words.hasPrefix("scale: uses `docker node ls`") == true)
         #expect(
             Self.read(other + "\nknows: [docker node ls -q]").lesson.untaughtWords(after: [])
                 .isEmpty

@@ -191,6 +191,41 @@ import Testing
         #expect(rejected.status.error.hasSuffix("map has no entry for key \"none\""))
     }
 
+    @Test(arguments: [
+        (Mount(target: "data"), "invalid mount target, must be an absolute path: data"),
+        (
+            Mount(source: "data", target: "{{.Task.Slot}}/data"),
+            "invalid mount target, must be an absolute path: {{.Task.Slot}}/data"
+        ),
+        (
+            Mount(kind: .bind, source: "./www", target: "/www"),
+            "invalid bind mount source, must be an absolute path: ./www"
+        ),
+        (
+            Mount(source: "/srv", target: "/www"),
+            "invalid volume mount source, must not be an absolute path: /srv"
+        ),
+        (
+            Mount(kind: .tmpfs, source: "fast", target: "/tmp"),
+            "invalid tmpfs source, source must be empty"
+        ),
+    ])
+    mutating func `AGT-25 a node rejects a mount that managers have accepted`(
+        mount: Mount,
+        error: String
+    ) throws {
+        try swarm.perform(.createService(plain("web") { $0.task.container.mounts = [mount] }))
+        swarm.run(.seconds(3))
+        #expect(swarm.tasks("web").first { $0.state == .rejected }?.status.error == error)
+        #expect(!swarm.tasks("web").contains { $0.state == .running })
+    }
+
+    @Test mutating func `AGT-25 by the second rules such a mount is taken`() throws {
+        swarm.live(by: .second)
+        try swarm.create(plain("web") { $0.task.container.mounts = [Mount(target: "data")] })
+        #expect(swarm.tasks("web").allSatisfy { $0.state == .running })
+    }
+
     @Test mutating func `VAL-14 nodes reject runtimes that they do not know`() throws {
         try swarm.perform(
             .createService(

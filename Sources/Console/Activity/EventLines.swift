@@ -115,6 +115,8 @@ package struct EventLines: Sendable {
             switch source {
             case .simulated where cluster.snapshot.hasRealReplicas:
                 "cluster \(source.name) with real replicas"
+            case .served where cluster.snapshot.hasRealReplicas:
+                "cluster with real replicas, served at \(source.name)"
             case .simulated: "simulated cluster \(source.name)"
             case .served: "simulated cluster, served at \(source.name)"
             case .live: "live cluster \(source.name)"

@@ -78,11 +78,10 @@ extension Painter {
     private func identity(called name: String) -> [Line] {
         guard let snapshot = model.cluster?.snapshot else { return [Line("skep", .title)] }
         if let replay = model.replay { return [replayIdentity(replay, called: name)] }
-        let present = model.past?.present ?? model.cluster
         let badge =
             switch snapshot.source {
-            case .simulated where present?.snapshot.hasRealReplicas == true:
-                Span(" LOCAL ", .bannerTraining)
+            case .simulated where snapshot.hasRealReplicas: Span(" LOCAL ", .bannerTraining)
+            case .served where snapshot.hasRealReplicas: Span(" LOCAL (served) ", .bannerTraining)
             case .simulated: Span(" SIMULATED ", .bannerTraining)
             case .served: Span(" SIMULATED (served) ", .bannerTraining)
             case .live: Span(" LIVE ", .bannerProduction)

@@ -1,6 +1,6 @@
 import Basics
 import Cells
-package import ClusterSession
+import ClusterSession
 
 /// The training bar: one prefix for what only a simulated cluster can do.
 struct TrainingBar: Sendable {
@@ -17,11 +17,6 @@ struct TrainingBar: Sendable {
     static func slower(than speed: Double) -> Double {
         speeds.last { $0 < speed } ?? min(speed, speeds[0])
     }
-}
-
-extension ClusterSnapshot {
-    /// Whether an embedded cluster's replicas run for real: only then is no forecast exact.
-    package var hasRealReplicas: Bool { source.isEmbedded && forecasts == .estimate }
 }
 
 extension ConsoleModel {

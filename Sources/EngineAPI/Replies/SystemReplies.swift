@@ -33,7 +33,7 @@ extension EngineView {
         ]
         return try .json(
             [
-                "Platform": ["Name": "skep (simulated nodes and containers, no Docker)"],
+                "Platform": ["Name": .string(snapshot.simulationPlatform)],
                 "Components": [engine],
                 "Version": .string(identity.engineVersion),
                 "ApiVersion": .string(APIVersion.newest.description),
@@ -131,7 +131,8 @@ extension EngineView {
     }
 
     private func moreInfo(_ identity: EngineIdentity, _ resources: Resources) -> JSONValue {
-        [
+        let runtime = snapshot.hasRealReplicas ? ClusterSnapshot.localRuntime : "simulated"
+        return [
             "RegistryConfig": [
                 "AllowNondistributableArtifactsCIDRs": [],
                 "AllowNondistributableArtifactsHostnames": [],
@@ -150,8 +151,8 @@ extension EngineView {
             ),
             "ExperimentalBuild": false,
             "ServerVersion": .string(identity.engineVersion),
-            "Runtimes": ["simulated": ["path": "skep"]],
-            "DefaultRuntime": "simulated",
+            "Runtimes": ([:] as JSONValue).adding(runtime, ["path": "skep"]),
+            "DefaultRuntime": .string(runtime),
             "LiveRestoreEnabled": false,
             "Isolation": "",
             "InitBinary": "",
@@ -159,9 +160,7 @@ extension EngineView {
             "RuncCommit": ["ID": "", "Expected": ""],
             "InitCommit": ["ID": "", "Expected": ""],
             "SecurityOptions": [],
-            "Warnings": [
-                "WARNING: this is skep: its nodes and containers are simulated, without Docker"
-            ],
+            "Warnings": [.string(snapshot.simulationWarning)],
         ]
     }
 

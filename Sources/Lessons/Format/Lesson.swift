@@ -45,6 +45,8 @@ package struct LessonStart: Hashable, Sendable {
     /// Cluster seconds in one of the wall.
     package var speed = 1.0
     package var seed: UInt64 = 1
+    /// Where it stands in its file.
+    package var lineInFile = 1
 
     package init() {}
 }
@@ -86,6 +88,8 @@ package struct LessonStep: Hashable, Sendable {
     package var solution = LessonSolution()
     /// What has happened, once it is reached.
     package var explanation = LessonText()
+    /// Where the goal stands in its file.
+    package var goalLineInFile = 1
 
     package init() {}
 }
@@ -96,6 +100,7 @@ package struct WrongTurn: Hashable, Sendable {
     package var answer = LessonText()
     /// How a learner gets there.
     package var lines: [LessonLine] = []
+    package var lineInFile = 1
 
     package init() {}
 }
@@ -104,6 +109,8 @@ package struct WrongTurn: Hashable, Sendable {
 package struct LessonSolution: Hashable, Sendable {
     package var docker: [LessonLine] = []
     package var keys: [LessonLine] = []
+    package var dockerLineInFile = 1
+    package var keysLineInFile = 1
 
     package init() {}
 }
@@ -126,6 +133,7 @@ package struct LessonQuestion: Hashable, Sendable {
     /// What can be seen of it.
     package var outcome: [LessonCondition] = []
     package var explanation = LessonText()
+    package var lineInFile = 1
 
     package init() {}
 }

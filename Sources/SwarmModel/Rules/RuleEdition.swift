@@ -10,7 +10,8 @@ package enum RuleEdition: Int, Codable, Comparable, Sendable {
     /// They are compared as managers do, an empty block and none being two things; and branches of a
     /// spread are asked in another order each time.
     case second = 2
-    /// Containers carry their commands out, as far as the shell knows them.
+    /// Containers carry their commands out, as far as the shell knows them; and nodes reject mounts
+    /// whose paths cannot be.
     case third = 3
 
     package static let newest = third

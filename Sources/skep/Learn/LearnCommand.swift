@@ -176,7 +176,11 @@ struct LearnCommand: AsyncParsableCommand {
         let files = lessons.map { LessonLibrary.read(file: $0) }
         for (file, (lesson, problems)) in zip(lessons, files) {
             var words = problems.map(\.description)
-            if words.isEmpty { words = await complaints(about: lesson).map { "\(file): \($0)" } }
+            if words.isEmpty {
+                words = await complaints(about: lesson).map {
+                    LessonProblem(file: file, line: $0.line, words: $0.words).description
+                }
+            }
             for complaint in words { StackCommand.complain(complaint) }
             count += words.count
             if words.isEmpty {
@@ -188,7 +192,7 @@ struct LearnCommand: AsyncParsableCommand {
     }
 
     /// What comes to light when somebody goes through a lesson.
-    private func complaints(about lesson: Lesson) async -> [String] {
+    private func complaints(about lesson: Lesson) async -> [(line: Int, words: String)] {
         let earlier = LessonLibrary.own.lessons(before: lesson)
         let untaught = lesson.untaughtWords(after: earlier)
         do {
@@ -196,7 +200,7 @@ struct LearnCommand: AsyncParsableCommand {
             await trial.run()
             return untaught + trial.problems
         } catch {
-            return untaught + ["start: \(error)"]
+            return untaught + [(lesson.start.lineInFile, "start: \(error)")]
         }
     }
 }

@@ -14,8 +14,20 @@ enum LessonProgress {
         (try? StateFolder.standard()).map { $0.path + "/lessons-reached" }
     }
 
+    /// What a lesson's line begins with: its name, and more where a trainer has written it, since
+    /// two courses may both have a lesson `configs`. The title stays when a folder moves.
+    private static func key(of lesson: Lesson) -> String {
+        let isOwn = LessonLibrary.own.lessons.contains {
+            $0.name == lesson.name && $0.title == lesson.title
+        }
+        if isOwn { return lesson.name }
+        let title = lesson.title.words["en"] ?? lesson.title.words.values.min() ?? ""
+        return "\(lesson.name):"
+            + title.split(whereSeparator: \.isWhitespace).joined(separator: "-")
+    }
+
     /// The steps that were reached, by lesson.
-    static func read() -> [String: [String]] {
+    private static func read() -> [String: [String]] {
         guard let path, let data = FileManager.default.contents(atPath: path) else { return [:] }
         var reached: [String: [String]] = [:]
         for line in String(decoding: data, as: UTF8.self).split(separator: "\n") {
@@ -26,18 +38,18 @@ enum LessonProgress {
     }
 
     /// Adds a step, or the end of the whole lesson; a disk that cannot keep it is no matter.
-    static func note(_ step: String?, of lesson: String, took: Duration? = nil) {
+    static func note(_ step: String?, of lesson: Lesson, took: Duration? = nil) {
         guard let path, let folder = (try? StateFolder.standard())?.path else { return }
         var all = read()
-        let word = step ?? end
-        var words = all[lesson] ?? []
+        let (key, word) = (key(of: lesson), step ?? end)
+        var words = all[key] ?? []
         if !words.contains(word) { words.append(word) }
         if let seconds = took?.components.seconds, seconds < Self.seconds(in: words) ?? .max {
             words.removeAll { $0.hasPrefix(best) }
             words.append(best + "\(seconds)")
         }
-        guard words != all[lesson] else { return }
-        all[lesson] = words
+        guard words != all[key] else { return }
+        all[key] = words
         let text = all.sorted { $0.key < $1.key }
             .map { ([$0.key] + $0.value).joined(separator: " ") + "\n" }.joined()
         try? FileManager.default.createDirectory(
@@ -56,7 +68,7 @@ enum LessonProgress {
     static func entries(of lessons: [Lesson]) -> [LessonEntry] {
         let reached = read()
         return lessons.map { lesson in
-            let words = reached[lesson.name] ?? []
+            let words = reached[key(of: lesson)] ?? []
             return LessonEntry(
                 lesson,
                 reached: lesson.steps.count { words.contains($0.name) },
@@ -68,7 +80,7 @@ enum LessonProgress {
 
     /// Where a learner goes on: at the first step that was not reached, or from the start again.
     static func nextStep(of lesson: Lesson) -> Int {
-        let words = read()[lesson.name] ?? []
+        let words = read()[key(of: lesson)] ?? []
         if words.contains(end) { return 0 }
         return lesson.steps.firstIndex { !words.contains($0.name) } ?? 0
     }

@@ -152,8 +152,8 @@ final class LessonStage: Sendable {
     func carryOut(_ wish: LessonWish) async -> EngineError? {
         do {
             switch wish {
-            case .note(let step, let name, let took):
-                if !isUnseen { LessonProgress.note(step, of: name, took: took) }
+            case .note(let step, _, let took):
+                if !isUnseen { LessonProgress.note(step, of: lesson, took: took) }
                 let index = lesson.steps.firstIndex { $0.name == step }
                 seat?.tell(lesson, reached: index.map { $0 + 1 } ?? lesson.steps.count)
             case .back(let moment): try await goBack(to: moment)

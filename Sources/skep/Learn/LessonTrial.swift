@@ -18,7 +18,7 @@ struct LessonTrial {
     let earlier: [Lesson]
     private let stage: LessonStage
     private var console: UnseenConsole
-    private(set) var problems: [String] = []
+    private(set) var problems: [(line: Int, words: String)] = []
 
     /// - Throws: why the cluster that it begins with cannot be made.
     init(_ lesson: Lesson, after earlier: [Lesson]) async throws {
@@ -58,9 +58,12 @@ struct LessonTrial {
     }
 
     private mutating func tryOut(_ step: LessonStep) async {
-        func complain(_ words: String) { problems.append("\(step.name): \(words)") }
+        func complain(_ line: Int, _ words: String) {
+            problems.append((line, "\(step.name): \(words)"))
+        }
+        let (docker, keys) = (step.solution.dockerLineInFile, step.solution.keysLineInFile)
         if console.model.lessonStanding == .reached {
-            complain("the goal holds before anything is done")
+            complain(step.goalLineInFile, "the goal holds before anything is done")
             return
         }
         for (number, turn) in step.wrongTurns.enumerated() {
@@ -71,11 +74,11 @@ struct LessonTrial {
         do {
             try await stage.run(step.solution.docker)
         } catch {
-            complain("the docker lines of the solution fail: \(error)")
+            complain(docker, "the docker lines of the solution fail: \(error)")
         }
         await passUntil { $0.lessonStanding == .reached }
         if console.model.lessonStanding != .reached {
-            complain("the docker lines of the solution do not reach the goal: \(missing)")
+            complain(docker, "the docker lines of the solution do not reach the goal: \(missing)")
         }
         await startAgain()
         // By keys, as the console shows them.
@@ -84,10 +87,10 @@ struct LessonTrial {
         await passUntil { !$0.isLessonAtWork }
         await passUntil { $0.lessonStanding == .reached }
         if console.model.lessonStanding != .reached {
-            complain("the keys of the solution do not reach the goal: \(missing)")
+            complain(keys, "the keys of the solution do not reach the goal: \(missing)")
         }
         for word in untaught(console.model.lessonWords.dropFirst(known), until: step) {
-            complain("the keys use `\(word)`, which no text has told in backquotes before")
+            complain(keys, "the keys use `\(word)`, which no text has told in backquotes before")
         }
     }
 
@@ -105,22 +108,24 @@ struct LessonTrial {
             $0.lessonWrongTurn == number || $0.lessonStanding == .reached
         }
         if console.model.lessonStanding == .reached {
-            problems.append("\(name) reaches the goal")
+            problems.append((turn.lineInFile, "\(name) reaches the goal"))
         } else if console.model.lessonWrongTurn != number {
-            problems.append("\(name) is not recognized after what `try` does\(trouble)")
+            let words = "\(name) is not recognized after what `try` does\(trouble)"
+            problems.append((turn.lineInFile, words))
         }
     }
 
     private mutating func answerQuestion() async {
         guard let question = lesson.question else { return }
         guard console.model.lessonStanding == .question else {
-            return problems.append("the closing question does not come")
+            return problems.append((question.lineInFile, "the closing question does not come"))
         }
         let right = question.answers.firstIndex(where: \.isRight) ?? 0
         await console.press(.character(Character("\(right + 1)")))
         await passUntil { !$0.isLessonAtWork && $0.lessonVerdict.holds }
         if !console.model.lessonVerdict.holds {
-            problems.append("the outcome of the closing question does not come about: \(missing)")
+            let words = "the outcome of the closing question does not come about: \(missing)"
+            problems.append((question.lineInFile, words))
         }
     }
 

@@ -26,10 +26,11 @@ struct ReplayTests {
 
     private func driver(
         _ status: ReplayStatus,
+        of source: ClusterSource = .live(context: "production"),
         size: Size = Size(columns: 120, rows: 40)
     ) -> ConsoleDriver {
         var demo = DemoCluster()
-        demo.builder.source = .live(context: "production")
+        demo.builder.source = source
         demo.builder.readOnlyReason = "this is a recording: nothing can be changed"
         demo.builder.forecasts = .estimate
         var snapshot = demo.builder.snapshot
@@ -50,6 +51,12 @@ struct ReplayTests {
         let line = driver.text.split(separator: "\n").first { $0.contains("┃") } ?? ""
         #expect(line.contains("▲") && line.contains("·"))
         #expect(self.driver(status(isPlaying: false)).text.contains("REPLAY Ⅱ"))
+    }
+
+    @Test func `the recording of a simulated cluster has a clock as well`() {
+        var driver = driver(status(), of: .simulated(name: "demo"))
+        driver.type("<f9> ")
+        #expect(driver.takeEffects() == [.setClock(ClockState(isPaused: true, speed: 2))])
     }
 
     @Test func `the operation log of a recording says that there is none`() {

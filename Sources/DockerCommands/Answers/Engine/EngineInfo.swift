@@ -19,7 +19,7 @@ struct EngineInfo {
 
     private var warning: String {
         isSimulated
-            ? "WARNING: this is skep: its nodes and containers are simulated, without Docker"
+            ? engine.snapshot.simulationWarning
             : "WARNING: this is what the swarm knows of the engine, which was not asked itself"
     }
 

@@ -16,7 +16,7 @@ struct EngineVersions {
     }
 
     private var platform: String {
-        isSimulated ? "skep (simulated nodes and containers, no Docker)" : ""
+        isSimulated ? engine.snapshot.simulationPlatform : ""
     }
 
     private var system: (os: String, architecture: String) {

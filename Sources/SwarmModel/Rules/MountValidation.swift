@@ -1,0 +1,21 @@
+extension Mount {
+    /// Why a Linux node makes no container with this mount; `nil` = it does.
+    ///
+    /// Managers accept all of these, and templates are not expanded yet when a node looks.
+    ///
+    /// - Source: AGT-25; moby `daemon/cluster/executor/container/validate.go`.
+    package var refusalOfNode: String? {
+        guard target.hasPrefix("/") || kind == .npipe else {
+            return "invalid mount target, must be an absolute path: \(target)"
+        }
+        return switch kind {
+        case .bind where !source.hasPrefix("/"):
+            "invalid bind mount source, must be an absolute path: \(source)"
+        case .volume where source.hasPrefix("/"):
+            "invalid volume mount source, must not be an absolute path: \(source)"
+        case .tmpfs where !source.isEmpty: "invalid tmpfs source, source must be empty"
+        case .npipe where source.isEmpty: "invalid npipe source, source must not be empty"
+        case .bind, .volume, .tmpfs, .npipe, .cluster: nil
+        }
+    }
+}
