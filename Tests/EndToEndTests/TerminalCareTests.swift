@@ -51,6 +51,14 @@ extension EndToEndTests {
             try again.leave()
         }
 
+        @Test func `writing to somebody who has gone does not end the program`() throws {
+            let home = try Home()
+            let skep = try Skep.quietCluster(in: home)
+            skep.terminal.send(signal: SIGPIPE)
+            try skep.open("nodes")
+            try skep.leave()
+        }
+
         @Test func `a closed window ends the program`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)

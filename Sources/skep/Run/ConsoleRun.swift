@@ -9,6 +9,7 @@ import Curses
 import EngineClient
 import EngineServer
 import FoundationEssentials
+import Glibc
 import Hosting
 import ImageCatalogFile
 import Localization
@@ -138,6 +139,9 @@ struct ConsoleRun {
     }
 
     func openScreen(theme: Theme) throws -> CursesScreen {
+        // SwiftNIO does this once, at its first socket; a screen that is open by then would undo it
+        // when it closes, while connections still write.
+        signal(SIGPIPE, SIG_IGN)
         do throws(ScreenError) {
             let screen = try CursesScreen.open(theme: theme)
             screen.use(mouse: !options.view.leavesMouse && user.configuration.usesMouse ?? true)
