@@ -1,4 +1,5 @@
 package import Basics
+package import SwarmStore
 
 /// Which of the moments that a past keeps can be done without.
 ///
@@ -6,6 +7,41 @@ package import Basics
 /// is as fine for the last seconds as what is kept of a minute, and no finer for the first hours than
 /// they need.
 package enum Thinning {
+    /// A cluster with more tasks is huge: few moments of it are kept, and letting go of one costs as
+    /// much as has changed since.
+    package static let hugeCount = 20_000
+    private static let fewest = 4
+    /// Tasks in all moments together, if none were shared: what bounds the memory.
+    private static let tasksKept = 400_000
+
+    /// Lets go of what a past has too much, now that a moment was added.
+    ///
+    /// Of a huge cluster no moment but the first is kept for more than ``hugeCount`` tasks that the
+    /// next one has otherwise.
+    ///
+    /// - Parameters:
+    ///   - past: in order.
+    ///   - limit: how many are kept of a small cluster.
+    ///   - moment: of when one is.
+    ///   - store: what it keeps.
+    package static func thin<Entry>(
+        _ past: inout [Entry],
+        to limit: Int,
+        moment: (Entry) -> Moment,
+        store: (Entry) -> Store
+    ) {
+        guard let tasks = past.last.map({ store($0).taskCount }) else { return }
+        let limit = min(limit, max(fewest, tasksKept / max(1, tasks)))
+        while past.count > limit, let least = leastMissed(of: past.map(moment)) {
+            past.remove(at: least)
+        }
+        guard tasks > hugeCount else { return }
+        for index in past.indices.dropFirst().dropLast().reversed()
+        where store(past[index]).taskCount(apartFrom: store(past[index + 1])) > hugeCount {
+            past.remove(at: index)
+        }
+    }
+
     /// The moment whose neighbours are closest, measured by how long ago it is.
     ///
     /// - Parameter moments: in order. The first and the last are never named: how far back the past

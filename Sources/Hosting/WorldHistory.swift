@@ -14,17 +14,12 @@ struct WorldHistory: Sendable {
     /// Worlds that are far apart share nothing. So many of them are there after the first minute, and
     /// a day later they take no more.
     static let limit = 32
-    private static let fewest = 4
-    /// Tasks in all Worlds together, if none were shared: what bounds the memory.
-    private static let tasksKept = 400_000
     /// Inputs kept at most, beside those since the newest World.
     static let inputsKept = 5_000
     /// The shortest time between two, by the host's clock.
     private static let spacing = Duration.milliseconds(500)
-    /// The same where there are more tasks than ``hugeCount``: of these, few are kept anyway, and
-    /// letting go of one costs as much as has changed since.
+    /// The same of a huge cluster.
     private static let hugeSpacing = Duration.seconds(1)
-    private static let hugeCount = 20_000
 
     private struct Entry {
         let world: World
@@ -54,7 +49,7 @@ struct WorldHistory: Sendable {
 
     /// Whether it is time to keep another World, of so many tasks.
     func isDue(at time: Duration, tasks: Int) -> Bool {
-        let spacing = tasks > Self.hugeCount ? Self.hugeSpacing : Self.spacing
+        let spacing = tasks > Thinning.hugeCount ? Self.hugeSpacing : Self.spacing
         return entries.last.map { time - $0.time >= spacing } ?? true
     }
 
@@ -63,11 +58,7 @@ struct WorldHistory: Sendable {
         guard isDue(at: time, tasks: world.store.taskCount) else { return }
         entries.append(Entry(world: world, sequence: sequence, time: time))
         boundInputs()
-        let fitting = Self.tasksKept / max(1, world.store.taskCount)
-        let limit = min(Self.limit, max(Self.fewest, fitting))
-        while entries.count > limit, let least = Thinning.leastMissed(of: moments) {
-            entries.remove(at: least)
-        }
+        Thinning.thin(&entries, to: Self.limit, moment: \.world.now, store: \.world.store)
     }
 
     /// A cluster that is told something all day long must not keep all of it.

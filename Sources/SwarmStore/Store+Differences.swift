@@ -58,6 +58,11 @@ extension Store {
         all.volumesDiffer = volumeList != older.volumeList
         return all
     }
+
+    /// How many tasks would go with this store while a newer one stays: what it costs to keep it.
+    package func taskCount(apartFrom newer: Store) -> Int {
+        taskTable.count(apartFrom: newer.taskTable)
+    }
 }
 
 extension Node {

@@ -25,6 +25,16 @@ extension Table {
         return found
     }
 
+    /// How many of its objects are kept by this table alone, and not by a newer one.
+    func count(apartFrom newer: Table) -> Int {
+        Self.suspects(chunks, newer.chunks).reduce(0) { sum, index in
+            guard index < chunks.count else { return sum }
+            let own = chunks[index]
+            let other = index < newer.chunks.count ? newer.chunks[index] : []
+            return sum + Self.suspects(own, other).count { $0 < own.count && own[$0] != nil }
+        }
+    }
+
     /// Where two lists may differ: nowhere if they are one buffer, else where the bytes do.
     ///
     /// Equal bytes are equal values; unequal ones may still be, so the caller looks again. A chunk's

@@ -1,5 +1,7 @@
 import Basics
 import ClusterSession
+import SwarmModel
+import SwarmStore
 import Testing
 
 @Suite struct ThinningTests {
@@ -21,6 +23,35 @@ import Testing
             // Half an hour of the last hour would be too much, of the last day it is fine.
             #expect(gap <= max(2_000_000_000, age / 2), "\(earlier) to \(later)")
         }
+    }
+
+    @Test func `of a huge cluster no moment is kept that shares little with the next`() {
+        var random = SeededGenerator(seed: 1)
+        let spec = ServiceSpec(
+            name: "web",
+            task: TaskSpec(container: ContainerSpec(image: "web")),
+            mode: .replicated(replicas: 0)
+        )
+        let service = Service(id: ServiceID(using: &random), spec: spec)
+        var store = Store(cluster: Cluster(id: ClusterID(using: &random)))
+        store.put(service)
+        var past = [(second: 0, store: store)]
+        func keep(at second: Int) -> [Int] {
+            _ = store.takeChanges()
+            past.append((second, store))
+            Thinning.thin(&past, to: 96, moment: { .zero + .seconds($0.second) }, store: \.store)
+            return past.map(\.second)
+        }
+        let ids = (0...Thinning.hugeCount).map { _ in TaskID(using: &random) }
+        for (slot, id) in ids.enumerated() {
+            store.create(SwarmTask(id: id, service: service, slot: slot + 1, now: .zero))
+        }
+        #expect(keep(at: 1) == [0, 1])
+        for id in ids.prefix(100) { store.raiseDesired(of: id, to: .shutdown) }
+        #expect(keep(at: 2) == [0, 1, 2])
+        #expect(past[1].store.taskCount(apartFrom: store) == 100)
+        for id in ids { store.raiseDesired(of: id, to: .remove) }
+        #expect(keep(at: 3) == [0, 3])
     }
 
     @Test func `the beginning and the present stay`() {

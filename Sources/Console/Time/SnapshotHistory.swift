@@ -12,15 +12,10 @@ struct PastMoment: Sendable {
 struct SnapshotHistory: Sendable {
     /// Snapshots kept at most; when there are more, the one that is missed least is let go.
     static let limit = 96
-    private static let fewest = 4
-    /// Tasks in all snapshots together, if none were shared: what bounds the memory.
-    private static let tasksKept = 400_000
     /// The shortest time between two, by the cluster's own clock.
     private static let spacing = Duration.milliseconds(250)
-    /// The same where there are more tasks than ``hugeCount``: of these, few are kept anyway, and
-    /// letting go of one costs as much as has changed since.
+    /// The same of a huge cluster.
     private static let hugeSpacing = Duration.seconds(1)
-    private static let hugeCount = 20_000
 
     private(set) var moments: [PastMoment] = []
 
@@ -42,18 +37,12 @@ struct SnapshotHistory: Sendable {
                     return
                 }
             }
-            let isHuge = snapshot.store.taskCount > Self.hugeCount
+            let isHuge = snapshot.store.taskCount > Thinning.hugeCount
             let spacing = isHuge ? Self.hugeSpacing : Self.spacing
             if last.era == snapshot.era, snapshot.now - last.now < spacing { return }
         }
         moments.append(moment)
-        let fitting = Self.tasksKept / max(1, snapshot.store.taskCount)
-        let limit = min(Self.limit, max(Self.fewest, fitting))
-        while moments.count > limit,
-            let least = Thinning.leastMissed(of: moments.map(\.snapshot.now))
-        {
-            moments.remove(at: least)
-        }
+        Thinning.thin(&moments, to: Self.limit, moment: \.snapshot.now, store: \.snapshot.store)
     }
 
     /// The last snapshot that is not after a moment.
