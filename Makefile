@@ -11,11 +11,14 @@ DATE := $(shell git log -1 --format=%cs 2>/dev/null)
 # Release builds are for any machine: Swift's libraries are linked in, and so are those of C that have an archive
 # here, which the linker finds first. The same commit gives the same program in any folder. One set of flags for all,
 # since others would build everything anew.
+# Types are not looked up by their mangled names: each such look-up goes through all conformances of the program,
+# which is a quarter of its start.
 ARCHIVES := $(CURDIR)/.build/archives
 SWIFT_STATIC := $(wildcard $(dir $(realpath $(shell command -v swift)))../lib/swift_static)
 RELEASE := SKEP_COMMIT=$(COMMIT) SKEP_DATE=$(DATE) swift build -c release -debug-info-format none \
     $(if $(SWIFT_STATIC),--static-swift-stdlib) -Xlinker -L$(ARCHIVES) -Xlinker --as-needed -Xlinker -ltinfo \
-    -Xlinker --no-export-dynamic -Xcc -ffile-prefix-map=$(CURDIR)=.
+    -Xlinker --no-export-dynamic -Xcc -ffile-prefix-map=$(CURDIR)=. \
+    -Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors
 SKEP := .build/release/skep
 # What `make simulate` tells: SEEDS is a count or a range such as 100..199; SEED is one seed.
 SEEDS ?= 200

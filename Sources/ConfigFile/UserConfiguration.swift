@@ -51,7 +51,9 @@ package struct UserConfiguration: Hashable, Sendable {
         return settings
     }
 
-    package var keymap: Keymap { Keymap(overrides: keys, plugins: plugins) }
+    package var keymap: Keymap {
+        keys.isEmpty && plugins.isEmpty ? .standard : Keymap(overrides: keys, plugins: plugins)
+    }
 }
 
 /// One thing that is wrong with a configuration.

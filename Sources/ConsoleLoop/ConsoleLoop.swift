@@ -101,8 +101,8 @@ extension ConsoleLoop {
     ) {
         let grid = view(tabs, size: screen.size, keeping: &drawn)
         screen.show(grid)
-        screen.show(title: tabs.focused?.model.windowTitle ?? "skep")
-        watcher?.showed(grid, theme: tabs.focused?.model.settings.themeName ?? "")
+        screen.show(title: tabs.windowTitle)
+        watcher?.showed(grid, theme: tabs.focusedTheme ?? "")
     }
 }
 

@@ -75,7 +75,7 @@ struct TabSessions {
 
     /// Who looks on at the tab that has the keys.
     var watcher: (any ConsoleWatcher)? {
-        tabs.focused.flatMap { places[$0.id]?.start.watcher }
+        tabs.focusedID.flatMap { places[$0]?.start.watcher }
     }
 
     /// Takes a message in and carries out what comes of it.
@@ -105,7 +105,7 @@ struct TabSessions {
             }
         case .end(let id): end(id)
         case .wear(let theme):
-            guard let id = tabs.focused?.id, let environment = places[id]?.start.environment else {
+            guard let id = tabs.focusedID, let environment = places[id]?.start.environment else {
                 break
             }
             if let error = environment.useTheme(theme) {

@@ -51,6 +51,8 @@ final class PackedSource {
     }
 
     private func sharedType<Value>(_ type: Value.Type) -> (any SharedDecodable.Type)? {
+        // To learn that a type does not conform, the runtime reads all conformances of the program.
+        guard type is AnyClass else { return nil }
         if let known = sharedTypes[ObjectIdentifier(type)] { return known }
         let found = type as? any SharedDecodable.Type
         sharedTypes[ObjectIdentifier(type)] = .some(found)

@@ -46,8 +46,9 @@ extension ConsoleModel {
     package var nextWake: WallTime? {
         var times = coversToasts ? [] : toasts.toasts.map(\.until)
         times += logs.values.compactMap(\.nextRelease)
-        times += visibleTables.flatMap { $0.table.flashes.values.map(\.until) }
-        times += visibleTables.filter { $0.table.isStale }.map { $0.table.nextBuild }
+        times += ofVisibleTables { table in
+            table.flashes.values.map(\.until) + (table.isStale ? [table.nextBuild] : [])
+        }.joined()
         if logs.values.contains(where: \.isScanning) { times.append(now) }
         if let tick = nextTick { times.append(tick) }
         if let change = nextDeckLogChange { times.append(change) }
@@ -67,20 +68,15 @@ extension ConsoleModel {
 
     private var expiresFlashes: Bool {
         let now = now
-        return visibleTables.contains { $0.table.flashes.values.contains { $0.until <= now } }
+        return ofVisibleTables { $0.flashes.values.contains { $0.until <= now } }.contains(true)
     }
 
-    var visibleTables: [(table: TablePage, height: Int)] {
-        let layout = layout
+    /// Something of each table in sight.
+    func ofVisibleTables<Value>(_ read: (TablePage) -> Value) -> [Value] {
         switch pages.top.body {
-        case .table(let table): return [(table, layout.tableHeight)]
-        case .deck(let deck):
-            let deckLayout = DeckLayout(deck, in: layout.content)
-            return [
-                (deck.services, deckLayout.height(of: .services)),
-                (deck.nodes, deckLayout.height(of: .nodes)),
-            ]
-        default: return []
+        case .table(let table): [read(table)]
+        case .deck(let deck): [read(deck.services), read(deck.nodes)]
+        case .rollout, .logs, .text: []
         }
     }
 

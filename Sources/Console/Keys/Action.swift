@@ -1,7 +1,9 @@
 import Cells
 
 /// Something a key does: one entry of the list that keys, hints, help and docs come from.
-struct Action: Sendable {
+///
+/// A class, since each frame lists and sorts the actions of its screen.
+final class Action: Sendable {
     /// What an action may do to the cluster.
     enum Risk: String, Hashable, Sendable, CaseIterable {
         /// Only looks.
@@ -18,7 +20,7 @@ struct Action: Sendable {
     /// A short title for the hint bar; `nil` keeps it out of there.
     let hint: LocalizedText?
     /// The keys it has, unless the user gives it others.
-    var keys: [Key]
+    let keys: [Key]
     let contexts: [KeyGroup]
     let risk: Risk
     /// The docker command that does or shows the same; empty for moving about.
@@ -55,6 +57,23 @@ struct Action: Sendable {
         self.isForOne = isForOne
         self.refusal = refusal
         self.perform = perform
+    }
+
+    /// The same with the keys that the user has given it.
+    func rebound(to keys: [Key]) -> Action {
+        Action(
+            id,
+            title,
+            hint: hint,
+            keys: keys,
+            in: contexts,
+            risk: risk,
+            docker: docker,
+            isAboutSelection: isAboutSelection,
+            isForOne: isForOne,
+            refusal: refusal,
+            perform: perform
+        )
     }
 }
 

@@ -7,8 +7,11 @@ package struct Keymap: Sendable {
     package let plugins: [Plugin]
     /// All actions, with the keys that they have now.
     let all: [Action]
-    private let bindings: [ScreenKind: [Key: Int]]
-    private let byContext: [KeyGroup: [Int]]
+    /// Of several that a screen has, the last one gets the key.
+    private let byKey: [Key: [Action]]
+    private let byID: [String: Action]
+    /// The most special ones first.
+    private let bySurface: [ScreenKind: [Action]]
 
     /// The keys as they come.
     package static let standard = Keymap()
@@ -16,33 +19,35 @@ package struct Keymap: Sendable {
     package init(overrides: [String: [Key]] = [:], plugins: [Plugin] = []) {
         self.overrides = overrides
         self.plugins = plugins
-        all =
-            ActionRegistry.all.map { action in
-                var action = action
-                action.keys = overrides[action.id] ?? action.keys
-                return action
-            } + plugins.map(\.action)
-        var bindings: [ScreenKind: [Key: Int]] = [:]
+        let all =
+            ActionRegistry.all.map { action in overrides[action.id].map(action.rebound) ?? action }
+            + plugins.map(\.action)
+        var byKey: [Key: [Action]] = [:]
         var byContext: [KeyGroup: [Int]] = [:]
         for (index, action) in all.enumerated() {
+            for key in action.keys { byKey[key, default: []].append(action) }
             for context in action.contexts { byContext[context, default: []].append(index) }
         }
+        var bySurface: [ScreenKind: [Action]] = [:]
         for surface in ScreenKind.allCases {
-            let contexts = Set(surface.contexts)
-            for (index, action) in all.enumerated() where action.works(in: contexts) {
-                for key in action.keys { bindings[surface, default: [:]][key] = index }
+            var isListed = [Bool](repeating: false, count: all.count)
+            var actions: [Action] = []
+            for context in surface.contexts.reversed() {
+                for index in byContext[context] ?? [] where !isListed[index] {
+                    isListed[index] = true
+                    actions.append(all[index])
+                }
             }
+            bySurface[surface] = actions
         }
-        self.bindings = bindings
-        self.byContext = byContext
+        self.all = all
+        self.byKey = byKey
+        self.bySurface = bySurface
+        byID = Dictionary(all.map { ($0.id, $0) }) { first, _ in first }
     }
 
     /// Actions of a surface; the most special ones first.
-    func actions(on surface: ScreenKind) -> [Action] {
-        var seen: Set<Int> = []
-        return surface.contexts.reversed().flatMap { byContext[$0] ?? [] }
-            .filter { seen.insert($0).inserted }.map { all[$0] }
-    }
+    func actions(on surface: ScreenKind) -> [Action] { bySurface[surface] ?? [] }
 
     /// Actions of a surface as a bar of that width hints at them; the help lists all.
     ///
@@ -78,12 +83,13 @@ package struct Keymap: Sendable {
     static let standing = ["command", "help"]
 
     func action(for key: Key, on surface: ScreenKind) -> Action? {
-        bindings[surface]?[key].map { all[$0] }
+        let places = surface.contexts
+        return byKey[key]?.last { $0.contexts.contains(where: places.contains) }
     }
 
     /// The keys of an action as hints write them.
     func words(for id: String) -> String {
-        all.first { $0.id == id }?.keys.first?.description ?? ""
+        byID[id]?.keys.first?.description ?? ""
     }
 
     /// The ids that keys can be put to.

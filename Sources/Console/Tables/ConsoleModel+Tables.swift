@@ -98,7 +98,9 @@ extension ConsoleModel {
     ///
     /// Huge tables are listed once a second only.
     mutating func refreshLists() {
-        guard let cluster = shownCluster else { return }
+        guard ofVisibleTables({ $0.isStale }).contains(true), let cluster = shownCluster else {
+            return
+        }
         let reader = RowReader(
             cluster: cluster,
             rollouts: shownRollouts,

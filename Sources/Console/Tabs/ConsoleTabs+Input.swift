@@ -17,7 +17,7 @@ extension ConsoleTabs {
     }
 
     private mutating func tellFocused(_ message: ConsoleMessage) -> [TabEffect] {
-        guard let id = focused?.id else { return [.quit] }
+        guard let id = focusedID else { return [.quit] }
         return send(id, message)
     }
 
@@ -104,7 +104,7 @@ extension ConsoleTabs {
             return []
         }
         guard index != shown else { return [] }
-        before = focused?.id
+        before = focusedID
         shown = index
         asksToClose = nil
         return fit()

@@ -92,7 +92,7 @@ package struct ConsoleTabs: Sendable {
             if before == asker { before = nil }
             return (id, [.end(asker)] + fit() + dress())
         }
-        if let focused { before = focused.id }
+        if let focusedID { before = focusedID }
         tabs.append(tab)
         shown = tabs.count - 1
         return (id, fit() + dress())
@@ -102,10 +102,20 @@ package struct ConsoleTabs: Sendable {
     package mutating func showFirst() -> [TabEffect] { show(0) + dress() }
 
     /// The tab that takes the keys.
-    package var focused: ConsoleTab? { tabs.indices.contains(shown) ? tabs[shown] : nil }
+    package var focused: ConsoleTab? { ofFocused { $0 } }
+
+    /// Something of that tab, which is too large to be copied for it on every key.
+    private func ofFocused<Value>(_ read: (ConsoleTab) -> Value) -> Value? {
+        tabs.indices.contains(shown) ? read(tabs[shown]) : nil
+    }
+
+    package var focusedID: TabID? { ofFocused { $0.id } }
+    package var focusedTheme: String? { ofFocused { $0.model.settings.themeName } }
+    /// What the terminal's window is called.
+    package var windowTitle: SafeText { ofFocused { $0.model.windowTitle } ?? "skep" }
 
     /// The earliest time at which some tab's picture changes by itself.
-    package var nextWake: WallTime? { tabs.compactMap(\.model.nextWake).min() }
+    package var nextWake: WallTime? { tabs.indices.compactMap { tabs[$0].model.nextWake }.min() }
 
     /// Whether what a tab takes in can be seen in its own picture.
     package func isSeen(_ id: TabID?) -> Bool {
@@ -127,29 +137,29 @@ package struct ConsoleTabs: Sendable {
     }
 
     /// What belongs to no tab is said in the language of the one in focus.
-    var language: Language { focused?.model.settings.language ?? .english }
+    var language: Language { ofFocused { $0.model.settings.language } ?? .english }
 
     private mutating func handle(_ message: ConsoleMessage, of id: TabID?) -> [TabEffect] {
         switch message {
-        case .time: return tabs.map(\.id).flatMap { send($0, message) }
+        case .time: return tabs.indices.map { tabs[$0].id }.flatMap { send($0, message) }
         case .input(let event): return handle(event) + dress()
         default:
             guard let id else { return [] }
-            if case .themeWanted(let name) = message, id != focused?.id {
+            if case .themeWanted(let name) = message, id != focusedID {
                 // It is put on when its tab is shown.
                 if let index = tabs.firstIndex(where: { $0.id == id }) {
                     tabs[index].model.settings.themeName = name
                 }
                 return []
             }
-            if case .themeChanged(let name, nil) = message, id == focused?.id { worn = name }
+            if case .themeChanged(let name, nil) = message, id == focusedID { worn = name }
             return send(id, message) + dress()
         }
     }
 
     /// Tells one tab, and passes on what it wants.
     mutating func send(_ id: TabID, _ message: ConsoleMessage) -> [TabEffect] {
-        guard let index = tabs.firstIndex(where: { $0.id == id }) else { return [] }
+        guard let index = tabs.indices.first(where: { tabs[$0].id == id }) else { return [] }
         let toasts = tabs[index].model.toasts.toasts
         let effects = tabs[index].model.update(message)
         if !isSeen(id) { passOn(from: index, since: toasts) }
@@ -190,7 +200,7 @@ package struct ConsoleTabs: Sendable {
 
     /// Puts the theme of the tab in focus in place, if another one is.
     mutating func dress() -> [TabEffect] {
-        guard let theme = focused?.model.settings.themeName, theme != worn else { return [] }
+        guard let theme = focusedTheme, theme != worn else { return [] }
         worn = theme
         return [.wear(theme: theme)]
     }

@@ -119,7 +119,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         switch (part, state) {
         case (.head(let head), .idle): begin(head, context)
         case (.body(let buffer), .reading(let head)):
-            guard body.count + buffer.readableBytes <= Self.bodyMaximum(of: head) else {
+            guard Self.fits(body.count + buffer.readableBytes, head) else {
                 return refuse(.tooLarge, context)
             }
             body.append(contentsOf: buffer.readableBytesView)
@@ -133,7 +133,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
 
     private func begin(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
         let length = head.headers.first(name: "Content-Length").flatMap { Int($0) } ?? 0
-        if length > Self.bodyMaximum(of: head) { return refuse(.tooLarge, context) }
+        if !Self.fits(length, head) { return refuse(.tooLarge, context) }
         let expected = head.headers.first(name: "Expect")?.lowercased()
         if let expected, expected != "100-continue" { return refuse(.expectsTooMuch, context) }
         state = .reading(head)
@@ -144,12 +144,11 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         }
     }
 
-    /// How many bytes a request may have.
-    private static func bodyMaximum(of head: HTTPRequestHead) -> Int {
-        guard let target = try? APITarget(head.uri),
-            Route(method: head.method.rawValue, parts: target.parts)?.takesFiles == true
-        else { return bodyMaximum }
-        return filesMaximum
+    /// Whether a request may have so many bytes.
+    private static func fits(_ length: Int, _ head: HTTPRequestHead) -> Bool {
+        if length <= bodyMaximum { return true }
+        guard length <= filesMaximum, let target = try? APITarget(head.uri) else { return false }
+        return Route(method: head.method.rawValue, parts: target.parts)?.takesFiles == true
     }
 
     private func answer(
