@@ -267,7 +267,12 @@ extension NodeEngines {
                 ways.insert(ways.remove(at: index), at: 0)
             }
             let search = WaySearch(node: node, patience: limits.patience, leftovers: leftovers)
-            return await search.first(of: ways)
+            let found = await search.first(of: ways)
+            guard await session.snapshot().source.isEmbedded else { return found }
+            // The socket to simulated machines is nothing that a user has named, or could mend.
+            return found.mapError { failure in
+                UnreachedNode(failure.ways.map { FailedWay(address: "", reason: $0.reason) })
+            }
         } catch {
             return .failure(UnreachedNode([FailedWay(address: "", reason: "\(error)")]))
         }

@@ -68,6 +68,8 @@ extension StackPlan.Item {
         case .change(let fields, let effect):
             let list = fields.map(\.text).joined(separator: "; ")
             switch effect {
+            case .none where fields.contains(where: \.isScalingDown):
+                return line("%@ %@: %@ (spare tasks stop)", list)
             case .none where kind == .service: return line("%@ %@: %@ (its tasks run on)", list)
             case .none: return line("%@ %@: %@", list)
             case .misplaced: return line("%@ %@: %@ (tasks in wrong places move)", list)
@@ -87,4 +89,13 @@ extension StackPlan.Item {
 
     /// The line in English.
     package var text: String { line.text }
+}
+
+extension SpecDifference {
+    fileprivate var isScalingDown: Bool {
+        guard field == "replicas", let old = UInt64(old), let new = UInt64(new) else {
+            return false
+        }
+        return new < old
+    }
 }

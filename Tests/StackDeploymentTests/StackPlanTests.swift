@@ -65,6 +65,7 @@ import Testing
 
     @Test(arguments: [
         ("replicas: 3", "replicas: 6", "service s_api: replicas: 3 → 6 (its tasks run on)"),
+        ("replicas: 3", "replicas: 2", "service s_api: replicas: 3 → 2 (spare tasks stop)"),
         (
             "api:1", "api:2",
             "service s_api: image: api:1 → api:2 (all its tasks are replaced)"

@@ -29,7 +29,10 @@ struct DeckLayout: Hashable, Sendable {
             height ?? min(max(6, wish), content.rows * 2 / 5)
         )
         // The map needs a row a service, a heading and a legend; the log gets what is left.
-        let mapRows = max(rest.rows / 3, min(services + 4, rest.rows * 2 / 3))
+        let mapWish = max(rest.rows / 3, min(services + 4, rest.rows * 2 / 3))
+        // Without a frame a pane has no title.
+        let least = PaneLayout.fewestFramedRows
+        let mapRows = max(least, min(mapWish, rest.rows - least))
         let (middle, lower) = rest.splitTop(mapRows)
         let left = content.columns * split.left / 100
         let (services, nodes) = upper.splitLeft(left)

@@ -275,16 +275,6 @@ extension Painter {
     }
 }
 
-extension SafeText {
-    /// The end of the text, which is what tells `node11` from `node12`.
-    fileprivate func truncatedFront(toWidth width: Int) -> SafeText {
-        guard self.width > width, width > 0 else { return self }
-        var rest = self
-        while rest.width > width - 1, !rest.isEmpty { rest = rest.dropFirst(1) }
-        return "…" + rest
-    }
-}
-
 extension ClusterState {
     /// How long a failed task is still seen in its node's place.
     static let failureStays = Duration.seconds(10)

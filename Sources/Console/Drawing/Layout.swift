@@ -50,9 +50,11 @@ struct PaneLayout: Hashable, Sendable {
     /// What is inside of the frame.
     let inner: Rect
 
+    static let fewestFramedRows = 5
+
     init(_ rect: Rect) {
         frame = rect
-        isFramed = rect.rows >= 5 && rect.columns >= 16
+        isFramed = rect.rows >= Self.fewestFramedRows && rect.columns >= 16
         inner = isFramed ? rect.inset(1) : rect
     }
 

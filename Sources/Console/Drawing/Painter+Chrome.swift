@@ -157,9 +157,16 @@ extension Painter {
         // The tallies alone are looked through: there may be thousands of services.
         for id in cluster.serviceOrder {
             let tally = cluster.store.tally(of: id)
-            guard tally.running < tally.wanted else { continue }
-            let name = cluster.store.service(id)?.name ?? ""
-            return [Span("\(name) ", .warn), Span("\(tally.running)/\(tally.wanted)", .warn)]
+            guard tally.running < tally.wanted, let service = cluster.store.service(id) else {
+                continue
+            }
+            // An update that starts first wants more tasks than replicas, and lacks none of these.
+            let wanted = min(
+                tally.wanted,
+                service.spec.mode.replicas.map(Int.init(clamping:)) ?? .max
+            )
+            guard tally.running < wanted else { continue }
+            return [Span("\(service.name) ", .warn), Span("\(tally.running)/\(wanted)", .warn)]
         }
         return Line()
     }

@@ -211,7 +211,9 @@ extension Painter {
         let flash = table.flashes[entry.reference].flatMap { $0.until > model.now ? $0 : nil }
         for (column, place) in layout.places {
             let cell = cells[place.index]
-            let text = cell.text.padded(toWidth: place.width, alignment: column.alignment)
+            let fitting =
+                column.id == .image ? cell.text.truncatedFront(toWidth: place.width) : cell.text
+            let text = fitting.padded(toWidth: place.width, alignment: column.alignment)
             let isNew = flash?.columns.contains(column.id) == true
             grid.write(
                 text,

@@ -112,6 +112,8 @@ extension KoreanTexts {
             %@ %@: 파일에 더 이상 없지만 남음
         %@ %@: %@ (its tasks run on)
             %@ %@: %@ (태스크는 계속 실행)
+        %@ %@: %@ (spare tasks stop)
+            %@ %@: %@ (남는 태스크는 중지)
         %@ %@: %@ (tasks in wrong places move)
             %@ %@: %@ (배치가 맞지 않는 태스크는 이동)
         %@ %@: %@ (all its tasks are replaced, for: %@)

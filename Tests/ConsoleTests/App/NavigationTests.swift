@@ -120,6 +120,21 @@ struct NavigationTests {
         #expect(driver.model.cluster == nil)
     }
 
+    @Test func `an image that has no room keeps its tag`() throws {
+        var live = try LiveCluster()
+        try live.create("web", image: "team/" + String(repeating: "long-", count: 30) + "name:7.1")
+        live.command("services")
+        #expect(live.words.contains("long-name:7.1") && !live.words.contains("team/"))
+    }
+
+    @Test(arguments: 22...28)
+    func `every pane of a wide and low deck has its title`(rows: Int) {
+        let driver = ConsoleDriver(demo.builder, size: Size(columns: 100, rows: rows))
+        for title in ["services", "nodes", "replica map", "events", "logs"] {
+            #expect(driver.text.contains("┌─ \(title)"))
+        }
+    }
+
     @Test func `the header and the crumbs can be switched off`() {
         var driver = ConsoleDriver(demo.builder)
         driver.type("^e^g")

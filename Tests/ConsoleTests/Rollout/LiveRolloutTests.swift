@@ -57,6 +57,16 @@ struct LiveRolloutTests {
         return live
     }
 
+    @Test func `the header misses no replica while a task waits beside the one that it replaces`()
+        throws
+    {
+        var live = try standing()
+        #expect(live.words.contains("tasks 5/6 running") && !live.words.contains("one 5/6"))
+        try live.update("one") { $0.mode = .replicated(replicas: 7) }
+        live.run(.seconds(20))
+        #expect(live.words.contains("one 5/7"))
+    }
+
     @Test func `an update that no node lets go on stands, and says why and what helps`() throws {
         var live = try standing()
         #expect(live.words.contains("update STANDS"))
