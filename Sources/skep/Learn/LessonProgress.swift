@@ -14,8 +14,9 @@ enum LessonProgress {
         (try? StateFolder.standard()).map { $0.path + "/lessons-reached" }
     }
 
-    /// What a lesson's line begins with: its name, and more where a trainer has written it, since
-    /// two courses may both have a lesson `configs`. The title stays when a folder moves.
+    /// What a lesson's line begins with: its name, and its title where a trainer has written it.
+    ///
+    /// Two courses may both have a lesson `configs`; the title stays when a folder moves.
     private static func key(of lesson: Lesson) -> String {
         let isOwn = LessonLibrary.own.lessons.contains {
             $0.name == lesson.name && $0.title == lesson.title
