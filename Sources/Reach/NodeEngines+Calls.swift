@@ -93,7 +93,7 @@ extension NodeEngines {
                 )
             )
         } catch {
-            return .failure(error)
+            return .failure(await told(error))
         }
     }
 

@@ -267,15 +267,19 @@ extension NodeEngines {
                 ways.insert(ways.remove(at: index), at: 0)
             }
             let search = WaySearch(node: node, patience: limits.patience, leftovers: leftovers)
-            let found = await search.first(of: ways)
-            guard await session.snapshot().source.isEmbedded else { return found }
-            // The socket to simulated machines is nothing that a user has named, or could mend.
-            return found.mapError { failure in
-                UnreachedNode(failure.ways.map { FailedWay(address: "", reason: $0.reason) })
+            switch await search.first(of: ways) {
+            case .success(let link): return .success(link)
+            case .failure(let failure): return .failure(await told(failure))
             }
         } catch {
             return .failure(UnreachedNode([FailedWay(address: "", reason: "\(error)")]))
         }
+    }
+
+    /// Without the socket to simulated machines, which no user has named, or could mend.
+    func told(_ failure: UnreachedNode) async -> UnreachedNode {
+        guard await session.snapshot().source.isEmbedded else { return failure }
+        return UnreachedNode(failure.ways.map { FailedWay(address: "", reason: $0.reason) })
     }
 
     private func ways(to node: Node) async throws(AttachFailure) -> [EngineTarget] {

@@ -34,6 +34,19 @@ import Testing
         }
     }
 
+    @Test(arguments: [false, true])
+    func `a simulated node that is off is told without a socket`(wasReached: Bool) async throws {
+        try await withCluster { session, engines in
+            let node = try #require(await session.snapshot().store.nodes.last)
+            if wasReached { _ = try await engines.engine(of: node.id) }
+            _ = try await session.perform(.fault(.powerOff(node.id)))
+            let result = await engines.test(node.id)
+            let failure = #expect(throws: UnreachedNode.self) { try result.get() }
+            let name = node.description.hostname
+            #expect(failure?.description == "the machine \(name) is switched off (simulated)")
+        }
+    }
+
     private func withCluster(
         _ body: (HostSession, NodeEngines) async throws -> Void
     ) async throws {
