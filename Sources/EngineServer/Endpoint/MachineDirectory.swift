@@ -64,12 +64,19 @@ package actor MachineDirectory {
         }
         let asked = machine == nil ? nil : node
         let isManager = member != nil && !isLocked
+        let refusal = isManager ? await machines?.readingRefusal(by: asked) : nil
+        // A leader was elected since the snapshot, by which the reader would be told that there is none.
+        if refusal == nil, snapshot.managers.leader == nil,
+            await session.snapshot().managers.leader != nil
+        {
+            return try await view(of: machine)
+        }
         return EngineView(
             snapshot,
             machine: name,
             node: node,
             isLocked: isLocked,
-            readingRefusal: isManager ? await machines?.readingRefusal(by: asked) : nil,
+            readingRefusal: refusal,
             lists: lists,
             tls: rootCertificate(snapshot)?.tls
         )
