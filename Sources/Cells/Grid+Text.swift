@@ -82,8 +82,8 @@ extension Grid {
         splitGlyph(row: stroke.row, column: visible.lowerBound)
         splitGlyph(row: stroke.row, column: visible.upperBound)
         let first = visible.lowerBound - stroke.column
-        let start = stroke.row * columns + visible.lowerBound
-        cells.withUnsafeMutableBufferPointer { cells in
+        let start = visible.lowerBound
+        lines[stroke.row].withUnsafeMutableBufferPointer { cells in
             var cell = stroke.style
             for offset in 0..<visible.count {
                 cell.glyph = Glyph(ascii: bytes[first + offset])
@@ -99,13 +99,12 @@ extension Grid {
         guard !visible.isEmpty else { return }
         splitGlyph(row: stroke.row, column: visible.lowerBound)
         splitGlyph(row: stroke.row, column: visible.upperBound)
-        let start = stroke.row * columns + visible.lowerBound
-        cells[start] = stroke.style
-        guard visible.count == width else { return }
-        cells[start].glyph = glyph
-        if width == 2 {
-            cells[start + 1] = stroke.style
-            cells[start + 1].glyph = .continuation
+        var cell = stroke.style
+        if visible.count == width { cell.glyph = glyph }
+        lines[stroke.row][visible.lowerBound] = cell
+        if visible.count == 2 {
+            cell.glyph = .continuation
+            lines[stroke.row][visible.lowerBound + 1] = cell
         }
     }
 }

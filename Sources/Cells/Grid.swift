@@ -4,14 +4,15 @@
 /// A wide glyph owns the cell behind it; whoever overwrites one half blanks the other.
 package struct Grid: Equatable, Sendable {
     package let size: Size
-    /// Row after row.
-    var cells: [Cell]
+    /// A frame shares with the last one the rows that were not written to, which spares copying and
+    /// comparing them.
+    var lines: [[Cell]]
     /// Where the text cursor stands; `nil` hides it.
     package var cursor: Position?
 
     package init(size: Size) {
         self.size = size
-        cells = Array(repeating: .blank, count: size.columns * size.rows)
+        lines = Array(repeating: Array(repeating: .blank, count: size.columns), count: size.rows)
     }
 
     package init(columns: Int, rows: Int) {
@@ -25,18 +26,18 @@ package struct Grid: Equatable, Sendable {
 
     /// The cell there; a blank one outside of the grid.
     package subscript(row: Int, column: Int) -> Cell {
-        bounds.contains(row: row, column: column) ? cells[row * columns + column] : .blank
+        bounds.contains(row: row, column: column) ? lines[row][column] : .blank
     }
 
     /// The cells of a row, left to right; empty outside of the grid.
     package func row(_ row: Int) -> ArraySlice<Cell> {
         guard (0..<rows).contains(row) else { return [] }
-        return cells[row * columns..<(row + 1) * columns]
+        return lines[row][...]
     }
 
-    /// Whether a row looks the same in both grids, which must have the same width.
+    /// Whether a row looks the same in both grids, which must have the same size.
     package func rowEquals(_ row: Int, in other: Grid) -> Bool {
-        self.row(row) == other.row(row)
+        lines[row] == other.lines[row]
     }
 }
 
@@ -49,8 +50,9 @@ extension Grid {
         for row in part.rowRange {
             splitGlyph(row: row, column: part.column)
             splitGlyph(row: row, column: part.endColumn)
-            let start = row * columns
-            for column in part.columnRange { cells[start + column] = cell }
+            lines[row].withUnsafeMutableBufferPointer { cells in
+                for column in part.columnRange { cells[column] = cell }
+            }
         }
     }
 
@@ -65,15 +67,10 @@ extension Grid {
         let part = rect.intersection(bounds)
         for row in part.rowRange {
             for column in part.columnRange {
-                let index = row * columns + column
-                if let slot {
-                    cells[index] = Cell(
-                        cells[index].glyph,
-                        slot: slot,
-                        attributes: cells[index].attributes
-                    )
-                }
-                cells[index].attributes.formUnion(attributes)
+                var cell = lines[row][column]
+                if let slot { cell = Cell(cell.glyph, slot: slot, attributes: cell.attributes) }
+                cell.attributes.formUnion(attributes)
+                lines[row][column] = cell
             }
         }
     }
@@ -82,27 +79,31 @@ extension Grid {
     package func part(_ rect: Rect) -> Grid {
         let part = rect.intersection(bounds)
         var copy = Grid(size: part.size)
-        for row in 0..<part.rows {
-            let start = (part.row + row) * columns + part.column
-            copy.cells.replaceSubrange(
-                row * part.columns..<(row + 1) * part.columns,
-                with: cells[start..<start + part.columns]
-            )
+        for row in 0..<part.rows where part.columns > 0 {
+            let line = lines[part.row + row]
+            copy.lines[row] = part.columns == columns ? line : Array(line[part.columnRange])
         }
         return copy
     }
 
     /// Copies another grid into this one, its top left corner at `row`, `column`.
-    package mutating func draw(_ other: Grid, row: Int, column: Int) {
+    ///
+    /// Only cells inside `clip` change; without one, the whole grid may.
+    package mutating func draw(_ other: Grid, row: Int, column: Int, in clip: Rect? = nil) {
         let place = Rect(row: row, column: column, rows: other.rows, columns: other.columns)
-        let part = place.intersection(bounds)
-        for target in part.rowRange {
+        let part = place.intersection(clip ?? bounds).intersection(bounds)
+        for target in part.rowRange where part.columns > 0 {
+            if part.columns == columns, other.columns == columns {
+                lines[target] = other.lines[target - row]
+                blankHalves(row: target, columns: part.columnRange)
+                continue
+            }
             splitGlyph(row: target, column: part.column)
             splitGlyph(row: target, column: part.endColumn)
-            let start = (target - row) * other.columns + part.column - column
-            cells.replaceSubrange(
-                target * columns + part.column..<target * columns + part.endColumn,
-                with: other.cells[start..<start + part.columns]
+            let start = part.column - column
+            lines[target].replaceSubrange(
+                part.columnRange,
+                with: other.lines[target - row][start..<start + part.columns]
             )
             blankHalves(row: target, columns: part.columnRange)
         }
@@ -111,21 +112,19 @@ extension Grid {
     /// Blanks the wide glyph that a border before `column` would cut in two.
     mutating func splitGlyph(row: Int, column: Int) {
         guard column > 0, column < columns else { return }
-        let index = row * columns + column
-        guard cells[index].isContinuation else { return }
-        cells[index].glyph = .space
-        cells[index - 1].glyph = .space
+        guard lines[row][column].isContinuation else { return }
+        lines[row][column].glyph = .space
+        lines[row][column - 1].glyph = .space
     }
 
     /// Blanks halves of wide glyphs whose other half was left outside of a copied part.
     private mutating func blankHalves(row: Int, columns part: Range<Int>) {
         guard let first = part.first, let last = part.last else { return }
-        let start = row * columns
-        if cells[start + first].isContinuation { cells[start + first].glyph = .space }
-        if last + 1 == columns || !cells[start + last + 1].isContinuation,
-            let character = cells[start + last].character, DisplayWidth.of(character) == 2
+        if lines[row][first].isContinuation { lines[row][first].glyph = .space }
+        if last + 1 == columns || !lines[row][last + 1].isContinuation,
+            let character = lines[row][last].character, DisplayWidth.of(character) == 2
         {
-            cells[start + last].glyph = .space
+            lines[row][last].glyph = .space
         }
     }
 }

@@ -29,34 +29,32 @@ package struct GridDiff: Equatable, Sendable {
                 ? [] : (0..<new.rows).map { Run(row: $0, columns: 0..<new.columns) }
             return
         }
-        runs = old.cells.withUnsafeBufferPointer { before in
-            new.cells.withUnsafeBufferPointer { after in
-                Self.runs(from: before, to: after, columns: new.columns)
-            }
+        var runs: [Run] = []
+        for row in 0..<new.rows where !new.rowEquals(row, in: old) {
+            Self.addRuns(from: old.lines[row], to: new.lines[row], row: row, to: &runs)
         }
+        self.runs = runs
     }
 
-    private static func runs(
-        from before: UnsafeBufferPointer<Cell>,
-        to after: UnsafeBufferPointer<Cell>,
-        columns: Int
-    ) -> [Run] {
-        var runs: [Run] = []
+    private static func addRuns(
+        from before: [Cell],
+        to after: [Cell],
+        row: Int,
+        to runs: inout [Run]
+    ) {
         var index = 0
         while index < after.count {
             guard before[index] != after[index] else {
                 index += 1
                 continue
             }
-            let row = index / columns
             var start = index
-            while start > row * columns, after[start].isContinuation { start -= 1 }
-            let rowEnd = (row + 1) * columns
-            while index < rowEnd, before[index] != after[index] || after[index].isContinuation {
+            while start > 0, after[start].isContinuation { start -= 1 }
+            while index < after.count, before[index] != after[index] || after[index].isContinuation
+            {
                 index += 1
             }
-            runs.append(Run(row: row, columns: start - row * columns..<index - row * columns))
+            runs.append(Run(row: row, columns: start..<index))
         }
-        return runs
     }
 }

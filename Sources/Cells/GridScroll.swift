@@ -97,18 +97,12 @@ extension Grid {
 
     /// Moves rows as a terminal does; what stands in the rows that become free is not known.
     package mutating func scroll(_ scroll: GridScroll) {
-        let before = cells
+        let before = lines
         for row in scroll.rows {
             let source = row + scroll.count
-            let target = row * columns..<(row + 1) * columns
-            if scroll.rows.contains(source) {
-                cells.replaceSubrange(
-                    target,
-                    with: before[source * columns..<(source + 1) * columns]
-                )
-            } else {
-                for index in target { cells[index] = Self.unknown }
-            }
+            lines[row] =
+                scroll.rows.contains(source)
+                ? before[source] : Array(repeating: Self.unknown, count: columns)
         }
     }
 }

@@ -19,6 +19,8 @@ package protocol Screen: Sendable {
     var size: Size { get }
     /// Everything the user does, in order; ends after ``close()``. For one reader.
     var events: AsyncStream<InputEvent> { get }
+    /// Has each key offered to `shortcut` on the thread that reads it, where the screen has one.
+    func offerKeys(to shortcut: @escaping KeyShortcut)
     /// Shows a frame soon. Only the newest counts; older ones that were not shown are dropped.
     func show(_ grid: Grid)
     /// Asks the terminal to put a text on its clipboard (OSC 52); not every terminal does.
@@ -31,4 +33,13 @@ package protocol Screen: Sendable {
     func suspend()
     /// Restores the terminal and ends the events. Later calls do nothing.
     func close()
+}
+
+/// Deals with a key at once, and says whether it did; if not, the key comes as an event.
+///
+/// `sent` is how many events there were so far: a key must not overtake one of them.
+package typealias KeyShortcut = @Sendable (Key, _ sent: Int) -> Bool
+
+extension Screen {
+    package func offerKeys(to shortcut: @escaping KeyShortcut) {}
 }

@@ -14,6 +14,13 @@ package protocol MachineSession: Sendable {
     /// - Returns: the refusal, or what a call that hangs ends with.
     func readingRefusal(by node: NodeID?) async -> EngineError?
 
+    /// Reads the cluster and how its machines stand, both at one and the same moment.
+    ///
+    /// The cluster waits meanwhile, so `read` is to be brief.
+    func readWithMachines<Value: Sendable>(
+        _ read: @Sendable (ClusterSnapshot, MachineStandings) -> Value
+    ) async -> Value
+
     /// A node's machine as it is now; `nil` for a node that is gone.
     func machine(of node: NodeID) async -> MachineInfo?
 
@@ -29,6 +36,21 @@ package protocol MachineSession: Sendable {
     ///
     /// - Throws: that it cannot be written.
     func beginAnew() async throws(EngineError)
+}
+
+/// What a ``MachineSession`` would answer at one moment.
+package struct MachineStandings {
+    package let standing: (NodeID) -> MachineStanding
+    package let readingRefusal: (NodeID?) -> EngineError?
+
+    /// Without arguments: all are on, and all answer.
+    package init(
+        standing: @escaping (NodeID) -> MachineStanding = { _ in .on },
+        readingRefusal: @escaping (NodeID?) -> EngineError? = { _ in nil }
+    ) {
+        self.standing = standing
+        self.readingRefusal = readingRefusal
+    }
 }
 
 /// Whether a machine runs, and is in the swarm.

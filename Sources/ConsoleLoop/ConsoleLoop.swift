@@ -8,7 +8,8 @@ import SwarmModel
 /// Runs the console: events in, frames out, and what it wants done carried out.
 ///
 /// The only owner of ``ConsoleTabs``. It sleeps until something is posted or the tabs' own
-/// next wake; what takes time runs beside it and posts what came of it.
+/// next wake, and lends them to ``RestingConsole`` meanwhile; what takes time runs beside it and posts
+/// what came of it.
 package struct ConsoleLoop: Sendable {
     /// Tells the console something.
     package typealias Post = @Sendable (ConsoleMessage) -> Void
@@ -66,13 +67,32 @@ package struct ConsoleLoop: Sendable {
         guard sessions.showFirst(in: &group) else { return }
         var drawn = DrawingMemory()
         show(sessions.tabs, starts.first?.watcher, &drawn)
-        while let items = await sessions.inbox.take(&bell) {
-            guard sessions.handle(.time(.current), of: nil, in: &group) else { return }
+        let resting = RestingConsole(screen: screen, inbox: sessions.inbox)
+        screen.offerKeys { resting.press($0, after: $1, at: .current) }
+        var handled = 0
+        while true {
+            let wake = sessions.tabs.nextWake
+            alarm.set(pace.earliest(wake), in: &group)
+            let terms = RestingConsole.Terms(
+                handled: handled,
+                wake: wake,
+                keyWatcher: sessions.watcher,
+                frameWatcher: starts.first?.watcher
+            )
+            resting.takeOver(&sessions.tabs, &drawn, on: pace.isDue ? nil : terms)
+            let items = await sessions.inbox.take(&bell)
+            let effects = resting.giveBack(&sessions.tabs, &drawn)
+            guard let items, sessions.carryOut(effects, in: &group),
+                sessions.handle(.time(.current), of: nil, in: &group)
+            else { return }
             let bar = sessions.tabs.barStamp
             for item in items {
                 switch item {
                 case .message(let message, let tab):
-                    if case .input(let event) = message { sessions.watcher?.typed(event) }
+                    if case .input(let event) = message {
+                        if tab == nil { handled += 1 }
+                        sessions.watcher?.typed(event)
+                    }
                     if sessions.tabs.isSeen(tab) { pace.record(message) }
                     guard sessions.handle(message, of: tab, in: &group) else { return }
                 case .found(.success(let start), let asker):
@@ -88,7 +108,6 @@ package struct ConsoleLoop: Sendable {
             }
             if bar != sessions.tabs.barStamp { pace.record(.time(.current)) }
             if pace.mayDraw(at: .current) { show(sessions.tabs, starts.first?.watcher, &drawn) }
-            alarm.set(pace.earliest(sessions.tabs.nextWake), in: &group)
         }
     }
 }

@@ -5,7 +5,8 @@ import Console
 /// Decides when a frame is due: at once for a key, at a steady pace for everything else.
 struct FramePace {
     private var lastFrame = WallTime(nanoseconds: 0)
-    private var isDue = false
+    /// Whether a frame is owed.
+    private(set) var isDue = false
     private var isUrgent = false
 
     mutating func record(_ message: ConsoleMessage) {

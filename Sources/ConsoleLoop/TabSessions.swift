@@ -18,7 +18,7 @@ struct TabSessions {
     let screen: any Screen
     let finder: any ClusterOpener
     let inbox: Inbox
-    private(set) var tabs: ConsoleTabs
+    var tabs: ConsoleTabs
     private var places: [TabID: Place] = [:]
     /// Sessions that are being let go of.
     private var endings: [Task<Void, Never>] = []
@@ -70,7 +70,7 @@ struct TabSessions {
 
     /// Shows the first of the tabs that the console begins with.
     mutating func showFirst(in group: inout DiscardingTaskGroup) -> Bool {
-        tabs.showFirst().allSatisfy { carryOut($0, in: &group) }
+        carryOut(tabs.showFirst(), in: &group)
     }
 
     /// Who looks on at the tab that has the keys.
@@ -86,10 +86,12 @@ struct TabSessions {
         of id: TabID?,
         in group: inout DiscardingTaskGroup
     ) -> Bool {
-        for effect in tabs.update(message, of: id) where !carryOut(effect, in: &group) {
-            return false
-        }
-        return true
+        carryOut(tabs.update(message, of: id), in: &group)
+    }
+
+    /// Returns whether the console goes on.
+    mutating func carryOut(_ effects: [TabEffect], in group: inout DiscardingTaskGroup) -> Bool {
+        effects.allSatisfy { carryOut($0, in: &group) }
     }
 
     private mutating func carryOut(

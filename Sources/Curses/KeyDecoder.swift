@@ -162,6 +162,7 @@ struct UTF8Assembler {
 
     /// The characters that are complete with this byte: none, one, or a broken one and another.
     mutating func append(_ byte: UInt8) -> [Unicode.Scalar] {
+        if missing == 0, byte < 0x80 { return [Unicode.Scalar(byte)] }
         if missing > 0, byte & 0xC0 == 0x80 {
             pending.append(byte)
             missing -= 1

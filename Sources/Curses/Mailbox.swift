@@ -29,6 +29,9 @@ final class Mailbox: Sendable {
         var mail = TerminalRequests()
         var size = Size(columns: 0, rows: 0)
         var isClosed = false
+        /// Whether the reader is awake, and takes the mail before it sleeps again.
+        var isAttended = false
+        var shortcut: KeyShortcut?
     }
 
     private let state = Mutex(State())
@@ -47,18 +50,31 @@ final class Mailbox: Sendable {
     /// Changes the mail and wakes the reader; false, and nothing happens, once it is closed.
     @discardableResult
     func put(_ change: (inout TerminalRequests) -> Void) -> Bool {
-        let isOpen = state.withLock { state in
+        let (isOpen, isAttended) = state.withLock { state in
             if !state.isClosed { change(&state.mail) }
-            return !state.isClosed
+            return (!state.isClosed, state.isAttended)
         }
-        if isOpen { ring() }
+        if isOpen, !isAttended { ring() }
         return isOpen
+    }
+
+    func offerKeys(to shortcut: @escaping KeyShortcut) { state.withLock { $0.shortcut = shortcut } }
+
+    /// Says that the reader is about to take the mail, so that nobody need ring until it has.
+    ///
+    /// - Returns: who is offered the keys.
+    func attend() -> KeyShortcut? {
+        state.withLock { state in
+            state.isAttended = true
+            return state.shortcut
+        }
     }
 
     /// Takes everything out.
     func take() -> TerminalRequests {
         state.withLock { state in
             defer { state.mail = TerminalRequests() }
+            state.isAttended = false
             return state.mail
         }
     }
@@ -67,7 +83,7 @@ final class Mailbox: Sendable {
     func close() -> TerminalRequests {
         state.withLock { state in
             defer { state.mail = TerminalRequests() }
-            state.isClosed = true
+            (state.isClosed, state.shortcut) = (true, nil)
             return state.mail
         }
     }

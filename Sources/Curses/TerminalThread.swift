@@ -18,6 +18,8 @@ struct TerminalThread {
     private var terminal: CursesTerminal
     private var size: Size
     private var signals = TerminalSignals()
+    /// How many events there were.
+    private var sent = 0
     /// Milliseconds.
     private static let pasteStall: Int32 = 1_000
 
@@ -45,12 +47,17 @@ struct TerminalThread {
             ]
             // The end of a paste may have got lost: then nobody waits for it longer than this.
             let answer = poll(&watched, 2, terminal.isPasting ? Self.pasteStall : -1)
-            if answer == 0 { for event in terminal.pause() { events.yield(event) } }
+            if answer == 0 { for event in terminal.pause() { send(event) } }
             guard answer > 0 else { continue }
-            answerSignals()
+            if watched[1].revents != 0 { answerSignals() }
             goesOn = readKeys(watched[0].revents) && readMail()
         }
         terminal.close()
+    }
+
+    private mutating func send(_ event: InputEvent) {
+        sent += 1
+        events.yield(event)
     }
 
     private mutating func answerSignals() {
@@ -77,7 +84,7 @@ struct TerminalThread {
         size = now
         mailbox.size = now
         terminal.adopt(now)
-        events.yield(.resize(now))
+        send(.resize(now))
     }
 
     /// Stops the process until the user comes back.
@@ -91,7 +98,7 @@ struct TerminalThread {
         terminal.enter()
         terminal.redraw()
         adoptSize()
-        events.yield(.resumed)
+        send(.resumed)
         forgetContinuation()
     }
 
@@ -111,16 +118,19 @@ struct TerminalThread {
         guard found & Int16(POLLIN) != 0 else { return true }
         let keys = terminal.waitingEvents()
         if keys.isEmpty, cn_input_ended() { return endOfInput() }
+        let shortcut = mailbox.attend()
         for event in keys {
+            // Of many keys at once, the loop makes one frame.
+            if keys.count == 1, case .key(let key) = event, shortcut?(key, sent) == true { break }
             if event == .key(.control("l")) { terminal.forget() }
-            events.yield(event)
+            send(event)
         }
         terminal.redraw()
         return true
     }
 
-    private func endOfInput() -> Bool {
-        events.yield(.endOfInput)
+    private mutating func endOfInput() -> Bool {
+        send(.endOfInput)
         return false
     }
 

@@ -40,7 +40,21 @@ extension ClusterHost {
     /// Whether a node's machine runs, and is still that node.
     func standing(of node: NodeID) -> MachineStanding {
         look()
-        return world.agents.hasLeft(node) ? .left : world.agents.isPoweredOn(node) ? .on : .off
+        return lastStanding(of: node)
+    }
+
+    private func lastStanding(of node: NodeID) -> MachineStanding {
+        world.agents.hasLeft(node) ? .left : world.agents.isPoweredOn(node) ? .on : .off
+    }
+
+    func readWithMachines<Value: Sendable>(
+        _ read: @Sendable (ClusterSnapshot, MachineStandings) -> Value
+    ) -> Value {
+        let standings = MachineStandings(
+            standing: { self.lastStanding(of: $0) },
+            readingRefusal: { self.world.readingRefusal(by: $0) }
+        )
+        return read(snapshot(), standings)
     }
 
     /// What a node's engine answers to one who wants to look at the swarm now.

@@ -36,6 +36,12 @@ extension HostSession: MachineSession {
         await host.readingRefusal(by: node)
     }
 
+    package func readWithMachines<Value: Sendable>(
+        _ read: @Sendable (ClusterSnapshot, MachineStandings) -> Value
+    ) async -> Value {
+        await host.readWithMachines(read)
+    }
+
     package func beginAnew() async throws(EngineError) { try await host.beginAnew() }
 
     package func image(named reference: String) async -> ImageInfo? {

@@ -1,6 +1,7 @@
 import Basics
 import FoundationEssentials
 import SwarmModel
+import Synchronization
 
 extension Journal {
     /// Makes an earlier World the newest one: what came after it is forgotten.
@@ -22,6 +23,7 @@ extension Journal {
             try database.setMeta("sequence", sequence)
             try database.setMeta("clock", .integer(snapshot.moment.nanoseconds))
         }
+        unmarked.withLock { $0 = nil }
         return kept
     }
 

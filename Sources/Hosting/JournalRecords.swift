@@ -2,6 +2,7 @@ package import Basics
 import Ciphers
 import FoundationEssentials
 import SwarmModel
+import SwarmWorld
 
 /// What a cluster is from its first moment on.
 package struct ClusterIdentity: Hashable, Sendable {
@@ -25,6 +26,9 @@ struct JournalInput: Hashable, Sendable {
     let command: ClusterCommand
     /// Whose engine was asked; `nil` = any manager's.
     var node: NodeID?
+
+    /// What the World takes in.
+    var request: Input { .request(sequence, command, via: node) }
 
     /// What the journal keeps of it, as one line of JSON.
     var payload: String { get throws { try OrderedJSON.compact(Payload(self)) } }

@@ -10,8 +10,6 @@ struct Publisher {
     /// they touch. Where that is much, it is done more seldom.
     private static let interval = Duration.milliseconds(16)
     private static let hugeInterval = Duration.milliseconds(50)
-    /// A cluster with more tasks is huge.
-    private static let hugeCount = 20_000
 
     private var subscribers: [UInt64: AsyncStream<ClusterSnapshot>.Continuation] = [:]
     private var count: UInt64 = 0
@@ -44,7 +42,7 @@ struct Publisher {
         edition += 1
         lastTime = time
         interval =
-            snapshot.store.taskCount > Self.hugeCount ? Self.hugeInterval : Self.interval
+            snapshot.store.taskCount > Thinning.hugeCount ? Self.hugeInterval : Self.interval
         for (_, continuation) in subscribers { continuation.yield(snapshot) }
     }
 

@@ -50,8 +50,7 @@ struct Recovery: Sendable {
         do throws(HostingError) {
             try journal.replay(after: snapshot.sequence) { input in
                 if let change, change.sequence < input.sequence { change.apply(to: &world) }
-                let request = Input.request(input.sequence, input.command, via: input.node)
-                _ = world.apply(request, at: input.moment)
+                _ = world.apply(input.request, at: input.moment)
                 sequence = input.sequence
             }
         } catch .damaged(_, let detail) {

@@ -80,10 +80,7 @@ struct WorldHistory: Sendable {
         guard let entry = entries.last(where: { $0.world.now <= moment }) else { return nil }
         var (world, sequence) = (entry.world, entry.sequence)
         for input in inputs where input.sequence > sequence && input.moment <= moment {
-            _ = world.apply(
-                .request(input.sequence, input.command, via: input.node),
-                at: input.moment
-            )
+            _ = world.apply(input.request, at: input.moment)
             sequence = input.sequence
         }
         _ = world.apply(.timePassed, at: moment)

@@ -48,6 +48,7 @@ struct UpdateSupervisor: Codable, Sendable {
         of service: Service,
         in store: Store
     ) -> [Slot] {
+        guard !slots.isEmpty else { return [] }
         var dirtiness = TaskDirtiness(service: service, rules: store.rules)
         return slots.filter { slot in
             if slot.tasks.count > 1 { return true }

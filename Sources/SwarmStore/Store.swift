@@ -16,7 +16,8 @@ package struct Store: Sendable {
     package internal(set) var version: UInt64
     /// What was written since the last ``takeChanges()``.
     package internal(set) var changes: [StoreChange] = []
-    package private(set) var cluster: Cluster
+    /// In a box, since each copy of a store would copy all its fields.
+    private var sharedCluster: Shared<Cluster>
     /// A bug planted by the simulator's tests; `nil` in the program.
     package var flaw: Flaw?
     /// What the machines go by; kept beside the store (``RuleEdition``).
@@ -32,9 +33,11 @@ package struct Store: Sendable {
     var tasks = TaskIndexes()
 
     package init(cluster: Cluster, version: UInt64 = 0) {
-        self.cluster = cluster
+        sharedCluster = Shared(cluster)
         self.version = version
     }
+
+    package var cluster: Cluster { sharedCluster.value }
 
     /// Starts a transaction: what is written from now on gets the next version.
     package mutating func beginTransaction() { version += 1 }
@@ -50,11 +53,11 @@ package struct Store: Sendable {
         var stamped = cluster
         stamp.mark(&stamped.meta, created: self.cluster.meta.createdAt)
         changes.append(.cluster(before: self.cluster, after: stamped))
-        self.cluster = stamped
+        sharedCluster = Shared(stamped)
     }
 
     /// Replaces the cluster's object as it is, for ``mirror(cluster:)``.
-    mutating func replaceCluster(by cluster: Cluster) { self.cluster = cluster }
+    mutating func replaceCluster(by cluster: Cluster) { sharedCluster = Shared(cluster) }
 
     private var stamp: Stamp { Stamp(version: version, now: now) }
 }
@@ -63,10 +66,16 @@ package struct Store: Sendable {
 
 extension Store {
     /// All nodes, by host name, then id; O(n log n).
-    package var nodes: [Node] {
-        nodeTable.all.sorted {
-            ($0.description.hostname, $0.id) < ($1.description.hostname, $1.id)
+    package var nodes: [Node] { nodes { _ in true } }
+
+    /// Some nodes, in the same order; the others are neither copied nor sorted.
+    package func nodes(where isWanted: (Node) -> Bool) -> [Node] {
+        var found: [Node] = []
+        for chunk in nodeTable.chunks {
+            for case let node? in chunk where isWanted(node) { found.append(node) }
         }
+        found.sort { ($0.description.hostname, $0.id) < ($1.description.hostname, $1.id) }
+        return found
     }
 
     package var nodeCount: Int { nodeTable.count }

@@ -16,6 +16,17 @@ import Testing
         #expect(mailbox.take().frame == nil)
     }
 
+    @Test func `a reader that is awake is not woken, until it has taken the mail`() {
+        let rings = Mutex(0)
+        let mailbox = Mailbox(ring: { rings.withLock { $0 += 1 } })
+        _ = mailbox.attend()
+        mailbox.put { $0.wantsRepaint = true }
+        #expect(rings.withLock { $0 } == 0)
+        #expect(mailbox.take().wantsRepaint)
+        mailbox.put { $0.wantsRepaint = true }
+        #expect(rings.withLock { $0 } == 1)
+    }
+
     @Test func `errands are all kept, in order`() {
         let done = Mutex([Int]())
         let mailbox = Mailbox(ring: {})

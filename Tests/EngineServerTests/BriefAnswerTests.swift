@@ -75,7 +75,7 @@ import Testing
         try await group.shutdownGracefully()
     }
 
-    @Test func `API-16 after an answer that took long, others are made elsewhere`() throws {
+    @Test func `API-16 after three answers that took long, others are made elsewhere`() throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let brief = BriefAnswers(executor: LoopExecutor(group.next())) { $0.method == "GET" }
         let (read, write) = (try request("GET", "/_ping"), try request("POST", "/_ping"))
@@ -83,6 +83,8 @@ import Testing
         brief.record(.milliseconds(1))
         #expect(brief.covers(read))
         #expect(!brief.covers(write))
+        for time: Int64 in [1_001, 1_001, 1_000, 1_001, 1_001] { brief.record(.microseconds(time)) }
+        #expect(brief.covers(read))
         brief.record(.microseconds(1_001))
         for _ in 0..<249 { #expect(!brief.covers(read)) }
         #expect(brief.covers(read))

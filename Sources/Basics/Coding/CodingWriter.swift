@@ -37,7 +37,11 @@ final class EncodingState<Writer: CodingWriter> {
     let writer: Writer
     private(set) var depth = 0
     private var hole: Int?
-    private var unorderedTypes: [ObjectIdentifier: Bool] = [:]
+    /// What was found out of the types that came last, each at a place that its address gives.
+    private var unorderedTypes = [(type: ObjectIdentifier?, isUnordered: Bool)](
+        repeating: (nil, false),
+        count: 61
+    )
 
     init(_ writer: Writer) { self.writer = writer }
 
@@ -85,9 +89,11 @@ final class EncodingState<Writer: CodingWriter> {
     }
 
     private func isUnordered(_ type: any Any.Type) -> Bool {
-        if let known = unorderedTypes[ObjectIdentifier(type)] { return known }
+        let id = ObjectIdentifier(type)
+        let place = Int(UInt(bitPattern: id) % UInt(unorderedTypes.count))
+        if unorderedTypes[place].type == id { return unorderedTypes[place].isUnordered }
         let isUnordered = type is any UnorderedEncodable.Type
-        unorderedTypes[ObjectIdentifier(type)] = isUnordered
+        unorderedTypes[place] = (id, isUnordered)
         return isUnordered
     }
 }

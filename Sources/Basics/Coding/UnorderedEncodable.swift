@@ -8,6 +8,8 @@ package protocol UnorderedEncodable {
 
 extension Dictionary: UnorderedEncodable where Key: Encodable, Value: Encodable {
     package func encodeInOrder(to encoder: any Encoder) throws {
+        // Most labels and options are empty: a value that writes nothing is an empty map.
+        if isEmpty, Key.self == String.self { return }
         try UnorderedEntries(Array(self)).encode(to: encoder)
     }
 }

@@ -3,7 +3,7 @@ package import ClusterSession
 package import SwarmModel
 
 /// Something the console wants done.
-package enum ConsoleEffect: Hashable, Sendable {
+package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Carry out and answer with ``ConsoleMessage/outcome(_:_:)``.
     case perform(ClusterCommand, OperationID)
     /// The same, with what an engine is told beside it.

@@ -5,7 +5,7 @@ package import DockerCommands
 package import SwarmModel
 
 /// Something that happened and that the console should know of.
-package enum ConsoleMessage: Sendable {
+package indirect enum ConsoleMessage: Sendable {
     case input(InputEvent)
     /// The cluster as it is now. Send ``time(_:)`` first, so that ages are right.
     case snapshot(ClusterSnapshot)

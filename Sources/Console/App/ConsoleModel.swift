@@ -124,8 +124,13 @@ package struct ConsoleModel: Sendable {
         if message.isSnapshot || lesson?.refusal != refusal { effects += followLesson() }
         effects += continueLesson()
         effects += settleDocker()
+        return effects + followUp()
+    }
+
+    /// Lists what is in sight, asks for what the screens tell of, and stops asking for the rest.
+    mutating func followUp() -> [ConsoleEffect] {
         refreshLists()
-        effects += syncStreams()
+        var effects = syncStreams()
         effects += syncReach()
         effects += syncNodeStorage()
         effects += syncUsage()
@@ -242,7 +247,7 @@ struct ConsoleStatistics: Hashable, Sendable {
 }
 
 /// What lies over the screen and takes the keys.
-enum Layer: Sendable {
+indirect enum Layer: Sendable {
     case prompt(Prompt)
     case dialog(Dialog)
     case menu(Menu)

@@ -5,7 +5,9 @@ struct Page: Sendable {
 }
 
 /// What a screen shows, and where the user is in it.
-enum PageBody: Sendable {
+///
+/// Indirect, since it is looked at many times for a key and each look would copy it.
+indirect enum PageBody: Sendable {
     case deck(DeckPage)
     case table(TablePage)
     case rollout(RolloutPage)

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 
 /// A change that the user is asked about: what to do to which object.
-enum Change: Hashable, Sendable {
+indirect enum Change: Hashable, Sendable {
     case availability(NodeID, NodeAvailability)
     /// skep's own drain, so many tasks of a service at a time.
     case safeDrain(NodeID, parallelism: UInt64)
@@ -31,7 +31,7 @@ enum Change: Hashable, Sendable {
     case rollback(ServiceID)
     case removeService(ServiceID)
     /// A change of a service with flags of `docker service update`.
-    indirect case flagged(Change, [ServiceFlag])
+    case flagged(Change, [ServiceFlag])
 
     case killContainer(TaskID)
     /// A network, config, secret or volume.

@@ -11,19 +11,47 @@ import SwarmStore
 package struct DrawingMemory: Sendable {
     private var last: [KeptPart] = []
     private var current: [KeptPart] = []
+    // What a step of the cursor goes on from: the frame, the console in it, and of that the table in
+    // focus and the hints.
+    var frame: Grid?
+    var console: Grid?
+    var table: DrawnTable?
+    var hints: [HintedAction] = []
 
     package init() {}
 
     mutating func beginFrame() {
         last = current
         current = []
+        (frame, console, table) = (nil, nil, nil)
     }
 
     fileprivate func part(_ content: PartContent, in rect: Rect) -> KeptPart? {
         last.first { $0.rect == rect && $0.content == content }
     }
 
-    fileprivate mutating func keep(_ part: KeptPart) { current.append(part) }
+    fileprivate mutating func keep(_ part: KeptPart) {
+        // Steps of the cursor begin no frame, and may go on for long.
+        if frame != nil {
+            current.removeAll { $0.rect == part.rect }
+        }
+        current.append(part)
+    }
+
+    /// The cells of the part that was kept last.
+    var newestCells: Grid? { current.last?.cells }
+}
+
+/// A table as it stands in a frame.
+struct DrawnTable: Sendable {
+    let rect: Rect
+    /// Without title, marks and cursor.
+    let cells: Grid
+    let showsAges: Bool
+    let firstRow: Int
+    let nameWidth: Int
+    /// The row of the cursor in the list.
+    var index: Int
 }
 
 /// What a part was drawn from.

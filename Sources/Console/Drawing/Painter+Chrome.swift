@@ -286,20 +286,35 @@ extension Painter {
         switch model.layer {
         case .prompt(let prompt): drawPrompt(prompt, in: line)
         case .training(let bar): drawTrainingBar(bar, in: line)
-        case .dialog, .menu, .themes, nil: drawHints(in: layout.footer)
+        case .dialog, .menu, .themes, nil: drawHints(hinted, in: layout.footer)
         }
     }
 
+    /// Draws the hints over those of the last frame, if another selection has made them others.
+    mutating func redrawHints() {
+        let hinted = hinted
+        guard hinted != memory.hints else { return }
+        grid.fill(layout.footer)
+        drawHints(hinted, in: layout.footer)
+    }
+
+    private var hinted: [HintedAction] {
+        model.settings.keymap.hinted(
+            on: model.surface,
+            width: layout.footer.columns,
+            in: model.situation
+        )
+    }
+
     /// Keys of this screen, with those dimmed that a guard refuses now.
-    private mutating func drawHints(in rect: Rect) {
+    private mutating func drawHints(_ hinted: [HintedAction], in rect: Rect) {
+        memory.hints = hinted
         guard !rect.isEmpty else { return }
-        let situation = model.situation
-        let keymap = model.settings.keymap
         let last = standingHints(width: rect.columns)
         let room = rect.endColumn - last.reduce(0) { $0 + $1.line.width + 2 }
         var column = rect.column
-        let hinted = keymap.hinted(on: model.surface, width: rect.columns, in: situation)
-        for (action, isRefused) in hinted where !last.contains(where: { $0.id == action.id }) {
+        for item in hinted where !last.contains(where: { $0.id == item.action.id }) {
+            let (action, isRefused) = (item.action, item.isRefused)
             guard let hint = model.hint(of: action), let key = action.keys.first else { continue }
             let line: Line = [
                 Span(key.description, isRefused ? .dim : .key),

@@ -17,6 +17,7 @@ func view(_ model: ConsoleModel, size: Size, keeping memory: inout DrawingMemory
         swap(&painter.memory, &memory)
         painter.draw()
         swap(&painter.memory, &memory)
+        memory.console = painter.grid
         return painter.grid
     }
 }
@@ -25,7 +26,7 @@ func view(_ model: ConsoleModel, size: Size, keeping memory: inout DrawingMemory
 ///
 /// What it costs depends on what is seen, never on the cluster's size.
 struct Painter {
-    let model: ConsoleModel
+    private(set) var model: ConsoleModel
     let layout: ScreenLayout
     var grid: Grid
     /// Table rows whose cells were made, for tests that hold the costs down.
@@ -35,13 +36,15 @@ struct Painter {
     /// Parts of the last frame.
     var memory = DrawingMemory()
 
-    init(model: ConsoleModel, size: Size) {
-        var shown = model
-        shown.cluster = model.shownCluster
-        shown.rollouts = model.shownRollouts
-        self.model = shown
-        layout = model.layout(for: size)
-        grid = Grid(size: size)
+    init(model: ConsoleModel, size: Size) { self.init(model: model, over: Grid(size: size)) }
+
+    init(model: ConsoleModel, over grid: Grid) {
+        self.model = model
+        self.grid = grid
+        layout = model.layout(for: grid.size)
+        guard model.frozen != nil || model.past != nil else { return }
+        self.model.cluster = model.shownCluster
+        self.model.rollouts = model.shownRollouts
     }
 
     mutating func draw() {
@@ -87,6 +90,12 @@ struct Painter {
         let pane = PaneLayout(rect)
         guard pane.isFramed else { return pane }
         grid.box(rect, focused: isFocused)
+        drawTitle(title, on: rect)
+        return pane
+    }
+
+    /// Writes into the top line of a frame.
+    mutating func drawTitle(_ title: Line, on rect: Rect) {
         let place = rect.rows(0..<1).inset(rows: 0, columns: 2)
         let text = title.truncated(toWidth: max(0, place.columns - 2))
         grid.write(
@@ -95,7 +104,6 @@ struct Painter {
             column: place.column,
             in: place
         )
-        return pane
     }
 }
 

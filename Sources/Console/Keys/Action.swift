@@ -27,6 +27,9 @@ final class Action: Sendable {
     let docker: String
     /// Whether it is about the selected object, where it is a key of a list of objects.
     let isAboutSelection: Bool
+    /// Whether it is refused without a selected object; one that the zones have is not.
+    let needsSelection: Bool
+    let isOnEnter: Bool
     /// Whether it takes one object only, while others are marked.
     let isForOne: Bool
     /// Why it cannot be done now, beyond what holds for everything; `nil` when it can.
@@ -54,10 +57,19 @@ final class Action: Sendable {
         self.risk = risk
         self.docker = docker
         self.isAboutSelection = isAboutSelection
+        needsSelection =
+            isAboutSelection && !contexts.contains(.zones)
+            && contexts.contains(where: Self.aboutObjects.contains)
+        isOnEnter = keys.contains(.enter)
         self.isForOne = isForOne
         self.refusal = refusal
         self.perform = perform
     }
+
+    private static let aboutObjects: [KeyGroup] = [
+        .nodes, .services, .service, .tasks, .stacks, .networks, .configs, .secrets, .volumes,
+        .images, .objects,
+    ]
 
     /// The same with the keys that the user has given it.
     func rebound(to keys: [Key]) -> Action {

@@ -59,6 +59,9 @@ struct ActionContext: Sendable {
         }
     }
 
+    /// Whether something is selected, and is still there.
+    var hasSelectedObject: Bool { selection.map { cluster?.exists($0) == true } ?? false }
+
     var node: Node? {
         guard case .node(let id)? = selection else { return nil }
         return cluster?.store.node(id)
@@ -94,12 +97,12 @@ extension ClusterState {
 extension Action {
     /// Why the action cannot be done now; `nil` when it can.
     ///
-    /// The one place where guards live.
-    func whyNot(in situation: ActionContext) -> LocalizedText? {
+    /// The one place where guards live. `hasObject` spares looking it up, for who asks of many actions.
+    func whyNot(in situation: ActionContext, hasObject: Bool? = nil) -> LocalizedText? {
         if risk != .none, let reason = situation.standstill { return reason }
-        if isAboutSelection, needsSelection {
+        if needsSelection {
             guard let selection = situation.selection else { return "nothing is selected" }
-            guard situation.cluster?.exists(selection) == true else {
+            guard hasObject ?? situation.hasSelectedObject else {
                 return "the \(word: ClusterState.kindWord(of: selection)) is gone"
             }
         }
@@ -108,14 +111,4 @@ extension Action {
         }
         return refusal(situation)
     }
-
-    /// Whether the action is about the selected object; one that the zones have is not.
-    private var needsSelection: Bool {
-        !contexts.contains(.zones) && contexts.contains { Self.aboutObjects.contains($0) }
-    }
-
-    private static let aboutObjects: Set<KeyGroup> = [
-        .nodes, .services, .service, .tasks, .stacks, .networks, .configs, .secrets, .volumes,
-        .images, .objects,
-    ]
 }

@@ -12,6 +12,8 @@ package struct Keymap: Sendable {
     private let byID: [String: Action]
     /// The most special ones first.
     private let bySurface: [ScreenKind: [Action]]
+    /// Those of them that a bar may hint at.
+    private let withHints: [ScreenKind: [Action]]
 
     /// The keys as they come.
     package static let standard = Keymap()
@@ -43,6 +45,9 @@ package struct Keymap: Sendable {
         self.all = all
         self.byKey = byKey
         self.bySurface = bySurface
+        withHints = bySurface.mapValues { actions in
+            actions.filter { $0.hint != nil && !Self.standing.contains($0.id) }
+        }
         byID = Dictionary(all.map { ($0.id, $0) }) { first, _ in first }
     }
 
@@ -53,30 +58,29 @@ package struct Keymap: Sendable {
     ///
     /// The user's own come first, but leave room for the others where it is short. What enter does
     /// is followed by what matters now, and what cannot be done stands last.
-    func hinted(on surface: ScreenKind, width: Int, in situation: ActionContext)
-        -> [(action: Action, isRefused: Bool)]
-    {
-        var left = width < 120 ? 2 : Int.max
-        let hinted = actions(on: surface).filter { action in
-            if action.hint == nil || Self.standing.contains(action.id) { return false }
-            guard action.id.hasPrefix(Plugin.idPrefix) else { return true }
-            left -= 1
-            return left >= 0
-        }
+    func hinted(on surface: ScreenKind, width: Int, in situation: ActionContext) -> [HintedAction] {
         let steps = situation.nextSteps
-        func rank(_ action: Action, _ isRefused: Bool) -> Int {
-            if action.id.hasPrefix(Plugin.idPrefix) { return 0 }
-            if action.keys.contains(.enter) { return 1 }
-            if let step = steps.firstIndex(of: action.id) { return 2 + step }
-            return isRefused ? .max : steps.count + 2
+        var (own, entering, next) = ([HintedAction](), [HintedAction](), [HintedAction]())
+        var (possible, refused) = ([HintedAction](), [HintedAction]())
+        let isThere = situation.hasSelectedObject
+        for action in withHints[surface] ?? [] {
+            let isRefused = action.whyNot(in: situation, hasObject: isThere) != nil
+            let item = HintedAction(action: action, isRefused: isRefused)
+            if !plugins.isEmpty, action.id.hasPrefix(Plugin.idPrefix) {
+                if width >= 120 || own.count < 2 { own.append(item) }
+            } else if action.isOnEnter {
+                entering.append(item)
+            } else if steps.contains(action.id) {
+                next.append(item)
+            } else if isRefused {
+                refused.append(item)
+            } else {
+                possible.append(item)
+            }
         }
-        var ranked: [(rank: Int, offset: Int, action: Action, isRefused: Bool)] = []
-        for (offset, action) in hinted.enumerated() {
-            let isRefused = action.whyNot(in: situation) != nil
-            ranked.append((rank(action, isRefused), offset, action, isRefused))
-        }
-        return ranked.sorted { ($0.rank, $0.offset) < ($1.rank, $1.offset) }
-            .map { ($0.action, $0.isRefused) }
+        own += entering
+        for step in steps { own += next.filter { $0.action.id == step } }
+        return own + possible + refused
     }
 
     /// What every bar ends with.
@@ -84,7 +88,7 @@ package struct Keymap: Sendable {
 
     func action(for key: Key, on surface: ScreenKind) -> Action? {
         let places = surface.contexts
-        return byKey[key]?.last { $0.contexts.contains(where: places.contains) }
+        return byKey[key]?.last { $0.works(in: places) }
     }
 
     /// The keys of an action as hints write them.
@@ -132,6 +136,16 @@ extension Keymap: Hashable {
     }
 }
 
+/// An action as the bar of hints has it.
+struct HintedAction: Equatable, Sendable {
+    let action: Action
+    let isRefused: Bool
+
+    static func == (left: Self, right: Self) -> Bool {
+        left.action === right.action && left.isRefused == right.isRefused
+    }
+}
+
 /// One key that two actions want.
 package struct KeyConflict: Hashable, Sendable {
     package let key: Key
@@ -159,5 +173,7 @@ package struct KeyConflict: Hashable, Sendable {
 }
 
 extension Action {
-    func works(in places: Set<KeyGroup>) -> Bool { contexts.contains { places.contains($0) } }
+    func works(in places: some Collection<KeyGroup>) -> Bool {
+        contexts.contains { places.contains($0) }
+    }
 }

@@ -55,7 +55,7 @@ struct Hints: Hashable, Sendable {
     mutating func follow(_ action: Action) -> Bool {
         guard !left.isEmpty else { return false }
         left.removeAll { hint in
-            hint.action.map { $0 == action.id } ?? action.keys.contains(.enter)
+            hint.action.map { $0 == action.id } ?? action.isOnEnter
         }
         return left.isEmpty
     }

@@ -5,11 +5,11 @@ import SwarmStore
 
 /// The object that a row shows.
 enum RowSubject: Sendable {
-    case node(Node)
-    case service(Service)
+    indirect case node(Node)
+    indirect case service(Service)
     case task(SwarmTask)
     case stack(StackSummary)
-    case network(Network)
+    indirect case network(Network)
     case config(Config)
     case secret(Secret)
     case volume(Volume)

@@ -13,9 +13,11 @@ package func view(_ tabs: ConsoleTabs, size: Size) -> Grid {
 /// The same, with parts of the last frame where they would be drawn alike.
 package func view(_ tabs: ConsoleTabs, size: Size, keeping memory: inout DrawingMemory) -> Grid {
     memory.beginFrame()
-    return Wording.$language.withValue(tabs.language) {
+    let frame = Wording.$language.withValue(tabs.language) {
         picture(of: tabs, size: size, keeping: &memory)
     }
+    memory.frame = frame
+    return frame
 }
 
 private func picture(

@@ -101,10 +101,7 @@ package struct ConsoleTabs: Sendable {
     /// Shows the first tab, when several were opened to begin with.
     package mutating func showFirst() -> [TabEffect] { show(0) + dress() }
 
-    /// The tab that takes the keys.
-    package var focused: ConsoleTab? { ofFocused { $0 } }
-
-    /// Something of that tab, which is too large to be copied for it on every key.
+    /// Something of the tab that takes the keys, which is too large to be copied for it on every key.
     private func ofFocused<Value>(_ read: (ConsoleTab) -> Value) -> Value? {
         tabs.indices.contains(shown) ? read(tabs[shown]) : nil
     }

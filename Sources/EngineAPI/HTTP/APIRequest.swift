@@ -77,12 +77,12 @@ package struct APITarget: Hashable, Sendable {
     ///   that climbs.
     package init(_ text: String) throws(EngineError) {
         guard text.utf8.first == UInt8(ascii: "/") else { throw .badRequest }
-        let mark = text.firstIndex(of: "?") ?? text.endIndex
-        query = try QueryItems(mark < text.endIndex ? text[text.index(after: mark)...] : "")
+        let path = text.utf8.prefix { $0 != UInt8(ascii: "?") }
+        query = try QueryItems(Substring(text.utf8[path.endIndex...].dropFirst()))
         var parts: [String] = []
-        for piece in text[..<mark].split(separator: "/", omittingEmptySubsequences: true) {
-            guard let part = PercentCoding.decode(piece, plusIsSpace: false),
-                !part.unicodeScalars.contains(where: { $0.value < 0x20 || $0.value == 0x7F })
+        for piece in path.split(separator: UInt8(ascii: "/")) {
+            guard let part = PercentCoding.decode(Substring(piece), plusIsSpace: false),
+                !part.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F })
             else { throw .badRequest }
             if part == "." || part == ".." { throw .pageNotFound }
             parts.append(part)

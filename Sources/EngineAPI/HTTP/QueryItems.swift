@@ -89,6 +89,7 @@ package struct QueryItems: Hashable, Sendable {
 enum PercentCoding {
     /// The text without its escapes; `nil` for broken ones, and for bytes that are not UTF-8.
     static func decode(_ text: Substring, plusIsSpace: Bool) -> String? {
+        guard plusIsSpace || text.utf8.contains(UInt8(ascii: "%")) else { return String(text) }
         var bytes: [UInt8] = []
         var rest = text.utf8
         while let byte = rest.popFirst() {

@@ -35,7 +35,7 @@ extension EngineEndpoint {
         first.settings = try await roster.view(of: view.machine).firstSpec(body)
         let outcome = try await session.perform(.addNode(first))
         let id = outcome.createdID ?? ""
-        if let node = NodeID(id) { await roster.joined(view.machine, as: node) }
+        if let node = NodeID(id) { roster.joined(view.machine, as: node) }
         // Clients ask the new manager at once, and an election may take a moment.
         for await snapshot in await session.snapshots() where snapshot.managers.leader != nil {
             break
@@ -78,7 +78,7 @@ extension EngineEndpoint {
         do throws(EngineError) {
             let outcome = try await session.perform(command)
             if let id = outcome.createdID.flatMap({ NodeID($0) }) {
-                await roster.joined(view.machine, as: id)
+                roster.joined(view.machine, as: id)
                 try await welcome(id)
             }
             return .empty()
@@ -98,7 +98,7 @@ extension EngineEndpoint {
         if view.isLocked { throw .swarmLocked }
         guard let node = view.node else { throw .notPartOfSwarm }
         _ = try await session.perform(.leaveSwarm(node.id, force: query.flag("force")))
-        await roster.left(view.machine)
+        roster.left(view.machine)
         return .empty()
     }
 

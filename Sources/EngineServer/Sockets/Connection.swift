@@ -48,15 +48,18 @@ enum Connection {
 /// Requests that are answered on the connections' own thread, and how.
 ///
 /// Only while that is quick: where the disk is slow, or others want the processor, too, one thread
-/// is held up more than several are, and the next requests are answered elsewhere.
+/// is held up more than several are, and the next requests are answered elsewhere. A single slow
+/// answer says nothing: SQLite moves its log into the file now and then.
 final class BriefAnswers: Sendable {
     private static let longest = TimeAmount.milliseconds(1)
+    private static let slowInARow = 3
     private static let pause = 250
 
     let executor: LoopExecutor
     private let isBrief: @Sendable (APIRequest) -> Bool
     /// How many requests are answered elsewhere from now on.
     private let passedOn = Mutex(0)
+    private let slowCount = Mutex(0)
 
     init(executor: LoopExecutor, _ isBrief: @escaping @Sendable (APIRequest) -> Bool) {
         self.executor = executor
@@ -74,7 +77,11 @@ final class BriefAnswers: Sendable {
 
     /// Notes how long an answer took that was made here.
     func record(_ time: TimeAmount) {
-        if time > Self.longest { passedOn.withLock { $0 = Self.pause } }
+        let count = slowCount.withLock { count in
+            count = time > Self.longest ? count + 1 : 0
+            return count
+        }
+        if count >= Self.slowInARow { passedOn.withLock { $0 = Self.pause } }
     }
 }
 

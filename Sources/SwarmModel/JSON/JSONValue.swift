@@ -141,6 +141,12 @@ extension String {
     ///
     /// Most are ASCII, and need no copies in lower case to tell.
     func isSameKey(as other: String) -> Bool {
+        // Most keys that are asked for are absent, and begin otherwise than those that are there.
+        if let one = utf8.first, let two = other.utf8.first, one | two < 0x80,
+            one | 0x20 != two | 0x20
+        {
+            return false
+        }
         guard utf8.allSatisfy({ $0 < 0x80 }), other.utf8.allSatisfy({ $0 < 0x80 }) else {
             return lowercased() == other.lowercased()
         }

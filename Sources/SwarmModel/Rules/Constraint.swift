@@ -87,17 +87,14 @@ private enum Subject: Hashable, Sendable {
     ]
 
     init(key: String, value: String) {
-        let folded = key.lowercased()
-        if let known = Self.words[folded] {
-            self = known
-        } else if folded == "node.ip" {
-            self = Self.network(value)
-        } else if let label = Self.suffix(of: key, after: "node.labels.") {
+        if let label = Self.suffix(of: key, after: "node.labels.") {
             self = .label(label)
         } else if let label = Self.suffix(of: key, after: "engine.labels.") {
             self = .engineLabel(label)
+        } else if isSame(key, "node.ip") {
+            self = Self.network(value)
         } else {
-            self = .nothing
+            self = Self.words[key.lowercased()] ?? .nothing
         }
     }
 
@@ -109,10 +106,10 @@ private enum Subject: Hashable, Sendable {
 
     /// What follows the prefix, in its own case (CON-5); `nil` if nothing does.
     private static func suffix(of key: String, after prefix: String) -> String? {
-        guard key.utf8.count > prefix.utf8.count, key.lowercased().hasPrefix(prefix) else {
-            return nil
-        }
-        return String(key.dropFirst(prefix.count))
+        guard key.utf8.count > prefix.utf8.count,
+            key.utf8.starts(with: prefix.utf8, by: { folded($0) == $1 })
+        else { return nil }
+        return String(decoding: key.utf8.dropFirst(prefix.utf8.count), as: UTF8.self)
     }
 
     /// Whether the node has the value here; `nil` if there is nothing to compare.
@@ -149,15 +146,19 @@ extension Constraint {
     /// The operator to split at: the first `==` anywhere, else the first `!=` (CON-1).
     private static func findOperator(in text: [UInt8]) -> (Operator, position: Int)? {
         for comparison in Operator.allCases {
-            let mark = Array(comparison.rawValue.utf8)
-            let position = text.indices.dropLast().first { text[$0...].starts(with: mark) }
+            let sign = comparison.rawValue.utf8.first
+            let position = text.indices.dropLast().first {
+                text[$0] == sign && text[$0 + 1] == UInt8(ascii: "=")
+            }
             if let position { return (comparison, position) }
         }
         return nil
     }
 
     private static func trimmed(_ text: ArraySlice<UInt8>) -> String {
-        var characters = String(decoding: text, as: UTF8.self)[...]
+        let whole = String(decoding: text, as: UTF8.self)
+        if text.allSatisfy({ (0x21..<0x7F).contains($0) }) { return whole }
+        var characters = whole[...]
         while characters.first?.isWhitespace == true { characters.removeFirst() }
         while characters.last?.isWhitespace == true { characters.removeLast() }
         return String(characters)

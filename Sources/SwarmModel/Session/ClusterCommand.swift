@@ -3,7 +3,9 @@ package import Basics
 /// What a client may ask of a cluster, embedded or real.
 ///
 /// Ids and versions, never names or rows.
-package enum ClusterCommand: Hashable, Codable, Sendable {
+///
+/// Indirect, since it is handed on many times and a spec is long to copy.
+package indirect enum ClusterCommand: Hashable, Codable, Sendable {
     case createService(ServiceSpec)
     /// Replaces the spec if the service still has `version` (OBJ-4).
     case updateService(ServiceID, version: UInt64, spec: ServiceSpec)

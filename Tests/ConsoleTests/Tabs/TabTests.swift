@@ -231,7 +231,7 @@ struct TabTests {
         driver.open(DemoCluster().builder, for: asker)
         #expect(driver.take().contains(.end(asker)))
         #expect(driver.tabs.tabs.map(\.id) == [driver.ids[2], driver.ids[1]])
-        #expect(driver.tabs.focused?.id == driver.ids[2])
+        #expect(driver.tabs.focusedID == driver.ids[2])
         // Whoever asks for a tab of its own stays.
         driver.type(":attach other<enter>")
         driver.open(DemoCluster().builder, for: driver.ids[2])
