@@ -1,6 +1,6 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate simulate-flaws simulate-nightly deps fuzz
-.PHONY: run demo build casts test unit lint format golden screens fidelity bench clean
+.PHONY: run demo build casts test unit lint format golden screens fidelity bench function-order clean
 
 # Packages of the system that the build and the tests need; installed once, by `deps`.
 # Colors are a flag of the compiler's: a build whose output goes to a pipe would do everything anew.
@@ -13,12 +13,20 @@ DATE := $(shell git log -1 --format=%cs 2>/dev/null)
 # since others would build everything anew.
 # Types are not looked up by their mangled names: each such look-up goes through all conformances of the program,
 # which is a quarter of its start.
+# Functions that a console runs stand together: the system maps code in large pieces, and they are a tenth of it.
 ARCHIVES := $(CURDIR)/.build/archives
+FUNCTIONS := Tools/FunctionOrder/functions.txt
+ORDER := $(CURDIR)/.build/function-order
+# Linkers differ in how they are told; one that is neither of these keeps its own order.
+LINKER := $(shell clang -Wl,--version 2>/dev/null | grep -owE -m1 'gold|LLD')
+ORDER_gold := -Xlinker --section-ordering-file=$(ORDER)
+ORDER_LLD := -Xlinker --symbol-ordering-file=$(ORDER) -Xlinker --no-warn-symbol-ordering
 SWIFT_STATIC := $(wildcard $(dir $(realpath $(shell command -v swift)))../lib/swift_static)
 RELEASE := SKEP_COMMIT=$(COMMIT) SKEP_DATE=$(DATE) swift build -c release -debug-info-format none \
     $(if $(SWIFT_STATIC),--static-swift-stdlib) -Xlinker -L$(ARCHIVES) -Xlinker --as-needed -Xlinker -ltinfo \
     -Xlinker --no-export-dynamic -Xcc -ffile-prefix-map=$(CURDIR)=. \
-    -Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors
+    -Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors \
+    -Xswiftc -Xfrontend -Xswiftc -function-sections $(ORDER_$(LINKER))
 SKEP := .build/release/skep
 # What `make simulate` tells: SEEDS is a count or a range such as 100..199; SEED is one seed.
 SEEDS ?= 200
@@ -59,13 +67,23 @@ deps: ## install what this machine lacks (apt), once
 	@command -v swift >/dev/null || { \
 	    echo "skep needs Swift 6.3: see https://www.swift.org/install/linux/"; exit 1; }
 
-build: deps $(ARCHIVES) ## build the program in release
+build: deps $(ARCHIVES) $(ORDER) ## build the program in release
 	$(RELEASE) --product skep $(BUILD_FLAGS)
 
 $(ARCHIVES):
 	@mkdir -p $@
 	@for name in crypto ncursesw sqlite3 ssl stdc++ tinfo yaml; do \
 	    file=$$(clang -print-file-name=lib$$name.a); [ ! -e "$$file" ] || ln -sf "$$file" $@; done
+
+# The program goes too: nothing else would have it linked anew.
+$(ORDER): $(FUNCTIONS)
+	@mkdir -p $(@D)
+	@sed '$(if $(filter gold,$(LINKER)),s/^/.text./)' $< > $@
+	@rm -f $(SKEP)
+
+function-order: build ## trace anew which functions a console runs, for the linker (x86-64, curl)
+	Tools/FunctionOrder/order.sh $(SKEP) > .build/functions.txt
+	mv .build/functions.txt $(FUNCTIONS)
 
 run: build ## the console on a living cluster
 	@$(SKEP) demo
@@ -85,12 +103,12 @@ test: deps lint ## everything that must be green
 
 fuzz: simulate ## the same as simulate
 
-simulate: deps $(ARCHIVES) ## random clusters under random faults: SEEDS=200 or 100..199, SEED=123, STEPS=40
+simulate: deps $(ARCHIVES) $(ORDER) ## random clusters under random faults: SEEDS=200 or 100..199, SEED=123, STEPS=40
 	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
 	@.build/release/skep-simulate --steps $(STEPS) \
 	    $(if $(SEED),--seed $(SEED) --trace,--seeds $(SEEDS))
 
-simulate-flaws: deps $(ARCHIVES) ## plant known bugs and print how many seeds it takes to find each
+simulate-flaws: deps $(ARCHIVES) $(ORDER) ## plant known bugs and print how many seeds it takes to find each
 	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
 	@.build/release/skep-simulate --steps $(STEPS) --seeds $(SEEDS) --flaws
 

@@ -10,8 +10,15 @@ let house: [SwiftSetting] = [
     .treatAllWarnings(as: .error),
 ]
 
-func part(_ name: String, _ uses: [Target.Dependency] = []) -> Target {
-    .target(name: name, dependencies: uses, swiftSettings: house)
+/// For much code that runs once between two rests: what counts there is how much of it is fetched.
+let small = house + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
+
+func part(
+    _ name: String,
+    _ uses: [Target.Dependency] = [],
+    settings: [SwiftSetting] = house
+) -> Target {
+    .target(name: name, dependencies: uses, swiftSettings: settings)
 }
 
 func tests(
@@ -165,7 +172,8 @@ let package = Package(
             "Console",
             core + [
                 "Localization", "Cells", "ClusterSession", "DockerCommands", "Lessons", hashTrees,
-            ]
+            ],
+            settings: small
         ),
         part("Rollouts", core + ["Console", "ClusterSession"]),
         part("Upkeep", core + ["Console", "ClusterSession"]),

@@ -95,7 +95,6 @@ extension Grid {
         for target in part.rowRange where part.columns > 0 {
             if part.columns == columns, other.columns == columns {
                 lines[target] = other.lines[target - row]
-                blankHalves(row: target, columns: part.columnRange)
                 continue
             }
             splitGlyph(row: target, column: part.column)

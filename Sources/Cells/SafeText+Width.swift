@@ -34,6 +34,11 @@ extension SafeText {
         return prefix(count)
     }
 
+    /// The text as a column of `width` that something follows: a long one stays whole, with a gap.
+    package func spaced(toWidth width: Int) -> SafeText {
+        padded(toWidth: max(width, self.width + 1))
+    }
+
     /// The text made exactly `width` columns wide: cut with an ellipsis, or filled with spaces.
     package func padded(toWidth width: Int, alignment: TextAlignment = .leading) -> SafeText {
         guard width > 0 else { return SafeText() }

@@ -21,11 +21,18 @@ struct WorldHistory: Sendable {
     /// The same of a huge cluster.
     private static let hugeSpacing = Duration.seconds(1)
 
-    private struct Entry {
+    /// A class, since each look at the first or the last one would copy its World.
+    private final class Entry: Sendable {
         let world: World
         /// The last input that is in it.
         let sequence: UInt64
         let time: Duration
+
+        init(world: World, sequence: UInt64, time: Duration) {
+            self.world = world
+            self.sequence = sequence
+            self.time = time
+        }
     }
 
     private var entries: [Entry] = []

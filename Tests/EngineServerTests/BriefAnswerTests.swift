@@ -83,9 +83,9 @@ import Testing
         brief.record(.milliseconds(1))
         #expect(brief.covers(read))
         #expect(!brief.covers(write))
-        for time: Int64 in [1_001, 1_001, 1_000, 1_001, 1_001] { brief.record(.microseconds(time)) }
+        for time: Int64 in [2_001, 2_001, 2_000, 2_001, 2_001] { brief.record(.microseconds(time)) }
         #expect(brief.covers(read))
-        brief.record(.microseconds(1_001))
+        brief.record(.microseconds(2_001))
         for _ in 0..<249 { #expect(!brief.covers(read)) }
         #expect(brief.covers(read))
         try group.syncShutdownGracefully()

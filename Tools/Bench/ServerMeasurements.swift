@@ -12,6 +12,7 @@ extension Measurement {
         Measurement("api-dockerd", runs: 1, lack: { RawEngine.lackForDocker }) { _ in
             try apiFigures(try RawEngine.docker())
         },
+        Measurement("api-floor") { _ in try floorFigures() },
         Measurement("crowd", runs: 1, needsProgram: true, body: crowdFigures),
     ]
 

@@ -103,7 +103,7 @@ extension ConsoleModel {
     private mutating func turnWheel(_ rows: Int, at place: Position) -> [ConsoleEffect] {
         switch layer {
         case .dialog(var dialog):
-            dialog.scroll = max(0, dialog.scroll + rows)
+            scroll(&dialog, by: rows)
             layer = .dialog(dialog)
             return []
         case .menu, .themes: return handle(.key(rows > 0 ? .down : .up))

@@ -135,10 +135,7 @@ extension ConsoleModel {
         case .deck(let deck):
             switch deck.focus {
             case .services, .nodes: moveInTable(movement)
-            case .map:
-                changeDeck {
-                    $0.mapTop = max(0, movement.target(from: $0.mapTop, count: 1, height: 8))
-                }
+            case .map: moveInMap(movement, of: deck)
             case .events: moveInEvents(movement)
             case .logs: break
             }

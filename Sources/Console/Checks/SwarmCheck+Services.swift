@@ -19,8 +19,7 @@ extension SwarmCheck {
     ) { ground in
         ground.services.compactMap { service in
             guard let policy = service.spec.task.restart, policy.condition != .none,
-                policy.maxAttempts > 0, let window = policy.window, window > .zero,
-                window <= policy.effectiveDelay
+                policy.neverAddsUp, let window = policy.window
             else { return nil }
             let (time, delay) = (Age.tenths(window), Age.tenths(policy.effectiveDelay))
             return ground.subject(service, "window \(time) s, delay \(delay) s")

@@ -15,14 +15,17 @@ enum AliasText {
         }
         for alias in own {
             lines.append([
-                Span("  " + alias.name.safe.padded(toWidth: 16), .key), Span(alias.line),
+                Span("  " + alias.name.safe.spaced(toWidth: 16), .key), Span(alias.line),
             ])
         }
         lines += [Line(), Line("The console's", .heading)]
-        for command in CommandRegistry.all where !command.aliases.isEmpty {
+        let commands = CommandRegistry.all.filter { !$0.aliases.isEmpty }
+        let names = commands.map { $0.aliases.joined(separator: " ").safe }
+        let width = (names.map(\.width).max() ?? 0) + 2
+        for (command, name) in zip(commands, names) {
             lines.append([
-                Span("  " + command.aliases.joined(separator: " ").safe.padded(toWidth: 16), .key),
-                Span(command.name + "  "), Span(command.summary, .dim),
+                Span("  " + name.padded(toWidth: width), .key),
+                Span(command.name.safe.spaced(toWidth: 10)), Span(command.summary, .dim),
             ])
         }
         return lines

@@ -46,18 +46,19 @@ enum MapScale: Hashable, Sendable {
 extension Painter {
     mutating func drawMap(_ deck: DeckPage, in rect: Rect) {
         guard let cluster = model.cluster else { return }
-        let area = PaneLayout(rect).inner
-        let scale = MapScale.fitting(cluster, in: area.splitBottom(1).rest)
-        let title: Line = [Span("replica map", .title), Span(Self.scaleWords(scale), .dim)]
-        _ = drawFrame(rect, title: title, isFocused: deck.focus == .map)
-        let hasLegend = area.rows >= 4
-        let (body, legend) = area.splitBottom(hasLegend ? 1 : 0)
-        switch scale {
-        case .matrix(let width): drawMatrix(cluster, nodeWidth: width, top: deck.mapTop, in: body)
-        case .strips: drawStrips(cluster, top: deck.mapTop, in: body)
-        case .nodes: drawNodeGlyphs(cluster, top: deck.mapTop, in: body)
+        let map = MapLayout(cluster, in: rect)
+        let top = min(deck.mapTop, map.lastTop)
+        var title: Line = [Span("replica map", .title), Span(Self.scaleWords(map.scale), .dim)]
+        if map.lastTop > 0 {
+            title += Span(" \(top + 1)-\(top + map.height)/\(map.rowCount)".safe, .text)
         }
-        if hasLegend { drawLegend(scale, in: legend) }
+        _ = drawFrame(rect, title: title, isFocused: deck.focus == .map)
+        switch map.scale {
+        case .matrix(let width): drawMatrix(cluster, nodeWidth: width, top: top, in: map.body)
+        case .strips: drawStrips(cluster, top: top, in: map.body)
+        case .nodes: drawNodeGlyphs(cluster, top: top, in: map.body)
+        }
+        if !map.legend.isEmpty { drawLegend(map.scale, in: map.legend) }
     }
 
     private static func scaleWords(_ scale: MapScale) -> LocalizedText {

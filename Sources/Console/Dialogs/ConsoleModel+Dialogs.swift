@@ -40,8 +40,8 @@ extension ConsoleModel {
             return []
         case .tab: dialog.moveFocus(by: 1)
         case .backTab: dialog.moveFocus(by: -1)
-        case .up: dialog.scroll = max(0, dialog.scroll - 1)
-        case .down: dialog.scroll += 1
+        case .up: scroll(&dialog, by: -1)
+        case .down: scroll(&dialog, by: 1)
         case .enter: return enter(dialog)
         case .control("y") where !dialog.dockerLine.isEmpty: return copy(dialog.dockerLine)
         case .left where dialog.focus != .field, .right where dialog.focus != .field:
@@ -261,5 +261,13 @@ extension ConfirmedAction {
             .changeSpec(reference, version: version, edit, id)
         case .rotateData(let rotation): .rotateData(rotation, id)
         }
+    }
+}
+
+extension ConsoleModel {
+    /// Moves the text of a box, no further than to its end: the way back would seem to do nothing.
+    func scroll(_ dialog: inout Dialog, by rows: Int) {
+        let last = Painter(model: self, size: size).layout(of: dialog).lastTop
+        dialog.scroll = min(max(0, min(dialog.scroll, last) + rows), last)
     }
 }

@@ -13,25 +13,43 @@ extension Painter {
 
     // MARK: - Boxes
 
-    private mutating func drawDialog(_ dialog: Dialog) {
-        let screen = Rect(grid.size)
-        let width = min(84, max(20, screen.columns - 4))
+    /// Where boxes may stand: below the line that says which cluster they are about.
+    private var boxArea: Rect { Rect(grid.size).splitTop(layout.header.rows > 1 ? 1 : 0).rest }
+
+    /// What a box says, and where its parts are.
+    struct DialogLayout {
+        let lines: [Line]
+        let frame: Rect
+        let text: Rect
+        let field: Rect
+        let buttons: Rect
+
+        /// The first line when the last one is in sight.
+        var lastTop: Int { max(0, lines.count - text.rows) }
+    }
+
+    func layout(of dialog: Dialog) -> DialogLayout {
+        let width = min(84, max(20, boxArea.columns - 4))
         let lines = lines(of: dialog, width: width - 4)
         let fixed = 3 + (dialog.hasField ? 2 : 0)
-        let place = screen.centered(rows: lines.count + fixed + 1, columns: width)
-        hits.cover()
-        grid.fill(place)
-        grid.box(place, title: dialog.contents.title.safe, focused: true)
-        let inner = place.inset(rows: 1, columns: 2)
-        let (upper, buttons) = inner.splitBottom(1)
+        let frame = boxArea.centered(rows: lines.count + fixed + 1, columns: width)
+        let (upper, buttons) = frame.inset(rows: 1, columns: 2).splitBottom(1)
         let (text, field) = upper.splitBottom(dialog.hasField ? min(2, upper.rows) : 0)
-        let top = min(dialog.scroll, max(0, lines.count - text.rows))
-        for (index, line) in lines.dropFirst(top).prefix(text.rows).enumerated() {
-            grid.write(line, row: text.row + index, column: text.column, in: text)
+        return DialogLayout(lines: lines, frame: frame, text: text, field: field, buttons: buttons)
+    }
+
+    private mutating func drawDialog(_ dialog: Dialog) {
+        let box = layout(of: dialog)
+        hits.cover()
+        grid.fill(box.frame)
+        grid.box(box.frame, title: dialog.contents.title.safe, focused: true)
+        let top = min(dialog.scroll, box.lastTop)
+        for (index, line) in box.lines.dropFirst(top).prefix(box.text.rows).enumerated() {
+            grid.write(line, row: box.text.row + index, column: box.text.column, in: box.text)
         }
-        drawMore(top: top, count: lines.count, in: text, of: place)
-        if dialog.hasField { drawField(dialog, in: field) }
-        drawButtons(dialog, in: buttons)
+        drawMore(top: top, count: box.lines.count, in: box.text, of: box.frame)
+        if dialog.hasField { drawField(dialog, in: box.field) }
+        drawButtons(dialog, in: box.buttons)
     }
 
     /// Says at the frame that there is more above or below.
@@ -163,7 +181,7 @@ extension Painter {
 
     private mutating func drawMenu(_ menu: Menu) {
         let actions = model.menuActions
-        let screen = Rect(grid.size)
+        let screen = boxArea
         let place = screen.centered(
             rows: actions.count + 2,
             columns: min(76, max(20, screen.columns - 4))
@@ -173,6 +191,7 @@ extension Painter {
         grid.box(place, title: localized("what can be done here").safe, focused: true)
         let inner = place.inset(rows: 1, columns: 2)
         let top = max(0, min(menu.index - inner.rows / 2, actions.count - inner.rows))
+        drawMore(top: top, count: actions.count, in: inner, of: place)
         let situation = model.situation
         for (offset, action) in actions.dropFirst(top).prefix(inner.rows).enumerated() {
             let row = inner.row + offset

@@ -239,7 +239,7 @@ extension Painter {
             line += Span(crumb, index == path.count - 1 ? .accent : .dim)
         }
         let end = grid.write(line, row: rect.row, column: rect.column, in: rect)
-        drawHint(in: rect, from: end)
+        if model.layer == nil { drawHint(in: rect, from: end) }
     }
 
     private static let crumbSign: SafeText = " › "
@@ -286,7 +286,9 @@ extension Painter {
         switch model.layer {
         case .prompt(let prompt): drawPrompt(prompt, in: line)
         case .training(let bar): drawTrainingBar(bar, in: line)
-        case .dialog, .menu, .themes, nil: drawHints(hinted, in: layout.footer)
+        // They have the keys, and say themselves what these do.
+        case .dialog, .menu, .themes: break
+        case nil: drawHints(hinted, in: layout.footer)
         }
     }
 

@@ -39,12 +39,10 @@ struct Painter {
     init(model: ConsoleModel, size: Size) { self.init(model: model, over: Grid(size: size)) }
 
     init(model: ConsoleModel, over grid: Grid) {
-        self.model = model
-        self.grid = grid
         layout = model.layout(for: grid.size)
-        guard model.frozen != nil || model.past != nil else { return }
-        self.model.cluster = model.shownCluster
-        self.model.rollouts = model.shownRollouts
+        self.grid = grid
+        self.model = model
+        if self.model.frozen != nil || self.model.past != nil { self.model.showWhatIsLookedAt() }
     }
 
     mutating func draw() {
@@ -104,6 +102,13 @@ struct Painter {
             column: place.column,
             in: place
         )
+    }
+}
+
+extension ConsoleModel {
+    /// Puts what is held, or past, in the place of the present.
+    fileprivate mutating func showWhatIsLookedAt() {
+        (cluster, rollouts) = (shownCluster, shownRollouts)
     }
 }
 

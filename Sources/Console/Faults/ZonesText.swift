@@ -146,7 +146,7 @@ struct ZonesText {
         text.section("Out of the leader's reach (\(topology.strayed.count))")
         for node in topology.strayed {
             text.line([
-                Span("  " + cluster.nodeName(node).padded(toWidth: 16), .bad),
+                Span("  " + cluster.nodeName(node).spaced(toWidth: 16), .bad),
                 Span(" its containers run on, unseen", .dim),
             ])
         }

@@ -82,7 +82,7 @@ enum ForwardActions {
             "Open one of its ports on this machine",
             keys: [.character("f")],
             in: [.tasks],
-            refusal: \.whyNoTask,
+            refusal: { $0.whyNoTask },
             perform: { model in
                 guard let task = model.situation.task, let cluster = model.cluster else {
                     return []

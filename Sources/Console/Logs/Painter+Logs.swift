@@ -53,6 +53,8 @@ extension Painter {
     {
         guard !area.isEmpty else { return }
         guard !buffer.places.isEmpty else {
+            // The first lines have come, and wait a moment for those of other tasks.
+            if buffer.count == 0, buffer.nextRelease != nil { return }
             let words: LocalizedText =
                 buffer.count > 0
                 ? "no line is kept by the filter; f changes it"

@@ -42,8 +42,8 @@ extension Describer {
             let ports = service.endpoint?.ports ?? service.spec.endpoint?.ports ?? []
             let names = members.aliases(of: service)
             var line: Line = [
-                Span("  " + service.name.safe.padded(toWidth: 24), .text),
-                Span(" " + members.entry(of: service).safe.padded(toWidth: 16), .accent),
+                Span("  " + service.name.safe.spaced(toWidth: 24), .text),
+                Span(" " + members.entry(of: service).safe.spaced(toWidth: 16), .accent),
             ]
             if !names.isEmpty { line += Span("also \(names.joined(separator: ", "))  ", .dim) }
             if !ports.isEmpty { line += Span(ports.map(\.words).joined(separator: ", "), .text) }
@@ -58,9 +58,9 @@ extension Describer {
             let state = RowReader.state(of: task)
             let node = task.nodeID.map { cluster.nodeName($0) } ?? "no node yet"
             text.line([
-                Span("  " + cluster.placeName(of: task).padded(toWidth: 24), .text),
-                Span(" " + members.address(of: task).safe.padded(toWidth: 16), .accent),
-                Span(node.padded(toWidth: 12), .text),
+                Span("  " + cluster.placeName(of: task).spaced(toWidth: 24), .text),
+                Span(" " + members.address(of: task).safe.spaced(toWidth: 16), .accent),
+                Span(node.spaced(toWidth: 12), .text),
                 Span(" " + state.text, state.slot),
             ])
         }
@@ -75,7 +75,7 @@ extension Describer {
         text.section("Load balancers (\(balancers.count))")
         for (node, address) in balancers.prefix(Self.memberLimit) {
             text.line([
-                Span("  " + cluster.nodeName(node).padded(toWidth: 24), .text),
+                Span("  " + cluster.nodeName(node).spaced(toWidth: 24), .text),
                 Span(" " + address, .accent),
             ])
         }

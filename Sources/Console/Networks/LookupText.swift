@@ -75,16 +75,16 @@ struct LookupText {
     }
 
     private func line(_ record: NameAnswer.Record) -> Line {
-        var line: Line = [Span("  " + record.address.safe.padded(toWidth: 16), .accent)]
+        var line: Line = [Span("  " + record.address.safe.spaced(toWidth: 16), .accent)]
         switch record.owner {
         case .service: line += Span("service \(record.name)", .text)
         case .host: line += Span(record.name, .text)
         case .task(let id):
             let task = cluster.store.task(id)
-            line += Span((task.map { cluster.placeName(of: $0) } ?? "").padded(toWidth: 24), .text)
+            line += Span((task.map { cluster.placeName(of: $0) } ?? "").spaced(toWidth: 24), .text)
             line += Span(" ", .text)
             if let node = task?.nodeID {
-                line += Span(cluster.nodeName(node).padded(toWidth: 10), .text)
+                line += Span(cluster.nodeName(node).spaced(toWidth: 10), .text)
             }
             line += Span(" " + record.name, .dim)
         }

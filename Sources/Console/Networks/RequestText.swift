@@ -80,7 +80,7 @@ struct RequestText {
         let filled = max(1, share.count * width / max(1, total))
         let bar = SafeText("█").repeated(filled) + SafeText.space.repeated(width - filled)
         var line: Line = [
-            Span("  " + cluster.name(of: .task(share.task)).padded(toWidth: 26), .text),
+            Span("  " + cluster.name(of: .task(share.task)).spaced(toWidth: 26), .text),
             Span(bar, share.failed > 0 ? .warn : .ok),
             Span(" \(share.count)", .text),
         ]

@@ -89,10 +89,7 @@ struct DeathReport {
 
     /// What the restart policy makes of its end.
     var restart: LocalizedText {
-        if successor == nil, let end = RestartEnd(task) {
-            return end != .complete && JobEnds.fillsAnew(task, in: cluster.store)
-                ? JobEnds.fillsAnewWords : end.words
-        }
+        if let restartEnd { return restartEnd }
         let policy = task.spec.value.restart ?? RestartPolicy()
         let delay = Age.tenths(policy.delay ?? .seconds(5))
         let words: LocalizedText =
@@ -101,8 +98,21 @@ struct DeathReport {
             case .onFailure: "on-failure: replaced after \(delay) s if it failed"
             case .any: "any: replaced after \(delay) s, however it ended"
             }
-        return policy.maxAttempts == 0
-            ? words : "\(words); \(policy.maxAttempts) attempts at most"
+        guard policy.maxAttempts > 0, policy.condition != .none else { return words }
+        var limit: LocalizedText = "\(words); \(policy.maxAttempts) attempts at most"
+        if let window = policy.window, window > .zero {
+            limit = "\(limit), counted within \(Age.tenths(window)) s"
+        }
+        if policy.neverAddsUp { return "\(limit), \(RestartPolicy.neverAddsUpWords)" }
+        return task.jobIteration == nil
+            ? limit : "\(limit); then the job fills its place when another task of it ends"
+    }
+
+    /// That its restart policy has nothing left to ask for; `nil` while it has.
+    var restartEnd: LocalizedText? {
+        guard successor == nil, let end = RestartEnd(task) else { return nil }
+        return end != .complete && JobEnds.fillsAnew(task, in: cluster.store)
+            ? JobEnds.fillsAnewWords : end.words
     }
 }
 

@@ -17,6 +17,7 @@ struct PostMortemText {
     func lines() -> [Line] {
         var text = Description()
         text.answer(report.headline, report.severity, help: report.help)
+        if task.hasFailed, let end = report.restartEnd { text.line(Line(end, .warn)) }
         text.section(task.isDead ? "Its end" : "Its start")
         text.field("Task", "\(cluster.placeName(of: task)) · \(task.id.short)")
         if let node = task.nodeID { text.field("Node", cluster.nodeName(node).string, .accent) }

@@ -50,7 +50,7 @@ struct RebalanceText {
             case .undoing, .staying: ("✗ ", .bad)
             }
         var line: Line = [
-            Span("  " + sign, slot), Span(item.move.name.safe.padded(toWidth: 24) + " ", .text),
+            Span("  " + sign, slot), Span(item.move.name.safe.spaced(toWidth: 24) + " ", .text),
             Span(cluster.nodeName(item.from) + " → " + cluster.nodeName(item.to), .accent),
         ]
         switch item.state {
@@ -62,7 +62,7 @@ struct RebalanceText {
 
     static func line(_ refusal: RebalancePlan.Refusal) -> Line {
         [
-            Span("  " + refusal.name.safe.padded(toWidth: 26) + " ", .text),
+            Span("  " + refusal.name.safe.spaced(toWidth: 26) + " ", .text),
             Span(refusal.reason, .warn),
         ]
     }

@@ -73,7 +73,7 @@ struct DrainText {
             case .straggling: ("✗ ", .bad)
             }
         var line: Line = [
-            Span("  " + sign, slot), Span(item.name.safe.padded(toWidth: 24), .text),
+            Span("  " + sign, slot), Span(item.name.safe.spaced(toWidth: 24), .text),
             Span(
                 "\(item.count - item.left) of \(item.count) moved, \(item.healthy) healthy",
                 .text

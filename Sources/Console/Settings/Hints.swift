@@ -38,10 +38,11 @@ struct Hints: Hashable, Sendable {
     var current: Hint? { left.first }
 
     /// The first that can be followed on a screen: one is of no use where its key does nothing.
-    func current(on surface: ScreenKind, _ keymap: Keymap, isRoot: Bool) -> Hint? {
+    func current(on surface: ScreenKind, isRoot: Bool) -> Hint? {
         left.first { hint in
             switch hint {
-            case .open: keymap.action(for: .enter, on: surface) != nil
+            // On other screens enter carries something out.
+            case .open: surface.contexts.contains { $0 == .table || $0 == .events }
             case .back: !isRoot
             case .filter: surface.contexts.contains(.table)
             case .help, .command, .menu: true
@@ -64,11 +65,7 @@ struct Hints: Hashable, Sendable {
 extension Painter {
     /// The hint at the right end of the crumbs, where there is room.
     mutating func drawHint(in rect: Rect, from column: Int) {
-        let hint = model.hints.current(
-            on: model.surface,
-            model.settings.keymap,
-            isRoot: model.pages.path.count == 1
-        )
+        let hint = model.hints.current(on: model.surface, isRoot: model.pages.isAtRoot)
         guard let hint else { return }
         let words = localized("hint: \(hint.words(model.settings.keymap)) ").safe
         let start = rect.endColumn - words.width

@@ -60,11 +60,7 @@ extension RestartPolicy? {
         if let window = policy.window, window > .zero {
             parts.append(localized("in \(GoDuration.format(window))"))
             // A replacement is made when a task ends and begins after the delay (RST-15).
-            if policy.maxAttempts > 0, window <= policy.effectiveDelay {
-                parts.append(
-                    localized("which never adds up: the window is no longer than the delay")
-                )
-            }
+            if policy.neverAddsUp { parts.append(localized(RestartPolicy.neverAddsUpWords)) }
         }
         return parts.joined(separator: ", ")
     }

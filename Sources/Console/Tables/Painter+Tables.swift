@@ -293,12 +293,15 @@ extension Painter {
         }
         if !table.marks.isEmpty { line += Span(" \(table.marks.count) marked", .mark) }
         if table.showsOnlyFaulty { line += Span(" only in trouble", .warn) }
-        if table.list.hidden > 0 { line += Span(" \(table.list.hidden) finished hidden", .dim) }
         if let order = table.order {
             let title = table.kind.columns.first { $0.id == order.column }?.title.string
             let word = order.column.isUsage ? title?.lowercased() : order.column.rawValue
             let name = LocalizedText(word ?? "", foundBy: title ?? "")
             line += Span(order.isAscending ? " by \(name) ↑" : " by \(name) ↓", .dim)
+        }
+        if table.list.hidden > 0 {
+            line += Span(" ·".safe, .dim)
+            line += Span(" \(table.list.hidden) finished hidden", .dim)
         }
         if let words = model.cluster?.headWords(of: table.kind), !words.isEmpty {
             line += Span(" · " + words.safe, .dim)

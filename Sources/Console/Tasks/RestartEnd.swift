@@ -37,6 +37,17 @@ package enum RestartEnd: Hashable, Sendable {
     }
 }
 
+extension RestartPolicy {
+    /// Whether its limit is never reached: each attempt has left the window before the next (RST-15).
+    var neverAddsUp: Bool {
+        guard maxAttempts > 0, let window, window > .zero else { return false }
+        return window <= effectiveDelay
+    }
+
+    static let neverAddsUpWords: LocalizedText =
+        "which never adds up: the window is no longer than the delay"
+}
+
 /// Places of a service where the last task has ended and nothing comes any more.
 struct EndedSlots: Sendable {
     private(set) var complete = 0

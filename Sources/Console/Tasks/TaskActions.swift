@@ -20,7 +20,7 @@ enum TaskActions {
             keys: [.character("l")],
             in: [.tasks],
             docker: "docker service logs -f TASK",
-            refusal: \.whyNoTask,
+            refusal: { $0.whyNoTask },
             perform: { $0.openLogsOfSelection() }
         ),
         Action(
@@ -54,7 +54,7 @@ enum TaskActions {
             keys: [.character("J")],
             in: [.tasks],
             docker: "docker service ps SERVICE",
-            refusal: \.whyNoTask,
+            refusal: { $0.whyNoTask },
             perform: { $0.openServiceOfTask() }
         ),
         Action(
@@ -77,7 +77,7 @@ enum TaskActions {
             in: [.tasks],
             risk: .destroy,
             docker: "docker container rm -f CONTAINER",
-            refusal: \.whyNoTask,
+            refusal: { $0.whyNoTask },
             perform: { model in
                 model.askAboutMarked { $0.task.map { .killContainer($0) } }
             }

@@ -116,7 +116,7 @@ extension Painter {
     private func title(of question: PlacementQuestion) -> SafeText {
         switch question {
         case .task(let id): localized("why \(name(of: .task(id)))").safe
-        case .next(let id): localized("next of \(name(of: .service(id)))").safe
+        case .next(let id): localized("why \(name(of: .service(id)))").safe
         }
     }
 }

@@ -51,7 +51,7 @@ enum Connection {
 /// is held up more than several are, and the next requests are answered elsewhere. A single slow
 /// answer says nothing: SQLite moves its log into the file now and then.
 final class BriefAnswers: Sendable {
-    private static let longest = TimeAmount.milliseconds(1)
+    private static let longest = TimeAmount.milliseconds(2)
     private static let slowInARow = 3
     private static let pause = 250
 

@@ -14,6 +14,10 @@ extension KoreanTexts {
             any: 어떻게 끝나든 %@초 뒤에 교체됩니다
         %@; %@ attempts at most
             %@, 최대 %@회
+        %@, counted within %@ s
+            %@(%@초 안의 시도만 셈)
+        %@; then the job fills its place when another task of it ends
+            %@. 그 뒤에는 다른 태스크가 끝날 때 잡이 그 자리를 다시 채웁니다
         %@ has not come up yet
             %@{이} 아직 시작되지 않았습니다
         %@ has done its work and ended well

@@ -122,8 +122,6 @@ extension KoreanTexts {
             스택 %@의 계획
         why %@
             이유 · %@
-        next of %@
-            %@의 다음 레플리카
         the cluster does not tell it
             클러스터가 알려 주지 않습니다
         no event is chosen

@@ -73,6 +73,15 @@ struct StandstillTests {
         #expect(!live.words.contains("waits for its turn"))
     }
 
+    @Test func `RST-15 why says of a limit that it is never reached`() throws {
+        var policy = RestartPolicy(delay: .seconds(3), maxAttempts: 2)
+        policy.window = .seconds(2)
+        var live = try ends(policy, replicas: 1, mode: nil)
+        live.command("why app")
+        #expect(live.words.contains("counted within 2.0 s"))
+        #expect(live.words.contains("never adds up"))
+    }
+
     @Test func `boxes speak of waiting tasks only where the change is about them`() throws {
         var live = try LiveCluster()
         for name in ["a", "b"] {

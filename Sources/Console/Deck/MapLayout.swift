@@ -1,0 +1,38 @@
+import Cells
+
+/// Where the parts of the replica map are, and how far it can be moved.
+struct MapLayout {
+    let scale: MapScale
+    let body: Rect
+    /// Empty where there is no room.
+    let legend: Rect
+    /// How many rows it has, and how many of them are seen at once.
+    let rowCount: Int
+    let height: Int
+
+    init(_ cluster: ClusterState, in pane: Rect) {
+        let area = PaneLayout(pane).inner
+        scale = MapScale.fitting(cluster, in: area.splitBottom(1).rest)
+        (body, legend) = area.splitBottom(area.rows >= 4 ? 1 : 0)
+        let nodes = cluster.nodeOrder.count
+        (rowCount, height) =
+            switch scale {
+            case .matrix: (cluster.serviceOrder.count, body.rows - (body.rows >= 3 ? 1 : 0))
+            case .strips: (nodes, body.rows)
+            case .nodes: ((nodes + body.columns - 1) / max(1, body.columns), body.rows)
+            }
+    }
+
+    /// The first row when the last one is in sight.
+    var lastTop: Int { max(0, rowCount - height) }
+}
+
+extension ConsoleModel {
+    mutating func moveInMap(_ movement: Movement, of deck: DeckPage) {
+        guard let cluster = shownCluster else { return }
+        let map = MapLayout(cluster, in: DeckLayout(deck, in: layout.content).rect(of: .map))
+        let top = min(deck.mapTop, map.lastTop)
+        let target = movement.target(from: top, count: map.rowCount, height: map.height)
+        changeDeck { $0.mapTop = min(max(0, target), map.lastTop) }
+    }
+}
