@@ -37,7 +37,7 @@ for list in deck services nodes tasks; do
     for key in j j k Down Up; do sleep 0.2; terminal send-keys "$key"; done
 done
 end
-begin --listen "unix://$work/engine"
+begin demo --listen "unix://$work/engine"
 request http://engine/v1.41/services/create -d '{"Name":"one","TaskTemplate":{"ContainerSpec":{"Image":"nginx"},
     "Placement":{"Constraints":["node.labels.zone==a"]}},"Mode":{"Replicated":{"Replicas":1}}}'
 request http://engine/v1.41/services
