@@ -70,8 +70,8 @@ package struct ConsoleLoop: Sendable {
         let resting = RestingConsole(screen: screen, inbox: sessions.inbox)
         screen.offerKeys { resting.press($0, after: $1, at: .current) }
         var handled = 0
+        var wake = sessions.tabs.nextWake
         while true {
-            let wake = sessions.tabs.nextWake
             alarm.set(pace.earliest(wake), in: &group)
             let terms = RestingConsole.Terms(
                 handled: handled,
@@ -82,9 +82,16 @@ package struct ConsoleLoop: Sendable {
             resting.takeOver(&sessions.tabs, &drawn, on: pace.isDue ? nil : terms)
             let items = await sessions.inbox.take(&bell)
             let effects = resting.giveBack(&sessions.tabs, &drawn)
-            guard let items, sessions.carryOut(effects, in: &group),
-                sessions.handle(.time(.current), of: nil, in: &group)
-            else { return }
+            guard let items, sessions.carryOut(effects, in: &group) else { return }
+            // A step of the cursor has drawn its frame, and only asks for an earlier alarm.
+            if items.isEmpty, !pace.isDue, let next = sessions.tabs.nextWake,
+                wake.map({ next < $0 }) ?? true,
+                next > .current
+            {
+                wake = next
+                continue
+            }
+            guard sessions.handle(.time(.current), of: nil, in: &group) else { return }
             let bar = sessions.tabs.barStamp
             for item in items {
                 switch item {
@@ -108,6 +115,7 @@ package struct ConsoleLoop: Sendable {
             }
             if bar != sessions.tabs.barStamp { pace.record(.time(.current)) }
             if pace.mayDraw(at: .current) { show(sessions.tabs, starts.first?.watcher, &drawn) }
+            wake = sessions.tabs.nextWake
         }
     }
 }
