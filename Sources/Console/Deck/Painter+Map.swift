@@ -79,9 +79,7 @@ extension Painter {
     ) {
         let names = MapScale.serviceNameWidth(cluster, in: area)
         let (heading, body) = area.splitTop(area.rows >= 3 ? 1 : 0)
-        let services = cluster.serviceOrder
-        let first = min(top, max(0, services.count - body.rows))
-        let shown = services.dropFirst(first).prefix(body.rows)
+        let shown = cluster.serviceOrder.dropFirst(top).prefix(body.rows)
         let rowOf = Dictionary(uniqueKeysWithValues: zip(shown, body.row...))
         for (id, row) in zip(shown, body.row...) {
             let name = (cluster.store.service(id)?.name ?? "").safe.truncatedFront(
@@ -206,8 +204,7 @@ extension Painter {
 
     private mutating func drawStrips(_ cluster: ClusterState, top: Int, in area: Rect) {
         let names = min(12, max(4, area.columns / 5))
-        let first = min(top, max(0, cluster.nodeOrder.count - area.rows))
-        for (offset, id) in cluster.nodeOrder.dropFirst(first).prefix(area.rows).enumerated() {
+        for (offset, id) in cluster.nodeOrder.dropFirst(top).prefix(area.rows).enumerated() {
             let strip = area.rows(offset..<offset + 1)
             drawNodeName(id, cluster, in: strip.splitLeft(names - 1).left)
             let tasks = cluster.mapTasks(on: id)
@@ -219,8 +216,7 @@ extension Painter {
 
     private mutating func drawNodeGlyphs(_ cluster: ClusterState, top: Int, in area: Rect) {
         guard area.columns > 0 else { return }
-        let rows = (cluster.nodeOrder.count + area.columns - 1) / area.columns
-        let first = min(top, max(0, rows - area.rows)) * area.columns
+        let first = top * area.columns
         let room = area.rows * area.columns
         let nodes = zip(cluster.nodeOrder, cluster.nodeSigns).dropFirst(first).prefix(room)
         for (offset, (id, sign)) in nodes.enumerated() {
