@@ -1,7 +1,6 @@
 import Basics
 import FoundationEssentials
 import SwarmModel
-import Synchronization
 
 extension Journal {
     /// Makes an earlier World the newest one: what came after it is forgotten.
@@ -23,7 +22,6 @@ extension Journal {
             try database.setMeta("sequence", sequence)
             try database.setMeta("clock", .integer(snapshot.moment.nanoseconds))
         }
-        unmarked.withLock { $0 = nil }
         return kept
     }
 

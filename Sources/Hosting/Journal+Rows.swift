@@ -1,7 +1,6 @@
 import Basics
 import FoundationEssentials
 import SwarmModel
-import Synchronization
 
 // MARK: - Writing
 
@@ -25,8 +24,7 @@ extension Journal {
     ///   - payload: its ``JournalInput/payload``, if that is known; `nil` = it is made here.
     /// - Throws: ``HostingError/diskFull(path:)`` and others; then nothing was added.
     func append(_ input: JournalInput, payload: String? = nil) throws(HostingError) {
-        // One statement, which is a transaction by itself and mostly writes one page.
-        try read { database in
+        try write { database in
             let payload = try payload ?? input.payload
             let kind = JournalInput.kind(ofPayload: payload)
             try database.run(
@@ -37,20 +35,14 @@ extension Journal {
                     RowChecksum.of(input.sequence, input.moment, Array(payload.utf8)),
                 ]
             )
+            try database.setMeta("sequence", .integer(Int64(input.sequence)))
+            try database.setMeta("clock", .integer(input.moment.nanoseconds))
         }
-        unmarked.withLock { $0 = (input.sequence, input.moment) }
     }
 
     /// Notes how far the cluster's time has come, so that it goes on from there.
-    ///
-    /// And how many inputs there are, so that it is noticed should the last ones ever be missing.
     func mark(_ moment: Moment) throws(HostingError) {
-        let last = unmarked.withLock { $0 }
-        try write { database in
-            if let last { try database.setMeta("sequence", .integer(Int64(last.sequence))) }
-            try database.setMeta("clock", .integer(moment.nanoseconds))
-        }
-        unmarked.withLock { $0 = nil }
+        try write { try $0.setMeta("clock", .integer(moment.nanoseconds)) }
     }
 
     /// Adds a snapshot and drops the oldest ones, but never the first.
@@ -103,7 +95,7 @@ extension Journal {
         try read { try $0.meta("rules")?.text }.flatMap(RuleChange.init)
     }
 
-    /// How far the cluster's time had come at the last mark; inputs may have come after it.
+    /// How far the cluster's time had come.
     func clockMark() throws(HostingError) -> Moment {
         Moment(nanoseconds: try read { try $0.meta("clock")?.integer ?? 0 })
     }

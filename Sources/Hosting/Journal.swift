@@ -23,8 +23,6 @@ final class Journal: Sendable {
     /// Unsafe to the compiler's eyes: only who has `access` touches it, which ``read(_:)`` sees to.
     nonisolated(unsafe) private let database: Database
     private let access = Mutex(())
-    /// The last input, while no mark counts it.
-    let unmarked = Mutex<(sequence: UInt64, moment: Moment)?>(nil)
     /// Let go of after the database.
     private let mark: DatabaseMark?
     /// Its folder's; `nil` for one that nobody else can open.
@@ -171,7 +169,6 @@ final class Journal: Sendable {
 
     /// Moves everything from the log into the file, closes it, and lets go of its folder.
     func close() {
-        if let last = unmarked.withLock({ $0 }) { try? mark(last.moment) }
         mark?.lift()
         // What is still in the log is found there the next time.
         try? read { database in

@@ -46,6 +46,7 @@ import Testing
         for number in 1...5 { try journal.append(input(UInt64(number))) }
         #expect(try inputs(of: journal) == (1...5).map { input($0) })
         #expect(try inputs(of: journal, after: 3) == [input(4), input(5)])
+        #expect(try journal.clockMark() == Moment(nanoseconds: 5_000))
         try journal.mark(Moment(nanoseconds: 7_000))
         journal.close()
         let again = try Journal(path: folder.state.journalPath)
