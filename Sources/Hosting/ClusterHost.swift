@@ -46,8 +46,6 @@ package actor ClusterHost {
     /// Up to where a runtime may have been told what is wanted.
     private var markedOrders: UInt64 = 0
     private var history: WorldHistory
-    /// `nil` once anything but a command has changed the World.
-    private var checkpoint: Checkpoint?
     /// Grows whenever an earlier moment becomes the present.
     private(set) var era: UInt64 = 0
     private var alarm: Alarm?
@@ -133,43 +131,28 @@ package actor ClusterHost {
         let sealed = try secrets.sealed(command, journal: keeper.journal)
         catchUp()
         let id = sequence + 1
-        let input = JournalInput(sequence: id, moment: now, command: sealed, node: node)
-        let effects = try accept(input)
+        let moment = now
+        let input = JournalInput(sequence: id, moment: moment, command: sealed, node: node)
+        // Encoded once, for the journal and for its length.
+        let payload = try? input.payload
+        // Tried on a copy: what is refused, or cannot be written, has then never happened.
+        var next = world
+        let effects = next.apply(
+            input.request,
+            at: moment,
+            encodedLength: payload?.utf8.count
+        )
+        let answer = effects.answer(to: id)
+        if case .failure(let refusal)? = answer { throw refusal }
+        try keeper.append(input, payload: payload)
         history.record(input)
+        world = next
         sequence = id
         deliver(effects)
         changed()
-        if let answer = try effects.answer(to: id)?.get() { return answer }
+        if let answer = try answer?.get() { return answer }
         if let answer = answerWhilePaused(to: id) { return try answer.get() }
         return try await wait(for: id).get()
-    }
-
-    /// Carries an input out and writes it down; what is refused, or cannot be written, never happened.
-    private func accept(_ input: JournalInput) throws(EngineError) -> [Effect] {
-        // Encoded once, for the journal and for its length.
-        let payload = try? input.payload
-        if checkpoint?.isUsedUp != false { checkpoint = Checkpoint(world) }
-        let start = clock.now
-        let effects = world.apply(
-            input.request,
-            at: input.moment,
-            encodedLength: payload?.utf8.count
-        )
-        let work = clock.now - start
-        do throws(EngineError) {
-            if case .failure(let refusal)? = effects.answer(to: input.sequence) { throw refusal }
-            try keeper.append(input, payload: payload)
-        } catch {
-            if let before = checkpoint.take() { world = before.world }
-            throw error
-        }
-        checkpoint?.record(input, took: work)
-        return effects
-    }
-
-    private func passTime(to moment: Moment) -> [Effect] {
-        checkpoint = nil
-        return world.apply(.timePassed, at: moment)
     }
 
     /// Lets a stopped clock run on for the moment in which the managers agree on a command.
@@ -177,7 +160,7 @@ package actor ClusterHost {
         guard virtualClock.state.isPaused else { return nil }
         let end = now + Self.agreementTime
         while let due = world.nextDeadline, due <= end {
-            let effects = passTime(to: due)
+            let effects = world.apply(.timePassed, at: due)
             virtualClock.fallBack(to: world.now, at: clock.now)
             deliver(effects)
             guard let answer = effects.answer(to: id) else { continue }
@@ -230,7 +213,7 @@ package actor ClusterHost {
     package func skip(_ duration: Duration) {
         guard !isClosed else { return }
         let target = now + duration
-        deliver(passTime(to: target))
+        deliver(world.apply(.timePassed, at: target))
         virtualClock.fallBack(to: target, at: clock.now)
         keeper.timePassed(to: world.now, at: clock.now, mustMark: true)
         changed()
@@ -249,7 +232,7 @@ package actor ClusterHost {
         let edition = newsEdition
         while let due = world.nextDeadline, due <= present {
             isBusy = true
-            effects += passTime(to: due)
+            effects += world.apply(.timePassed, at: due)
             guard clock.now - start < Self.workLimit else {
                 virtualClock.fallBack(to: world.now, at: clock.now)
                 break
@@ -404,7 +387,7 @@ package actor ClusterHost {
         }
         sleepers.wakeAll()
         history.cut(at: other, sequence: number, time: clock.now)
-        (world, checkpoint) = (other, nil)
+        world = other
         sequence = number
         era += 1
         topologyReading = TopologyCache()
@@ -474,7 +457,7 @@ package actor ClusterHost {
         publisher.finish()
         readers.wakeAll()
         sleepers.wakeAll()
-        _ = passTime(to: now)
+        _ = world.apply(.timePassed, at: now)
         await keeper.close(world, sequence: sequence)
     }
 }

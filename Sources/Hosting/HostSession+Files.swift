@@ -4,8 +4,6 @@ package import Basics
 import SwarmWorld
 
 extension HostSession: ContainerFiles {
-    package var hasRealReplicas: Bool { host.hasRealReplicas }
-
     package func files(of task: TaskID) async -> FileTree? {
         await host.worldNow().agents.files(of: task)
     }

@@ -42,9 +42,6 @@ package struct Store: Sendable {
     /// Starts a transaction: what is written from now on gets the next version.
     package mutating func beginTransaction() { version += 1 }
 
-    /// Takes back the begin of a transaction in which nothing was written.
-    package mutating func abandonTransaction() { version -= 1 }
-
     /// Hands out what was written since the last call, in order.
     package mutating func takeChanges() -> [StoreChange] {
         let taken = changes

@@ -13,9 +13,7 @@ extension World {
         _ command: ClusterCommand,
         isSmall: Bool = false
     ) -> Result<CommandOutcome, EngineError> {
-        // A store that is kept has the next write copy what it touches. A small service is written
-        // when nothing can refuse it any more, so that there is only the transaction to take back.
-        let before: Store? = if isSmall, case .createService = command { nil } else { store }
+        let before = store
         store.now = now
         store.beginTransaction()
         do {
@@ -24,7 +22,7 @@ extension World {
             if !isSmall { try TransactionLimit.check(Array(store.changes.dropFirst(earlier))) }
             return .success(outcome)
         } catch {
-            if let before { store = before } else { store.abandonTransaction() }
+            store = before
             return .failure(error)
         }
     }

@@ -4,7 +4,4 @@ package import Basics
 package protocol ContainerFiles: Sendable {
     /// The files of a task's container as they are; `nil` where its image decides what it does.
     func files(of task: TaskID) async -> FileTree?
-
-    /// Whether tasks run for real, so that a simulated shell must not stand for them.
-    var hasRealReplicas: Bool { get }
 }

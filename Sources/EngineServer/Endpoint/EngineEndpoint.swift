@@ -1,4 +1,3 @@
-import Basics
 import ClusterSession
 import ContainerShell
 import EngineAPI
@@ -36,34 +35,30 @@ struct EngineEndpoint: Sendable {
             return .reply(.failure(refusal ?? .pageNotFound))
         }
         do throws(EngineError) {
-            switch try await response(route, request) {
-            case .ready(let answer): return answer
-            case .command(let command, let node, let reply):
-                return .reply(try reply(try await session.perform(command, via: node)))
-            }
+            return try await answer(route, request)
         } catch {
             return .reply(.failure(error))
         }
     }
 
-    private func response(
+    private func answer(
         _ route: Route,
         _ request: APIRequest
-    ) async throws(EngineError) -> Response {
+    ) async throws(EngineError) -> APIAnswer {
         var view = try await roster.view(of: machine)
         view.form = request.target.form
         if route.concernsMachine { await lookAtMachine(&view, route) }
         if view.snapshot.hasRealReplicas, let answer = try await realAnswer(route, request, view) {
-            return .ready(answer)
+            return answer
         }
         do throws(EngineError) {
-            return try await response(route, request, view)
+            return try await answer(route, request, view)
         } catch  where error == .deadlineExceeded && view.readingRefusal == error {
             // Refused by this engine for want of a leader: the call hangs until there is one.
             view = try await viewWithLeader()
             view.form = request.target.form
             if route.concernsMachine { await lookAtMachine(&view, route) }
-            return try await response(route, request, view)
+            return try await answer(route, request, view)
         }
     }
 
@@ -90,35 +85,19 @@ struct EngineEndpoint: Sendable {
         return try await roster.view(of: machine)
     }
 
-    private func response(
+    private func answer(
         _ route: Route,
         _ request: APIRequest,
         _ view: EngineView
-    ) async throws(EngineError) -> Response {
+    ) async throws(EngineError) -> APIAnswer {
         switch route {
         case .reading(let call): .reply(try view.reading(call, request, identity))
-        case .change(let call): try await change(call, request, view)
+        case .change(let call): .reply(try await carriedOut(call, request, view))
         case .swarm(let call): .reply(try await swarmReply(call, request, view))
         case .container(let call): .reply(try await containerReply(call, request, view))
-        case .exec(let call): .ready(try await execAnswer(call, request, view))
+        case .exec(let call): try await execAnswer(call, request, view)
         case .image(let call): .reply(try await imageReply(call, request, view))
-        case .stream(let call): .ready(try await streamAnswer(call, request, view))
+        case .stream(let call): try await streamAnswer(call, request, view)
         }
-    }
-
-    /// What a request comes to, as far as the cluster was looked at for it.
-    enum Response: Sendable {
-        case ready(APIAnswer)
-        /// A command, and what its outcome is answered with.
-        ///
-        /// It is carried out when the view has been let go of: the cluster would have to copy all that
-        /// it changes of what a view holds.
-        case command(
-            ClusterCommand,
-            via: NodeID?,
-            @Sendable (CommandOutcome) throws(EngineError) -> APIReply
-        )
-
-        static func reply(_ reply: APIReply) -> Response { .ready(.reply(reply)) }
     }
 }

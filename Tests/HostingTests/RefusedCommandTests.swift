@@ -5,8 +5,8 @@ import Testing
 
 @testable import Hosting
 
-/// Commands that were tried on the World, and must not have happened.
-@Suite struct CheckpointTests {
+/// Commands that were tried, and must not have happened.
+@Suite struct RefusedCommandTests {
     @Test(arguments: UInt64(1)...6)
     func `a cluster is the same with and without the commands that it refused`(seed: UInt64)
         async throws
