@@ -264,6 +264,12 @@ let package = Package(
 
         // 6. Tests.
         .target(name: "ProgramKit", path: "Tests/ProgramKit", swiftSettings: house),
+        .target(
+            name: "MirrorKit",
+            dependencies: ["Basics", "SwarmModel", "SwarmStore"],
+            path: "Tests/MirrorKit",
+            swiftSettings: house
+        ),
         .target(name: "CPseudoTerminal", path: "Tests/CPseudoTerminal"),
         .target(
             name: "TerminalKit",
@@ -314,7 +320,7 @@ let package = Package(
         ),
         tests(
             "Forecasting",
-            core + ["SwarmWorld", "Agents", "ClusterSession", "ImageCatalogFile"]
+            core + ["SwarmWorld", "Agents", "ClusterSession", "ImageCatalogFile", "MirrorKit"]
         ),
         tests("ClusterFuzzer", core + ["SwarmWorld"]),
         tests("Compose", ["SwarmModel", "Basics", "ProgramKit"], exclude: ["Cases"]),
@@ -378,7 +384,7 @@ let package = Package(
                 "Lessons", "DockerCommands", "Localization", "Cells", "ClusterSession",
                 "SwarmWorld", "Agents",
                 "ImageCatalogFile",
-                "Forecasting",
+                "Forecasting", "MirrorKit",
             ],
             exclude: ["Screens"]
         ),

@@ -25,8 +25,10 @@ package struct Forecast: Hashable, Sendable {
             case waiting(String)
             /// It had not come to rest when the forecast ended; nothing is wrong with it.
             case underWay(TaskState)
-            /// It ended by itself, last with this error.
+            /// It ends by itself again and again, last with this error.
             case failing(String)
+            /// It ended with this error, and its restart policy asks for no more.
+            case failed(String)
             /// It ended as it should.
             case complete
         }

@@ -39,7 +39,8 @@ struct ForecastRecord {
     /// Services that a command has made, until the store shows them.
     private var made: Set<ServiceID> = []
     private let start: Moment
-    private var lastChange: Moment
+    /// When something last happened to what is followed; managers and logs go on by themselves.
+    private(set) var lastChange: Moment
     /// The same of tasks alone.
     private var lastMove: Moment
 
@@ -353,12 +354,12 @@ struct ForecastRecord {
             // One that runs no longer than those before it did will end as they have.
             let ran = task.map { end - $0.status.timestamp } ?? .zero
             let isAlive = task?.state == .running && ran > (longestRuns[place] ?? .zero) * 2
-            if let error = errors.last?.status.error, !isAlive { return .failing(error) }
+            if let error = errors.last?.status.error, !isAlive {
+                let isJob = last.service(place.service)?.spec.mode.isJob ?? false
+                return task == nil && !isJob ? .failed(error) : .failing(error)
+            }
         }
-        guard let task else {
-            let isJob = last.service(place.service)?.spec.mode.isJob ?? false
-            return all.last?.state == .complete && isJob ? .complete : .stopped
-        }
+        guard let task else { return all.last?.state == .complete ? .complete : .stopped }
         if task.state == .running { return .running }
         if goesOn, isTravelling(task) { return .underWay(task.state) }
         let words = task.status.error.isEmpty ? task.status.message : task.status.error

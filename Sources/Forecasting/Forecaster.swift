@@ -204,7 +204,7 @@ package struct Forecaster {
         forecast.isSettled = !isUnderWay
         forecast.isStuck =
             isUnderWay && nextMoment.map { $0 > horizon } != false
-            && horizon - world.now > Self.standstill
+            && horizon - record.lastChange > Self.standstill
         forecast.refusals = refusals
         forecast.obstacles = script.obstacles
         forecast.managersAfter = world.managersSummary

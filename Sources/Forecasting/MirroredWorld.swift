@@ -133,7 +133,9 @@ package enum MirroredWorld {
     ) {
         for service in store.services
         where service.updateStatus?.state == .updating && !asked.contains(service.id) {
-            guard let held = world.store.service(service.id) else { continue }
+            guard let held = world.store.service(service.id), !stands(service, in: store) else {
+                continue
+            }
             let command = ClusterCommand.updateService(
                 held.id,
                 version: held.meta.version,
@@ -141,6 +143,15 @@ package enum MirroredWorld {
             )
             _ = world.apply(.request(resumption, command), at: world.now)
         }
+    }
+
+    /// Whether its updater waits for a node (UPD-25): begun anew, it would stop the next task.
+    private static func stands(_ service: Service, in store: Store) -> Bool {
+        let coming = store.tasks(of: service.id).filter {
+            $0.desiredState <= .running && $0.state < .running && $0.spec == service.taskSpec
+        }
+        return !coming.isEmpty
+            && coming.allSatisfy { $0.state == .pending && !$0.status.error.isEmpty }
     }
 
     /// Nobody waits for the answer.

@@ -24,8 +24,16 @@ package struct PlacementReader {
     ///
     /// O(tasks).
     package init(mirror store: Store) {
+        var store = store
+        store.inferEndpoints(
+            of: store.services.filter { service in
+                [service.spec, service.previousSpec].contains { spec in
+                    spec?.endpoint?.ports.contains { $0.publishMode == .host } == true
+                }
+            }
+        )
         var scheduler = Scheduler()
-        scheduler.becomeLeader(store)
+        scheduler.standIn(forLeaderOf: store)
         self.init(scheduler, in: store, isEstimate: true)
     }
 
@@ -74,7 +82,13 @@ package struct PlacementReader {
             service.spec.mode == .global || service.spec.mode == .globalJob
         else { return [] }
         let tasks = store.tasks(of: id).filter { $0.isLive && $0.desiredState <= .complete }
+        // Where a successor waits beside it, it is.
         return Set(tasks.filter { $0.state >= .assigned }.compactMap(\.nodeID))
+            .subtracting(
+                tasks.filter { $0.state == .pending && !$0.status.error.isEmpty }.compactMap(
+                    \.nodeID
+                )
+            )
     }
 
     /// A task as the service would make one, which has no node yet.

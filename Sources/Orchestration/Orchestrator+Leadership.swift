@@ -12,7 +12,8 @@ extension Orchestrator {
     package mutating func becomeLeader(
         _ store: inout Store,
         now: Moment,
-        random: inout SeededGenerator
+        random: inout SeededGenerator,
+        enforcing: Bool = true
     ) {
         self = Orchestrator()
         var turn = ReconcileContext(now: now, random: random, store)
@@ -21,7 +22,7 @@ extension Orchestrator {
         reaper.sweep(&store)
         repairTasks(in: &store, turn: &turn)
         for service in store.services { queue(service) }
-        for node in store.nodes { ConstraintEnforcer.enforce(on: node, in: &store) }
+        for node in store.nodes where enforcing { ConstraintEnforcer.enforce(on: node, in: &store) }
         work(in: &store, turn: &turn)
     }
 

@@ -33,6 +33,7 @@ struct ServicePlaces: Sendable {
             let living = tasks.filter { $0.desiredState <= .complete }
             let current = (living.isEmpty ? tasks.suffix(1) : living[...]).filter { task in
                 !dirtiness.isDirty(task, on: task.nodeID.flatMap { store.node($0) })
+                    && !service.wantsOtherEndpoint(than: task)
             }
             if living.isEmpty {
                 guard let last = current.last, note(end: last) else { continue }
@@ -63,7 +64,7 @@ struct ServicePlaces: Sendable {
         }
         obstacle =
             obstacle
-            ?? tasks.first { $0.state == .pending && $0.nodeID == nil && !$0.status.error.isEmpty }?
+            ?? tasks.first { $0.state == .pending && !$0.status.error.isEmpty }?
             .status.error
     }
 

@@ -192,7 +192,8 @@ extension ServiceWatch {
             let outlook = RolloutOutlook(of: service, in: snapshot)
             remaining = outlook.remaining
             if outlook.isStuck, places.areFilled { return .done }
-            let obstacle = outlook.isHeld ? "somebody holds the update" : places.obstacle
+            let obstacle =
+                outlook.isHeld ? "somebody holds the update" : outlook.standstill ?? places.obstacle
             return .turning(up: up, wanted: wanted, obstacle: obstacle)
         }
         remaining = nil

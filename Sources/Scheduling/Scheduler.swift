@@ -133,19 +133,27 @@ extension Scheduler {
     ///
     /// The first run is due at once. Tasks that are to stop and wait for a node are let lie
     /// (SCH-2, SCH-5); failures before this are not known (RNK-2).
-    package mutating func becomeLeader(_ store: Store) {
+    package mutating func becomeLeader(_ store: Store) { begin(with: store) { _ in false } }
+
+    /// Stands in for the leader of somebody else's cluster, who has given some tasks up (NSN-3).
+    package mutating func standIn(forLeaderOf store: Store) {
+        begin(with: store) { store.service($0.serviceID)?.passesOver($0) == true }
+    }
+
+    private mutating func begin(with store: Store, passingOver isPassedOver: (SwarmTask) -> Bool) {
         self = Scheduler()
         readNodes(of: store, turns: [])
-        for task in store.allTasks { adopt(task) }
+        for task in store.allTasks { adopt(task, isPassedOver) }
         tickIsDue = true
         debounce.makeDue()
     }
 
-    private mutating func adopt(_ task: SwarmTask) {
+    private mutating func adopt(_ task: SwarmTask, _ isPassedOver: (SwarmTask) -> Bool) {
         nodes.follow(nil, task)
         if task.waitsForConfirmation, task.desiredState <= .complete { preassigned.append(task.id) }
         guard task.waitsForNode else { return }
-        if task.desiredState <= .complete { pending.add(task) } else { pending.drop(task.id) }
+        let isTried = task.desiredState <= .complete && !isPassedOver(task)
+        if isTried { pending.add(task) } else { pending.drop(task.id) }
     }
 
     /// Builds the mirrors again from the store as it was when the scheduler was encoded.

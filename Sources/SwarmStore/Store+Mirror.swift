@@ -48,6 +48,19 @@ extension Store {
         return differs || !gone.isEmpty
     }
 
+    /// Gives the living tasks of services the endpoints that an engine does not tell; O(those tasks).
+    ///
+    /// Without them no task holds a port of its node, and none is replaced for other ports.
+    package mutating func inferEndpoints(of services: [Service]) {
+        for service in services {
+            var untold = tasks(of: service.id).filter { $0.isLive && $0.specVersion == nil }
+            for index in untold.indices {
+                untold[index].endpoint = service.endpoint(of: untold[index])
+            }
+            _ = take(tasks: untold)
+        }
+    }
+
     private mutating func take(tasks listed: [SwarmTask]) -> (kept: Set<TaskID>, differs: Bool) {
         var differs = false
         var kept = Set<TaskID>(minimumCapacity: listed.count)
@@ -80,6 +93,16 @@ extension Store {
 
     /// Makes the store's configs those of the list.
     package mutating func mirror(configs: [Config]) { configTable.mirror(configs) }
+
+    /// Lets what is written from now on have later versions than all that was mirrored; O(objects).
+    ///
+    /// An object that is written with the version that it has counts as unchanged.
+    package mutating func continueVersions() {
+        let metas =
+            [cluster.meta] + nodes.map(\.meta) + services.map(\.meta) + allTasks.map(\.meta)
+            + networks.map(\.meta) + secrets.map(\.meta) + configs.map(\.meta)
+        version = metas.reduce(version) { max($0, $1.version) }
+    }
 
     /// Takes the swarm's own object over.
     package mutating func mirror(cluster: Cluster) { replaceCluster(by: cluster) }

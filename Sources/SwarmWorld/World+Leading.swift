@@ -9,15 +9,22 @@ import SwarmStore
 extension World {
     /// A new leader starts its duties, from the store that it has, not from the old one's.
     ///
-    /// - Source: LDR-1, RFT-4, DIS-3.
-    mutating func takeOver() {
+    /// One who only stands in for the leader of a mirrored cluster does not do what that one has left
+    /// undone: it tries no task that was given up, and sends none away that an update has yet to move.
+    ///
+    /// - Source: LDR-1, RFT-4, DIS-3, NSN-3, ENF-1.
+    mutating func takeOver(standingIn: Bool = false) {
         store.beginTransaction()
         let isFirst = !wasLed
         wasLed = true
         allocator = Allocator()
         allocator.restore(from: store)
-        scheduler.becomeLeader(store)
-        orchestrator.becomeLeader(&store, now: now, random: &random)
+        if standingIn {
+            scheduler.standIn(forLeaderOf: store)
+        } else {
+            scheduler.becomeLeader(store)
+        }
+        orchestrator.becomeLeader(&store, now: now, random: &random, enforcing: !standingIn)
         agents.resumeDispatch()
         refreshSessions()
         if !isFirst { agents.leaderChanged(&store, now: now) }

@@ -22,6 +22,8 @@ extension World {
         store = mirror
         store.now = now
         _ = store.takeChanges()
+        store.continueVersions()
+        store.inferEndpoints(of: store.services)
         takeTasksAsCurrent()
         let nodes = store.nodes
         for node in nodes {
@@ -35,6 +37,9 @@ extension World {
         else { return }
         self.managers.found(first.id, now: now)
         follow(self.managers.settle(topology, now: now))
+        beginLead()
+        takeOver(standingIn: true)
+        if !store.changes.isEmpty { commit(over: nil) }
         settle()
         _ = apply(.timePassed, at: now + Self.settlingTime)
     }

@@ -9,21 +9,6 @@ import Testing
 
 /// Estimates for clusters that are known by their objects only.
 struct MirrorTests {
-    /// The same cluster, as a mirror of its objects has it.
-    private func estimate(_ stage: Stage, _ commands: ClusterCommand...) -> Forecast {
-        var random = SeededGenerator(seed: 1)
-        var store = Store(cluster: Cluster(id: ClusterID(using: &random)))
-        store.mirror(cluster: stage.store.cluster)
-        store.mirror(nodes: stage.store.nodes)
-        store.mirror(services: stage.store.services)
-        store.mirror(networks: stage.store.networks)
-        store.mirror(tasks: stage.store.allTasks)
-        return MirroredWorld.forecast(
-            ForecastRequest(commands),
-            of: snapshot(of: stage, with: store)
-        ) { false }
-    }
-
     private func ways(_ forecast: Forecast) -> [String] {
         forecast.replicas.map { "\($0.name) \($0.from?.short ?? "-") \($0.outcome)" }
     }
@@ -36,7 +21,7 @@ struct MirrorTests {
         }
         try stage.create("agent", replicas: nil)
         let command = try stage.drain("node4")
-        let estimate = estimate(stage, command)
+        let estimate = stage.estimate(command)
         #expect(estimate.basis == .estimate)
         #expect(estimate.refusals == [])
         #expect(ways(estimate) == ways(stage.forecast(command)))
@@ -51,7 +36,7 @@ struct MirrorTests {
         var asked = 0
         let estimate = MirroredWorld.forecast(
             ForecastRequest([try stage.drain("node4")]),
-            of: snapshot(of: stage, with: stage.store)
+            of: stage.toldSnapshot
         ) {
             asked += 1
             return true
@@ -62,16 +47,6 @@ struct MirrorTests {
         #expect(estimate.start == stage.world.now)
     }
 
-    private func snapshot(of stage: Stage, with store: Store) -> ClusterSnapshot {
-        ClusterSnapshot(
-            store: store,
-            now: stage.world.now,
-            epoch: WallTime(nanoseconds: 0),
-            source: .live(context: "lab"),
-            managers: stage.world.managersSummary
-        )
-    }
-
     @Test
     func `a forecast that nobody waits for any more makes no World, and keeps nobody waiting`()
         async throws
@@ -79,7 +54,7 @@ struct MirrorTests {
         var stage = try Stage()
         try stage.create("web", replicas: 6)
         let command = try stage.update("web") { $0.mode = .replicated(replicas: 8) }
-        let snapshot = self.snapshot(of: stage, with: stage.store)
+        let snapshot = stage.toldSnapshot
         let forecaster = MirrorForecaster { .zero }
         let (gate, opener) = AsyncStream<Never>.makeStream()
         let asked = Task {
@@ -98,7 +73,7 @@ struct MirrorTests {
         var stage = try Stage()
         try stage.create("web", replicas: 6)
         let command = try stage.update("web") { $0.mode = .replicated(replicas: 8) }
-        let snapshot = self.snapshot(of: stage, with: stage.store)
+        let snapshot = stage.toldSnapshot
         let seconds = Mutex(0)
         let forecaster = MirrorForecaster {
             seconds.withLock {
@@ -113,13 +88,11 @@ struct MirrorTests {
         var stage = try Stage()
         try stage.create("web", replicas: 6, image: "plain:3.0")
         let node = try stage.node("node4")
-        let estimate = estimate(
-            stage,
+        let estimate = stage.estimate(
             .updateNode(node.id, version: node.meta.version, spec: node.spec)
         )
         #expect(estimate.replicas == [])
-        let scaled = self.estimate(
-            stage,
+        let scaled = stage.estimate(
             try stage.update("web") { $0.mode = .replicated(replicas: 8) }
         )
         #expect(scaled.replicas.map(\.name) == ["web.7", "web.8"])
@@ -140,19 +113,18 @@ struct MirrorTests {
         #expect((1...3).contains(done))
         // The same spec once more, as a hold and its end are, lets the update begin anew.
         let faster = try stage.update("web") { $0.update?.delay = .milliseconds(500) }
-        #expect(ways(estimate(stage, faster)) == ways(stage.forecast(faster)))
-        #expect(estimate(stage, faster).replicas.count == 6 - done)
+        #expect(ways(stage.estimate(faster)) == ways(stage.forecast(faster)))
+        #expect(stage.estimate(faster).replicas.count == 6 - done)
         // One of another object lets it go on.
         let drain = try stage.drain("node5")
-        let update = estimate(stage, drain).services.first { $0.name == "web" }
+        let update = stage.estimate(drain).services.first { $0.name == "web" }
         #expect(update?.update == .completed)
     }
 
     @Test func `new replicas start as fast as those before them did`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("web", replicas: 5, image: "plain:slow")
-        let estimate = estimate(
-            stage,
+        let estimate = stage.estimate(
             try stage.update("web") { $0.mode = .replicated(replicas: 6) }
         )
         let new = try #require(estimate.replicas.first?.after)
@@ -170,8 +142,7 @@ struct MirrorTests {
         stage.run(.seconds(120))
         let running = stage.store.allTasks.filter { $0.state == .running && $0.nodeID != home }
         #expect(running.count == 1)
-        let estimate = estimate(
-            stage,
+        let estimate = stage.estimate(
             try stage.update("web") { $0.mode = .replicated(replicas: 2) }
         )
         let new = try #require(estimate.replicas.first?.after)
@@ -195,8 +166,7 @@ struct MirrorTests {
         try stage.perform(.removeContainer(task.id))
         stage.run(.seconds(120))
         #expect(stage.store.tally(of: web.id).running == 5)
-        let estimate = estimate(
-            stage,
+        let estimate = stage.estimate(
             try stage.update("web") { $0.mode = .replicated(replicas: 6) }
         )
         let new = try #require(estimate.replicas.first?.after)
@@ -211,14 +181,14 @@ struct MirrorTests {
         }
         let fails = try stage.update("web") { $0.task.container.image = "plain:crash" }
         // Of what never ran nothing bad is expected.
-        #expect(estimate(stage, fails).services.first?.update == .completed)
+        #expect(stage.estimate(fails).services.first?.update == .completed)
         try stage.perform(fails)
         stage.run(.seconds(60))
         #expect(stage.store.service(named: "web")?.updateStatus?.state == .paused)
         let again = try stage.update("web") { $0.task.forceUpdate += 1 }
-        #expect(estimate(stage, again).services.first?.update == .paused)
+        #expect(stage.estimate(again).services.first?.update == .paused)
         let good = try stage.update("web") { $0.task.container.image = "plain:2.0" }
-        #expect(estimate(stage, good).services.first?.update == .completed)
+        #expect(stage.estimate(good).services.first?.update == .completed)
     }
 
     @Test func `the loss of a machine says nothing of the images that ran there`() throws {
@@ -234,7 +204,7 @@ struct MirrorTests {
         stage.run(.seconds(15))
         #expect(stage.store.allTasks.count { $0.status.container?.exitCode == 255 } == 4)
         let again = try stage.update("web") { $0.task.forceUpdate += 1 }
-        #expect(estimate(stage, again).services.first?.update == .completed)
+        #expect(stage.estimate(again).services.first?.update == .completed)
     }
 
     @Test func `demotion and promotion are estimated with the managers that are there`() throws {
@@ -242,8 +212,7 @@ struct MirrorTests {
         let node = try stage.node("node2")
         var spec = node.spec
         spec.role = .worker
-        let estimate = estimate(
-            stage,
+        let estimate = stage.estimate(
             .updateNode(node.id, version: node.meta.version, spec: spec)
         )
         #expect(estimate.refusals == [])

@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Forecasting
 import ImageCatalogFile
+import MirrorKit
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -87,10 +88,12 @@ struct Stage {
 
     // MARK: Commands
 
-    func drain(_ name: String) throws -> ClusterCommand {
+    func drain(_ name: String) throws -> ClusterCommand { try set(.drain, of: name) }
+
+    func set(_ availability: NodeAvailability, of name: String) throws -> ClusterCommand {
         let node = try node(name)
         var spec = node.spec
-        spec.availability = .drain
+        spec.availability = availability
         return .updateNode(node.id, version: node.meta.version, spec: spec)
     }
 
@@ -111,6 +114,21 @@ struct Stage {
             at: world.now,
             basis: .exact
         )
+    }
+
+    /// The cluster as its engine's API tells of it.
+    var toldSnapshot: ClusterSnapshot {
+        ClusterSnapshot(
+            store: store.asToldByEngine,
+            now: world.now,
+            epoch: WallTime(nanoseconds: 0),
+            source: .live(context: "lab"),
+            managers: world.managersSummary
+        )
+    }
+
+    func estimate(_ commands: ClusterCommand...) -> Forecast {
+        MirroredWorld.forecast(ForecastRequest(commands), of: toldSnapshot) { false }
     }
 
     /// The tasks of the forecast's services as they are, to compare.

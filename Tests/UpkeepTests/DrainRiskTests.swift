@@ -51,9 +51,11 @@ struct DrainRiskTests {
 
     @Test func `room that only a look ahead finds to be missing`() throws {
         var swarm = try TestSwarm(managers: 1, workers: 1)
-        // Two of them fill a node.
-        try swarm.create("big", replicas: 4) {
-            $0.task.resources.reservations.memoryBytes = 4 << 30
+        // A node has room for three of them: for one more of either service, but not of both.
+        for name in ["big", "large"] {
+            try swarm.create(name, replicas: 2) {
+                $0.task.resources.reservations.memoryBytes = 2_500 << 20
+            }
         }
         let node = try swarm.node("node2")
         let known = try swarm.risks(of: "node2")
@@ -68,8 +70,9 @@ struct DrainRiskTests {
         let found = DrainRisk.found(by: forecast, beside: known)
         #expect(found.map(\.kind) == [.capacity])
         #expect(
-            found.first?.words == "big: no suitable node (1 node not available for new tasks; "
-                + "insufficient resources on 1 node)"
+            found.first?.words.hasSuffix(
+                ": no suitable node (1 node not available for new tasks; insufficient resources on 1 node)"
+            ) == true
         )
     }
 

@@ -1,6 +1,7 @@
 package import Basics
 import Cells
 import ClusterSession
+import SwarmModel
 
 extension ConsoleModel {
     mutating func handle(_ time: WallTime) {

@@ -108,7 +108,7 @@ extension SwarmCheck {
         ground.services.compactMap { service in
             guard ground.store.tally(of: service.id).waiting > 0 else { return nil }
             let count = ground.store.tasks(of: service.id).count {
-                WaitReason.isPassedOver($0, by: service)
+                service.passesOver($0)
             }
             return count == 0
                 ? nil : ground.subject(service, LocalizedText(named: Amount.count(count, "task")))

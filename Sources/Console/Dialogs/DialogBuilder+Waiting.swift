@@ -49,7 +49,7 @@ extension DialogBuilder {
         let count =
             store.tasks(of: service.id).count { task in
                 task.state == .pending && task.nodeID == nil && task.desiredState <= .complete
-                    && !task.status.error.isEmpty && !WaitReason.isPassedOver(task, by: service)
+                    && !task.status.error.isEmpty && !service.passesOver(task)
             } - leaving
         guard count > 0 else { return }
         contents.warn(
@@ -66,7 +66,7 @@ extension DialogBuilder {
             guard !leaving.contains(id), store.tally(of: id).waiting > 0,
                 let service = store.service(id), service.previousSpec != nil,
                 store.tasks(of: id).contains(where: {
-                    WaitReason.isPassedOver($0, by: service) && isHelped(service, $0)
+                    service.passesOver($0) && isHelped(service, $0)
                 })
             else { return nil }
             return service.name

@@ -46,10 +46,14 @@ struct ForecastAnswer {
             return ("It is not at rest after \(time)", .warn)
         }
         let name = first.name
-        if case .failing(let error) = first.outcome {
-            return missing.count == 1
-                ? ("\(name) fails again and again: \(error)", .bad)
-                : ("\(name) and \(missing.count - 1) more fail or wait: \(error)", .bad)
+        switch first.outcome {
+        case .failing(let error) where missing.count == 1:
+            return ("\(name) fails again and again: \(error)", .bad)
+        case .failed(let error) where missing.count == 1:
+            return ("\(name) fails for good: \(error)", .bad)
+        case .failing(let error), .failed(let error):
+            return ("\(name) and \(missing.count - 1) more fail or wait: \(error)", .bad)
+        default: break
         }
         guard case .waiting(let reason) = first.outcome else { return nil }
         return missing.count == 1
@@ -102,7 +106,7 @@ extension Forecast.Replica.Outcome {
     var trouble: String? {
         switch self {
         case .running, .stopped, .complete, .underWay: nil
-        case .waiting(let reason), .failing(let reason): reason
+        case .waiting(let reason), .failing(let reason), .failed(let reason): reason
         }
     }
 

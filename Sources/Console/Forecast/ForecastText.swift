@@ -136,24 +136,29 @@ struct ForecastText {
         let name = replica.name.safe.truncated(toWidth: nameWidth - 1)
         var line: Line = [Span("  " + name.padded(toWidth: nameWidth), .text)]
         let from = replica.from.map { cluster.nodeName($0) }
+        let leaving = Span(from.map { $0 + " → " } ?? "", .accent)
         switch replica.outcome {
         case .running:
             line += Span(way(from: from, to: replica), .accent)
             if let after = replica.after { line += Span("  " + Self.time(after), .dim) }
         case .stopped:
-            line += Span((from ?? "") + (from == nil ? "" : " → "), .accent)
+            line += leaving
             line += Span("stops, not replaced", .text)
         case .complete: line += Span("completes", .ok)
         case .waiting(let reason):
-            line += Span((from ?? "") + (from == nil ? "" : " → "), .accent)
+            line += leaving
             line += Span("✗ waits: ", .bad)
             line += Span(reason, .warn)
         case .underWay(let state):
-            line += Span((from ?? "") + (from == nil ? "" : " → "), .accent)
+            line += leaving
             line += Span("on its way: \(word: state.word)", .progress)
         case .failing(let error):
-            line += Span((from ?? "") + (from == nil ? "" : " → "), .accent)
+            line += leaving
             line += Span("✗ fails again and again: ", .bad)
+            line += Span(error, .warn)
+        case .failed(let error):
+            line += leaving
+            line += Span("✗ fails for good: ", .bad)
             line += Span(error, .warn)
         }
         return line

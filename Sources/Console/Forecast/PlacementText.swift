@@ -91,7 +91,7 @@ struct PlacementText {
             if words.english == WaitReason.passedOverWords.english, ranked.open.isEmpty {
                 refusal(report, into: &text)
             }
-            text.answer(words, slot)
+            text.answer(words, slot, help: isGlobal ? waysOut(report) ?? "" : "")
         } else {
             verdict(report, ranked, into: &text)
         }
@@ -107,9 +107,14 @@ struct PlacementText {
         text.list("Spread over", report.preferences)
         if let task = unallocated { tellAllocation(of: task, into: &text) }
         text.section(report.isEstimate ? "Nodes, an estimate" : "Nodes")
-        if width >= 110 { table(report, ranked, into: &text) } else { list(report, ranked, &text) }
+        let chosen = choice(report, ranked)
+        if width >= 110 {
+            table(report, ranked, chosen: chosen, into: &text)
+        } else {
+            list(report, ranked, chosen: chosen, into: &text)
+        }
         text.line(Line())
-        for words in legend(report) { text.line(Line("  " + words.safe, .dim)) }
+        for words in legend(report, chosen: chosen) { text.line(Line("  " + words.safe, .dim)) }
     }
 
     /// The task, if the scheduler has not come to see it yet.
@@ -150,10 +155,7 @@ struct PlacementText {
                 return JobEnds.fillsAnew(task, in: cluster.store)
                     ? (JobEnds.fillsAnewWords, .warn) : (end.words, .bad)
             }
-            let isPassedOver =
-                report.isPassedOver
-                || report.isEstimate && WaitReason.isPassedOver(task, by: service)
-            return isPassedOver ? (WaitReason.passedOverWords, .bad) : nil
+            return report.isPassedOver ? (WaitReason.passedOverWords, .bad) : nil
         }
     }
 
@@ -219,13 +221,34 @@ struct PlacementText {
             )
         }
         let obstacles = PlacementObstacles(report)
-        text.answer("No node takes it: \(obstacles.words)", .bad, help: obstacles.help)
+        text.answer(
+            "No node takes it: \(obstacles.words)",
+            .bad,
+            help: waysOut(report) ?? obstacles.help
+        )
+    }
+
+    /// What helps where the task holds an update up: there it waits beside the one that it replaces.
+    private func waysOut(_ report: PlacementReport) -> LocalizedText? {
+        cluster.store.service(report.service)
+            .flatMap { RolloutProgress(underWay: $0, in: cluster)?.waysOut }
+    }
+
+    /// The node that gets the task; `nil` where none is looked for, or none takes it.
+    private func choice(_ report: PlacementReport, _ ranked: Ranked) -> NodeID? {
+        guard !isGlobal, report.node == nil, standstill(report) == nil else { return nil }
+        return ranked.open.first?.node
     }
 
     // MARK: - The table
 
     /// Every filter in a column of its own.
-    private func table(_ report: PlacementReport, _ ranked: Ranked, into text: inout Description) {
+    private func table(
+        _ report: PlacementReport,
+        _ ranked: Ranked,
+        chosen: NodeID?,
+        into text: inout Description
+    ) {
         let nameWidth = nodeWidth(report)
         var head = "  " + localized("NODE").safe.padded(toWidth: nameWidth)
         let titles = Self.titles.map(\.safe)
@@ -233,7 +256,7 @@ struct PlacementText {
         head = head + numbersHead(report) + localized("REASON").safe
         text.line(Line(head, .heading))
         for row in ranked.inOrder {
-            var line = start(row, report, ranked, nameWidth)
+            var line = start(row, report, isBest: row.node == chosen, nameWidth)
             for (filter, title) in zip(PlacementFilter.allCases, titles) {
                 let (sign, slot) = Self.sign(filter, row)
                 line += Span(sign.padded(toWidth: title.width + 1), slot)
@@ -245,7 +268,12 @@ struct PlacementText {
     }
 
     /// The filters as seven signs, for narrow screens.
-    private func list(_ report: PlacementReport, _ ranked: Ranked, _ text: inout Description) {
+    private func list(
+        _ report: PlacementReport,
+        _ ranked: Ranked,
+        chosen: NodeID?,
+        into text: inout Description
+    ) {
         let nameWidth = nodeWidth(report)
         let head =
             "  " + localized("NODE").safe.padded(toWidth: nameWidth)
@@ -253,7 +281,7 @@ struct PlacementText {
             + localized("REASON").safe
         text.line(Line(head, .heading))
         for row in ranked.inOrder {
-            var line = start(row, report, ranked, nameWidth)
+            var line = start(row, report, isBest: row.node == chosen, nameWidth)
             for filter in PlacementFilter.allCases {
                 let (sign, slot) = Self.sign(filter, row)
                 line += Span(sign, slot)
@@ -275,11 +303,10 @@ struct PlacementText {
     private func start(
         _ row: PlacementReport.Row,
         _ report: PlacementReport,
-        _ ranked: Ranked,
+        isBest: Bool,
         _ nameWidth: Int
     ) -> Line {
         let isOwn = row.node == report.node || isGlobal && row.serviceTasks > 0
-        let isBest = !isGlobal && report.node == nil && ranked.open.first?.node == row.node
         let mark: SafeText = isOwn ? "● " : (isBest ? "→ " : "  ")
         let name = cluster.nodeName(row.node).truncated(toWidth: nameWidth - 1)
         return [
@@ -316,11 +343,17 @@ struct PlacementText {
                 .joined(separator: "/").safe
     }
 
-    private func legend(_ report: PlacementReport) -> [LocalizedText] {
+    private func legend(_ report: PlacementReport, chosen: NodeID?) -> [LocalizedText] {
+        let signs: LocalizedText =
+            if chosen != nil {
+                "✓ passes  ✗ refuses first  · not asked any more  → would be chosen"
+            } else if report.node != nil || isGlobal {
+                "✓ passes  ✗ refuses first  · not asked any more  ● is here"
+            } else {
+                "✓ passes  ✗ refuses first  · not asked any more"
+            }
         var words: [LocalizedText] = [
-            report.node == nil && !isGlobal
-                ? "✓ passes  ✗ refuses first  · not asked any more  → would be chosen"
-                : "✓ passes  ✗ refuses first  · not asked any more  ● is here",
+            signs,
             "OWN tasks of this service there, ALL active ones, FAIL failures in five minutes;",
             isGlobal
                 ? "a global service has a task on each node that passes"

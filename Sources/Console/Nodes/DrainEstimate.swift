@@ -9,6 +9,8 @@ struct DrainEstimate: Sendable {
     struct Share: Sendable {
         let service: Service
         let count: Int
+        /// What keeps them from moving.
+        var limit = RoomElsewhere.Limit.constraints
     }
 
     let node: Node
@@ -36,21 +38,14 @@ struct DrainEstimate: Sendable {
     }
 
     private mutating func add(_ service: Service, count: Int, others: [Node], in store: Store) {
-        let rules = (try? Constraint.parse(service.spec.task.placement.constraints)) ?? []
-        let most = service.spec.task.placement.maxReplicas
-        let hasCandidate = others.contains { other in
-            guard rules.allMatch(other) else { return false }
-            guard most > 0 else { return true }
-            let there = store.tasks(on: other.id).count { $0.serviceID == service.id && $0.isLive }
-            return there < most
-        }
-        let share = Share(service: service, count: count)
         if service.spec.mode == .global || service.spec.mode == .globalJob {
-            stopping.append(share)
-        } else if hasCandidate {
-            moving.append(share)
+            stopping.append(Share(service: service, count: count))
         } else {
-            stuck.append(share)
+            let room = RoomElsewhere(for: service, on: others, in: store, wanted: count)
+            if room.count > 0 { moving.append(Share(service: service, count: room.count)) }
+            if room.count < count {
+                stuck.append(Share(service: service, count: count - room.count, limit: room.limit))
+            }
         }
         for mount in service.spec.task.container.mounts
         where mount.kind == .volume && store.volume(named: mount.source, on: node.id) != nil {
@@ -115,7 +110,12 @@ struct DrainEstimate: Sendable {
         }
         let rules = share.service.spec.task.placement.constraints.joined(separator: ", ")
         let reason: LocalizedText =
-            rules.isEmpty ? "its limit per node is reached" : "no other node meets \(rules)"
+            switch share.limit {
+            case .constraints: "no other node meets \(rules)"
+            case .resources: "the other nodes have too little CPU or memory left"
+            case .replicasPerNode: "its limit per node is reached"
+            case .port(let port): "port \(port) is taken on the other nodes"
+            }
         return "\(share.service.name): \(count) cannot move, \(reason)"
     }
 }

@@ -14,7 +14,8 @@ extension DialogBuilder {
             docker: plan.moves.first.map { Self.docker(for: $0, in: cluster) } ?? "",
             verb: "Rebalance"
         )
-        contents.say(plan.answer)
+        // Where nothing stands in the way, the refusal says all.
+        if !plan.isEmpty || !plan.refusals.isEmpty { contents.say(plan.answer) }
         for move in plan.moves.prefix(Self.shownMoves) {
             contents.lines.append([
                 Span("  " + move.name.safe + "  ", .text),
@@ -33,7 +34,9 @@ extension DialogBuilder {
             contents.warn("\(refusal.name) stays: \(refusal.reason)")
         }
         if plan.isEmpty {
-            contents.refusal = plan.refusals.first?.reason ?? "nothing has to move"
+            contents.refusal =
+                plan.refusals.first?.reason
+                ?? "nothing has to move: all is spread as Swarm would spread it anew"
             return contents
         }
         contents.say("One after the other; each replacement runs before its task stops.", .dim)

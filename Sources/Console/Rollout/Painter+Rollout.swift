@@ -153,7 +153,7 @@ extension Painter {
         case .untouched: return ("waits for its turn", .dim)
         case .blocked(let reason):
             if let task = row.slot.new.flatMap({ model.cluster?.store.task($0.id) }),
-                WaitReason.isPassedOver(task, by: reading.tracker.service)
+                reading.tracker.service.passesOver(task)
             {
                 return ("only a forced update (r) places it", .bad)
             }

@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import SwarmModel
 
 /// How far a rollout is: everything the rollout screen says, for one moment.
@@ -13,6 +14,16 @@ struct RolloutProgress: Sendable {
     /// Reads a rollout off a service and its tasks alone, or off what a tracker has remembered.
     init(service: Service, tasks: [SwarmTask], now: Moment, tracker: RolloutTracker? = nil) {
         self.init(tracker: tracker ?? RolloutTracker(service: service, tasks: tasks), now: now)
+    }
+
+    /// Of the rollout that is under way, as the cluster has it now; `nil` if none is.
+    init?(underWay service: Service, in cluster: ClusterState) {
+        guard service.updateStatus?.state.isActive == true else { return nil }
+        let isSampled = !cluster.snapshot.source.isEmbedded
+        self.init(
+            tracker: RolloutTracker(service: service, in: cluster.store, isSampled: isSampled),
+            now: cluster.snapshot.now
+        )
     }
 
     init(tracker: RolloutTracker, now: Moment) {
@@ -36,6 +47,33 @@ struct RolloutProgress: Sendable {
     var isHeld: Bool { isActive && remaining > 0 && UpdateHold.isHeld(tracker.service.spec) }
     /// Slots that still need their first running new task.
     var remaining: Int { total - up }
+
+    /// What lets a rollout go on that stands.
+    var waysOut: LocalizedText? {
+        guard let obstacle else { return nil }
+        let startsFirst = config.order == .startFirst
+        // A global service has its task on each node, and a new one does not help the old ones.
+        var ways: [LocalizedText] = tracker.service.isGlobal ? [] : ["one more node"]
+        if tracker.kind == .update, tracker.service.previousSpec != nil {
+            ways.insert("a rollback", at: 0)
+        }
+        if obstacle.contains("max replicas per node") {
+            ways.append(startsFirst ? "a higher limit with stop-first" : "a higher limit")
+        } else if obstacle.contains("insufficient resources") {
+            ways.append(
+                startsFirst ? "smaller reservations with stop-first" : "smaller reservations"
+            )
+        } else if obstacle.contains("port already in use"), startsFirst {
+            ways.append("stop-first")
+        }
+        return "what helps: \(ways.map { localized($0) }.joined(separator: ", "))"
+    }
+
+    /// Why it stands and what helps, in one line; `nil` if it does not.
+    var standstill: String? {
+        guard let obstacle, let waysOut else { return nil }
+        return "\(obstacle); \(localized(waysOut))"
+    }
 
     /// How long the last slot is watched after it came up: delay, then one more period (UPD-51).
     var watch: Duration {
@@ -61,9 +99,10 @@ struct RolloutProgress: Sendable {
         guard config.failureAction != .continue, config.maxFailureRatio < 1, total > 0 else {
             return nil
         }
-        let guess = Int((Float(total) * config.maxFailureRatio).rounded(.down))
+        let dirty = tracker.dirtyCount > 0 ? tracker.dirtyCount : total
+        let guess = Int((Float(dirty) * config.maxFailureRatio).rounded(.down))
         return (max(1, guess - 1)...guess + 2).first {
-            Float($0) / Float(total) > config.maxFailureRatio
+            Float($0) / Float(dirty) > config.maxFailureRatio
         }
     }
 
@@ -84,8 +123,9 @@ struct RolloutProgress: Sendable {
             return nil
         }
         let width = Int(clamping: config.parallelism)
-        let count = (total + width - 1) / width
-        return count > 1 ? (min(up / width + 1, count), count) : nil
+        let dirty = max(tracker.dirtyCount, remaining)
+        let count = (dirty + width - 1) / width
+        return count > 1 ? (min((dirty - remaining) / width + 1, count), count) : nil
     }
 
     /// How long it will still take, by the slots that are done.

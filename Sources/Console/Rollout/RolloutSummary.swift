@@ -86,26 +86,7 @@ struct RolloutSummary {
         )
     }
 
-    /// What lets a rollout go on that stands.
-    private var ways: Line {
-        guard let obstacle = reading.obstacle else { return Line() }
-        let startsFirst = reading.config.order == .startFirst
-        // A global service has its task on each node, and a new one does not help the old ones.
-        var ways: [LocalizedText] = tracker.service.isGlobal ? [] : ["one more node"]
-        if tracker.kind == .update, tracker.service.previousSpec != nil {
-            ways.insert("a rollback", at: 0)
-        }
-        if obstacle.contains("max replicas per node") {
-            ways.append(startsFirst ? "a higher limit with stop-first" : "a higher limit")
-        } else if obstacle.contains("insufficient resources") {
-            ways.append(
-                startsFirst ? "smaller reservations with stop-first" : "smaller reservations"
-            )
-        } else if obstacle.contains("port already in use"), startsFirst {
-            ways.append("stop-first")
-        }
-        return Line("what helps: \(ways.map { localized($0) }.joined(separator: ", "))", .accent)
-    }
+    private var ways: Line { reading.waysOut.map { Line($0, .accent) } ?? Line() }
 
     /// How long it will take, and how much may fail.
     private var watch: Line {
@@ -126,6 +107,14 @@ struct RolloutSummary {
         }
         let (failures, isLeast) = reading.failures
         let least: LocalizedText = isLeast ? "at least " : ""
+        if tracker.isOver, tracker.kind == .automaticRollback {
+            // The swarm forgets them, but none is rolled back without one.
+            let before = max(1, tracker.failed?.failures ?? 0)
+            return Line(
+                "at least \(before) failed in the update, \(failures) in the rollback",
+                .warn
+            )
+        }
         if tracker.isOver {
             line += Span("\(failures) failed", failures > 0 ? .warn : .dim)
             return line

@@ -1,6 +1,7 @@
 import Basics
 import HashTreeCollections
 import SwarmModel
+import SwarmStore
 
 /// What is remembered of a task in a rollout, also after the swarm has forgotten the task.
 struct TaskSummary: Hashable, Sendable {
@@ -91,6 +92,10 @@ struct RolloutTracker: Sendable {
     /// How long finished slots took from creation to running.
     private(set) var spans: [Duration] = []
     private(set) var failed: Failure?
+    /// Tasks of another spec that may stay all the same: only constraints differ, which they meet.
+    private var spared: Set<TaskID> = []
+    /// Places that had nothing to replace when it began.
+    private var keptCount = 0
 
     /// Whether tasks are looked at now and then, so that a state may pass unseen.
     let isSampled: Bool
@@ -103,19 +108,65 @@ struct RolloutTracker: Sendable {
         tasks: [SwarmTask],
         nodeNames: [NodeID: SafeText] = [:],
         isSampled: Bool = false,
-        after failed: Failure? = nil
+        after failed: Failure? = nil,
+        node: (NodeID) -> Node? = { _ in nil }
     ) {
         self.service = service
         self.isSampled = isSampled
         self.nodeNames = nodeNames
         self.failed = failed
-        kind = Self.kind(of: service.updateStatus)
+        kind = Self.kind(of: service)
         startedAt = service.updateStatus?.startedAt
         beganAt = startedAt
         oldImage = service.previousSpec?.task.container.image
         let places = Self.places(of: service, tasks)
+        spared = Self.spared(tasks, by: service, node)
         for task in tasks where places.contains(task.place) { place(task) }
+        keptCount = slots.values.count { slot in
+            slot.stage == .up && (beganAt == nil || slot.new.map(isKept) == true)
+        }
         sortPlaces()
+        if isOver { keepWhatIsLeft() }
+    }
+
+    /// Follows the rollout of a service in a store.
+    init(
+        service: Service,
+        in store: Store,
+        nodeNames: [NodeID: SafeText] = [:],
+        isSampled: Bool,
+        after failed: Failure? = nil
+    ) {
+        self.init(
+            service: service,
+            tasks: store.tasks(of: service.id),
+            nodeNames: nodeNames,
+            isSampled: isSampled,
+            after: failed
+        ) { store.node($0) }
+    }
+
+    /// The updater asks once, when it begins (UPD-4).
+    private static func spared(
+        _ tasks: [SwarmTask],
+        by service: Service,
+        _ node: (NodeID) -> Node?
+    ) -> Set<TaskID> {
+        var dirtiness = TaskDirtiness(service: service)
+        let staying = tasks.filter { task in
+            task.isLive && task.desiredState <= .running && task.spec != service.taskSpec
+                && !dirtiness.isDirty(task, on: task.nodeID.flatMap(node))
+                && !service.wantsOtherEndpoint(than: task)
+        }
+        return Set(staying.map(\.id))
+    }
+
+    /// Swarm is through, so that what it has left running had nothing to be replaced for.
+    private mutating func keepWhatIsLeft() {
+        for (place, slot) in slots where slot.new == nil && slot.old?.state == .running {
+            slots[place] = SlotProgress(place: place, new: slot.old)
+            recount(from: .untouched, to: .up)
+        }
     }
 
     /// The places that the service has: of one that was given up, only history is left.
@@ -127,10 +178,14 @@ struct RolloutTracker: Sendable {
         return wanted.union(ended.map(\.place))
     }
 
-    private static func kind(of status: UpdateStatus?) -> Kind {
-        guard let status, status.state.isRollback else { return .update }
-        // The engine's own words tell a rollback that was asked for (UPD-60) until it completes.
-        return status.message.hasPrefix("manually") ? .manualRollback : .automaticRollback
+    private static func kind(of service: Service) -> Kind {
+        guard let status = service.updateStatus, status.state.isRollback else { return .update }
+        // The engine's own words tell a rollback that was asked for (UPD-60) while it is under way;
+        // after that, that it has kept the spec that it came from.
+        let isManual =
+            status.state.isActive
+            ? status.message.hasPrefix("manually") : service.previousSpec != nil
+        return isManual ? .manualRollback : .automaticRollback
     }
 
     var state: UpdateStatus.State? { service.updateStatus?.state }
@@ -146,6 +201,8 @@ struct RolloutTracker: Sendable {
     }
     /// How many places there are.
     var count: Int { slots.count }
+    /// How many of them the updater has to see to: batches and the ratio of failures go by these.
+    var dirtyCount: Int { max(0, count - keptCount) }
     func slot(at place: TaskSlot) -> SlotProgress? { slots[place] }
 
     /// Takes over what changed in the service's own object.
@@ -159,8 +216,9 @@ struct RolloutTracker: Sendable {
             failures = []
         }
         if old?.state != status.state, status.state == .rollbackStarted {
-            kind = Self.kind(of: status)
+            kind = Self.kind(of: next)
         }
+        if old?.state != status.state, isOver { keepWhatIsLeft() }
     }
 
     /// Takes over what changed in one of the service's tasks.
@@ -170,7 +228,8 @@ struct RolloutTracker: Sendable {
             if newest?.id == task.id { leave(task.place) }
             return
         }
-        guard !isOver else { return }
+        // What was on its way at the end is followed until it runs.
+        if isOver, slots[task.place].map({ $0.stage == .up }) ?? true { return }
         // What is left of a place that was given up may still be stopping.
         guard slots[task.place] != nil || task.desiredState <= .complete else { return }
         let count = slots.count
@@ -188,7 +247,7 @@ struct RolloutTracker: Sendable {
     /// Whether a task is as the service's spec wants it (UPD-1, UPD-4).
     static func isClean(_ task: SwarmTask, for service: Service) -> Bool {
         if let version = task.specVersion, version == service.specVersion { return true }
-        return task.spec == service.taskSpec
+        return task.spec == service.taskSpec && !service.wantsOtherEndpoint(than: task)
     }
 
     private mutating func place(_ task: SwarmTask) {
@@ -210,7 +269,7 @@ struct RolloutTracker: Sendable {
     /// After a rollback the tasks that the failed update has stopped are clean again, and yet
     /// they are the past.
     private func isNew(_ task: SwarmTask, in slot: SlotProgress) -> Bool {
-        guard Self.isClean(task, for: service) else { return false }
+        guard spared.contains(task.id) || Self.isClean(task, for: service) else { return false }
         if slot.new?.id == task.id || task.isLive && task.desiredState <= .running { return true }
         return beganAt.map { task.milestones.created >= $0 } ?? false
     }

@@ -87,7 +87,7 @@ struct RolloutTrackers: Sendable {
     ) {
         trackers[service.id] = RolloutTracker(
             service: service,
-            tasks: cluster.store.tasks(of: service.id),
+            in: cluster.store,
             nodeNames: cluster.nodeNames,
             isSampled: !cluster.snapshot.source.isEmbedded,
             after: failed

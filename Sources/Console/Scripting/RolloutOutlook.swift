@@ -10,17 +10,20 @@ package struct RolloutOutlook: Hashable, Sendable {
     package let isHeld: Bool
     /// Whether Swarm waits though every slot is new: for a task that was lost before it ran.
     package let isStuck: Bool
+    /// That it stands, why, and what helps; `nil` if it does not.
+    package let standstill: String?
 
     package init(of service: Service, in snapshot: ClusterSnapshot) {
         let tracker = RolloutTracker(
             service: service,
-            tasks: snapshot.store.tasks(of: service.id),
+            in: snapshot.store,
             isSampled: !snapshot.source.isEmbedded
         )
         let progress = RolloutProgress(tracker: tracker, now: snapshot.now)
         remaining = progress.estimate
         isHeld = progress.isHeld
         isStuck = progress.isStuck
+        standstill = progress.standstill
     }
 }
 

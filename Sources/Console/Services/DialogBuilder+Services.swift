@@ -222,7 +222,7 @@ extension DialogBuilder {
         _ contents: inout DialogContent
     ) {
         if service.spec.mode.isJob { return tellNextRun(of: service, &contents) }
-        let count = store.tally(of: service.id).wanted
+        let count = ServiceHealth(service, in: store).places
         contents.say("\(Amount.count(count, "task")): \(config.words)")
         if config.order == .stopFirst, config.parallelism == 0 || Int(config.parallelism) >= count,
             count > 0
@@ -251,7 +251,11 @@ extension DialogBuilder {
     }
 
     private func tellUpdate(_ service: Service, _ contents: inout DialogContent) {
+        let isRollback =
+            if case .command(.rollbackService) = contents.action { true } else { false }
         switch service.updateStatus?.state {
+        case .updating where isRollback, .paused where isRollback:
+            contents.say("The update that has not ended is given up.")
         case .updating, .rollbackStarted:
             contents.warn("an update is under way: it starts over with the new spec")
         case .paused, .rollbackPaused:

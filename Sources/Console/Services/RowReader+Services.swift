@@ -43,6 +43,10 @@ extension RowReader {
 
     private func status(of service: Service) -> CellText {
         let (word, slot) = ServiceHealth(service, in: cluster).status(rollouts.glance(at: service))
+        return Self.status(word, slot)
+    }
+
+    static func status(_ word: String, _ slot: StyleRole) -> CellText {
         let sign =
             switch slot {
             case .ok: "●"
@@ -52,6 +56,14 @@ extension RowReader {
             default: "-"
             }
         return CellText("\(sign) \(word)", slot)
+    }
+
+    /// Whether somebody should look at it; an update may stand while all replicas run.
+    static func isFaulty(_ service: Service, in cluster: ClusterState) -> Bool {
+        let health = ServiceHealth(service, in: cluster)
+        if health.isFaulty { return true }
+        return health.tally.wanted > health.running
+            && RolloutProgress(underWay: service, in: cluster)?.obstacle != nil
     }
 
     private func ports(of service: Service) -> String {

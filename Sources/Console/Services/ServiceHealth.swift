@@ -1,7 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
-package import SwarmModel
+import SwarmModel
 import SwarmStore
 
 /// How a service stands, in the words of its row.
@@ -37,7 +37,7 @@ struct ServiceHealth: Sendable {
         }
         guard tally.waiting > 0, service.previousSpec != nil else { return }
         passedOver = cluster.store.tasks(of: service.id).count {
-            WaitReason.isPassedOver($0, by: service)
+            service.passesOver($0)
         }
     }
 
@@ -56,6 +56,9 @@ struct ServiceHealth: Sendable {
         case .global, .globalJob: tally.wanted
         }
     }
+
+    /// How many tasks an update makes: also where the restart policy has ended.
+    var places: Int { service.isGlobal ? wanted + ended.failed + ended.complete : wanted }
 
     /// As the engine counts, with those on lost nodes.
     var running: Int { tally.running }
@@ -147,10 +150,14 @@ struct ServiceHealth: Sendable {
         if let reason = ended.reason { return reason.words }
         if passedOver > 0 { return WaitReason.passedOverWords }
         if ended.isFailingJob { return "its tasks fail, and others take their places" }
-        if restarting > 0 {
-            return "its tasks end soon after they have begun; no update counts that as a failure"
+        guard restarting > 0 else { return nil }
+        if service.spec.task.restart?.neverAddsUp == true {
+            return
+                "its tasks end soon after they have begun; the limit of restarts never adds up: the window is no longer than the delay"
         }
-        return nil
+        return service.updateStatus?.state == .completed
+            ? "its tasks end soon after they have begun; no update counts that as a failure"
+            : "its tasks end soon after they have begun"
     }
 }
 
@@ -160,16 +167,4 @@ struct RolloutGlance: Hashable, Sendable {
     let count: Int
     /// Whether no node takes the tasks that are next.
     var isBlocked = false
-}
-
-extension UpdateStatus.State {
-    /// Whether the updater is at work.
-    package var isActive: Bool { self == .updating || self == .rollbackStarted }
-    package var isRollback: Bool {
-        switch self {
-        case .rollbackStarted, .rollbackPaused, .rollbackCompleted: true
-        case .updating, .paused, .completed: false
-        }
-    }
-    package var isPaused: Bool { self == .paused || self == .rollbackPaused }
 }

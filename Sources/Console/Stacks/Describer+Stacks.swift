@@ -12,7 +12,7 @@ extension Describer {
         text.field(
             "Tasks",
             "\(stack.running) of \(stack.wanted) running",
-            stack.running < stack.wanted ? .warn : .ok
+            stack.isMissing ? .warn : .ok
         )
         text.section("Parts")
         text.list("Services", stack.members.services.compactMap { store.service($0)?.name })

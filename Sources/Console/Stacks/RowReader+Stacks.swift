@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import SwarmModel
+import SwarmStore
 
 extension RowReader {
     func cell(_ column: ColumnID, of stack: StackSummary) -> CellText {
@@ -10,9 +11,9 @@ extension RowReader {
         case .tasks:
             CellText(
                 "\(stack.running)/\(stack.wanted)",
-                stack.running < stack.wanted ? .warn : .text
+                stack.isMissing ? .warn : .text
             )
-        case .status: Self.status(of: stack)
+        case .status: status(of: stack)
         case .networks: CellText("\(stack.members.networks.count)")
         case .configs: CellText("\(stack.members.configs.count)")
         case .secrets: CellText("\(stack.members.secrets.count)")
@@ -31,14 +32,27 @@ extension RowReader {
         }
     }
 
-    static func status(of stack: StackSummary) -> CellText {
-        if stack.members.services.isEmpty { return CellText("- no services", .off) }
-        if stack.isPaused { return CellText("✗ an update is paused", .bad) }
-        if stack.isUpdating { return CellText("◐ updating", .progress) }
-        if stack.running < stack.wanted {
-            return CellText("▲ \(stack.wanted - stack.running) missing", .warn)
+    /// How the service stands that is worst off, in the words of its own row.
+    private func status(of stack: StackSummary) -> CellText {
+        let services = stack.members.services.compactMap { cluster.store.service($0) }
+        if services.isEmpty { return CellText("- no services", .off) }
+        let standings = services.map { service in
+            (service, ServiceHealth(service, in: cluster).status(rollouts.glance(at: service)))
         }
-        return CellText("● running", .ok)
+        for slot in [StyleRole.bad, .warn, .progress] {
+            let alike = standings.filter { $1.slot == slot }
+            guard let (service, status) = alike.first else { continue }
+            if slot == .progress, alike.contains(where: { $0.0.updateStatus?.state == .updating }) {
+                return Self.status("updating", slot)
+            }
+            let name = service.name.trimmingPrefix(stack.name + "_")
+            let more = alike.count > 1 ? " +\(alike.count - 1)" : ""
+            return Self.status("\(name): \(status.word)\(more)", slot)
+        }
+        for word in ["complete", "scaled to 0"] where standings.allSatisfy({ $1.word == word }) {
+            return Self.status(word, standings[0].1.slot)
+        }
+        return Self.status("running", .ok)
     }
 }
 

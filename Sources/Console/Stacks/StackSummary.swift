@@ -42,8 +42,8 @@ struct StackSummary: Sendable {
     let members: StackIndex.Members
     private(set) var running = 0
     private(set) var wanted = 0
-    private(set) var isUpdating = false
-    private(set) var isPaused = false
+    /// Whether a service lacks replicas: those that are complete are not missed.
+    private(set) var isMissing = false
 
     /// O(services of the stack).
     init(name: String, members: StackIndex.Members, in store: Store) {
@@ -53,8 +53,7 @@ struct StackSummary: Sendable {
             let reading = ServiceHealth(service, in: store)
             running += reading.running
             wanted += reading.wanted
-            isUpdating = isUpdating || service.updateStatus?.state.isActive == true
-            isPaused = isPaused || service.updateStatus?.state.isPaused == true
+            isMissing = isMissing || reading.isMissing
         }
     }
 }

@@ -111,9 +111,11 @@ struct RowReader {
         switch subject {
         case .node(let node):
             node.status.state != .ready || node.manager?.reachability == .unreachable
-        case .service(let service): ServiceHealth(service, in: cluster).isFaulty
+        case .service(let service): isFaulty(service, in: cluster)
         case .task(let task): TaskAppearance.isFaulty(task)
-        case .stack(let stack): stack.running < stack.wanted || stack.isPaused
+        case .stack(let stack):
+            stack.members.services.compactMap { cluster.store.service($0) }
+                .contains { isFaulty($0, in: cluster) }
         case .image(let image): image.running < image.wanted
         case .container(let container): SingleAppearance(container).isFaulty
         case .network, .config, .secret, .volume: false

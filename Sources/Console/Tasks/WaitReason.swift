@@ -39,22 +39,7 @@ enum WaitReason {
     }
 
     private static func laterSpec(_ task: SwarmTask, of service: Service) -> String? {
-        isPassedOver(task, by: service) ? localized(passedOverWords) : nil
-    }
-
-    /// Whether a task waits that is of an earlier spec: after a change of its service the scheduler
-    /// tries it once more at most (NSN-3).
-    static func isPassedOver(_ task: SwarmTask, by service: Service) -> Bool {
-        guard task.state == .pending, task.nodeID == nil, task.desiredState <= .complete else {
-            return false
-        }
-        if let own = task.specVersion, let current = service.specVersion { return own < current }
-        // An engine's API has no versions of specs. What else writes a service, the allocation of
-        // addresses and the state of an update, comes within the second or with a pause.
-        guard service.previousSpec != nil, service.updateStatus?.state.isPaused != true else {
-            return false
-        }
-        return service.meta.updatedAt - task.meta.createdAt > .seconds(1)
+        service.passesOver(task) ? localized(passedOverWords) : nil
     }
 
     static let passedOverWords: LocalizedText =

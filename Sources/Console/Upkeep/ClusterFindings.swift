@@ -35,9 +35,10 @@ package struct ClusterFindings: Sendable {
         rollouts.begin(in: cluster)
         for id in cluster.serviceOrder {
             guard let service = cluster.store.service(id) else { continue }
-            readRollout(of: service, rollouts.glance(at: service))
+            let glance = rollouts.glance(at: service)
+            readRollout(of: service, glance)
             readMark(of: service)
-            readReplicas(of: service)
+            readReplicas(of: service, glance)
         }
         all = all.enumerated()
             .sorted { ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset) }
@@ -215,7 +216,7 @@ extension ClusterFindings {
                     .failure,
                     service,
                     "its \(word: word) stands",
-                    waiting(of: service)
+                    RolloutProgress(underWay: service, in: cluster)?.standstill ?? ""
                 )
             }
             guard status.state == .rollbackStarted, !isByHand else { return }
@@ -240,17 +241,17 @@ extension ClusterFindings {
         )
     }
 
-    private mutating func readReplicas(of service: Service) {
+    private mutating func readReplicas(of service: Service, _ glance: RolloutGlance?) {
         let health = ServiceHealth(service, in: cluster)
         guard health.isMissing || health.restarting > 0 || health.ended.failed > 0 else { return }
         let isUpdating = service.updateStatus?.state.isActive == true
-        let (word, role) = health.status(nil)
+        let (word, role) = health.status(glance?.isBlocked == true ? glance : nil)
         let severity: ClusterFinding.Severity =
             if health.running - health.lost <= 0 || role == .bad && !isUpdating {
                 .failure
             } else if isUpdating, waiting(of: service).isEmpty { .note } else { .warning }
-        let standstill = health.standstill?.english ?? ""
-        let reasons = [waiting(of: service), standstill].filter { !$0.isEmpty }
+        let standstill = health.standstill.map { localized($0) } ?? ""
+        let reasons = [waiting(of: service), standstill].filter { !$0.isEmpty }.uniqued()
         add(
             .replicas,
             severity,

@@ -35,19 +35,18 @@ package struct DrainRisk: Hashable, Sendable {
         let cluster = ClusterState(snapshot, receivedAt: now)
         let estimate = DrainEstimate(node, in: cluster, leaving: [node.id])
         var risks: [DrainRisk] = estimate.stuck.map { share in
-            let rules = share.service.spec.task.placement.constraints
-            return DrainRisk(
-                rules.isEmpty || estimate.otherNodes == 0 ? .capacity : .constraint,
+            DrainRisk(
+                share.limit == .constraints && estimate.otherNodes > 0 ? .constraint : .capacity,
                 DrainEstimate.stuckWords(share, others: estimate.otherNodes).english
             )
         }
-        for share in estimate.moving + estimate.stuck {
-            let volumes = localVolumes(of: share.service, on: node.id, in: cluster.store)
+        for service in (estimate.moving + estimate.stuck).map(\.service).uniqued() {
+            let volumes = localVolumes(of: service, on: node.id, in: cluster.store)
             guard !volumes.isEmpty else { continue }
             let names = Amount.list(volumes)
             let words = volumes.count == 1 ? "volume \(names) stays" : "volumes \(names) stay"
             let place = node.displayName
-            risks.append(DrainRisk(.data, "\(share.service.name): its \(words) behind on \(place)"))
+            risks.append(DrainRisk(.data, "\(service.name): its \(words) behind on \(place)"))
         }
         if node.manager != nil {
             let managers = snapshot.managers

@@ -264,5 +264,11 @@ extension KoreanTexts {
             받아 줄 노드가 없습니다: %@
         The update of %@ does not come through: %@
             업데이트가 끝까지 가지 못합니다: %@: %@
+        ✗ fails for good:
+            ✗ 실패 후 재시작 없음:
+        %@ fails for good: %@
+            %@: 실패한 뒤 재시작되지 않습니다: %@
+        ✓ passes  ✗ refuses first  · not asked any more
+            ✓ 통과  ✗ 첫 거부  · 확인 안 함
         """#
 }

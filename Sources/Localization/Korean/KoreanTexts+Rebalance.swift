@@ -14,8 +14,8 @@ extension KoreanTexts {
             이전 리밸런스가 남긴 것을 먼저 되돌림: %@
         %@ stays: %@
             %@{은} 그대로 둠: %@
-        nothing has to move
-            이동할 것이 없습니다
+        nothing has to move: all is spread as Swarm would spread it anew
+            이동할 것이 없습니다: Swarm이 새로 배치해도 이와 같습니다
         One after the other; each replacement runs before its task stops.
             하나씩 차례로, 대체 태스크가 실행된 뒤 기존 태스크를 중지합니다.
         Nothing has to move: all is spread as Swarm would spread it anew

@@ -122,5 +122,7 @@ extension KoreanTexts {
             이전 그대로
         no update so far
             아직 업데이트 없음
+        at least %@ failed in the update, %@ in the rollback
+            업데이트에서 최소 %@개, 롤백에서 %@개 실패
         """#
 }

@@ -194,5 +194,11 @@ extension KoreanTexts {
             태스크가 시작 직후 종료되기를 반복합니다. 업데이트는 이를 실패로 세지 않습니다
         resume
             재개
+        The update that has not ended is given up.
+            끝나지 않은 업데이트는 취소됩니다.
+        its tasks end soon after they have begun
+            태스크가 시작 직후 종료되기를 반복합니다
+        its tasks end soon after they have begun; the limit of restarts never adds up: the window is no longer than the delay
+            태스크가 시작 직후 종료되기를 반복합니다. 집계 기간이 지연 시간보다 길지 않아 재시작 한도에 이르지 않습니다
         """#
 }

@@ -120,3 +120,15 @@ package struct JobStatus: Hashable, Codable, Sendable {
         self.lastExecution = lastExecution
     }
 }
+
+extension UpdateStatus.State {
+    /// Whether the updater is at work.
+    package var isActive: Bool { self == .updating || self == .rollbackStarted }
+    package var isRollback: Bool {
+        switch self {
+        case .rollbackStarted, .rollbackPaused, .rollbackCompleted: true
+        case .updating, .paused, .completed: false
+        }
+    }
+    package var isPaused: Bool { self == .paused || self == .rollbackPaused }
+}

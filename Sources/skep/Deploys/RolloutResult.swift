@@ -38,6 +38,11 @@ struct RolloutResult: Sendable {
 
     /// Why it was not done, for a reader: each service with what its tasks left behind.
     var reasons: [String] {
+        if outcome == .updating {
+            return services.filter { !$0.state.reason.isEmpty }.map {
+                "\($0.name): \($0.state.words)"
+            }
+        }
         guard outcome.end != .done else { return [] }
         var lines: [String] = []
         for service in services where service.state != .done {

@@ -102,7 +102,7 @@ enum ForecastAnswers {
             case .stopped: ("stopped", "")
             case .waiting(let reason): ("waiting", reason)
             case .underWay(let state): ("under way", state.word)
-            case .failing(let error): ("failing", error)
+            case .failing(let error), .failed(let error): ("failing", error)
             case .complete: ("complete", "")
             }
         return [

@@ -7,11 +7,13 @@ import Testing
 
 /// Forecasts and explanations of a cluster in which something is just coming to its end.
 struct LiveForecastTests {
-    @Test func `a port that a stopping task holds is free soon, and said to be`() throws {
+    @Test(arguments: [false, true])
+    func `a port that a stopping task holds is free soon, and said to be`(attached: Bool) throws {
         let endpoint = EndpointSpec(
             ports: [PortConfig(targetPort: 80, publishedPort: 8_080, publishMode: .host)]
         )
         var live = try LiveCluster(workers: 0)
+        if attached { live.attachToEngine() }
         try live.create("old", image: "alpine") {
             // It does not heed the signal, and has ten seconds.
             $0.task.container.command = ["sleep", "1d"]
@@ -32,6 +34,31 @@ struct LiveForecastTests {
         live.run(.seconds(10))
         live.command("services")
         #expect(live.words.contains("new 1/1 ● running"))
+    }
+
+    @Test(arguments: [
+        ("false", "app.2 ✗ fails for good: task: non-zero exit"), ("true", "app.2 completes"),
+    ])
+    func `a task that nothing replaces ends once`(command: String, words: String) throws {
+        var live = try LiveCluster()
+        try live.create("app", image: "alpine") {
+            $0.task.container.command = [command]
+            $0.task.restart = RestartPolicy(condition: .none)
+        }
+        live.run(.seconds(20))
+        live.command("scale app 2")
+        #expect(live.words.contains(words))
+    }
+
+    @Test(arguments: [1, 3])
+    func `an update that cannot go on is said to stand, however many managers talk`(managers: Int)
+        throws
+    {
+        var live = try LiveCluster(managers: managers, workers: 0)
+        try live.create("a") { $0.task.placement.constraints = ["node.labels.for==a"] }
+        live.run(.seconds(20))
+        live.command("update a")
+        #expect(live.words.contains("but updates do not end: a"))
     }
 
     @Test func `a forecast says the worst thing in its first sentence, or that nothing is lost`()

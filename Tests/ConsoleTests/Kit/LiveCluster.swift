@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Forecasting
 import ImageCatalogFile
+import MirrorKit
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -14,6 +15,8 @@ import Testing
 struct LiveCluster {
     private(set) var world: World
     var driver: ConsoleDriver
+    /// Whether the console knows no more than an engine's API tells.
+    private var isAttached = false
     private var requests: RequestID = 0
     /// What a user who looks elsewhere was told.
     private(set) var notices: [SafeText] = []
@@ -43,9 +46,14 @@ struct LiveCluster {
         driver.text.split { " │\n".contains($0) }.joined(separator: " ")
     }
 
+    /// What `skep status` would say.
+    var findings: [ClusterFinding] {
+        ClusterFindings(snapshot, at: snapshot.wallTime(of: world.now)).all
+    }
+
     private var snapshot: ClusterSnapshot {
         var snapshot = ClusterSnapshot(
-            store: world.store,
+            store: isAttached ? store.asToldByEngine : store,
             now: world.now,
             epoch: ClusterBuilder.epoch,
             source: .simulated(name: "test"),
@@ -54,7 +62,7 @@ struct LiveCluster {
             topology: NetworkTopology()
         )
         snapshot.loadBalancers = world.loadBalancers
-        snapshot.forecasts = .exact
+        snapshot.forecasts = isAttached ? .estimate : .exact
         return snapshot
     }
 
@@ -98,6 +106,12 @@ struct LiveCluster {
         look()
     }
 
+    /// The same by way of an engine's API, which tells less; forecasts are estimates from then on.
+    mutating func attachToEngine() {
+        isAttached = true
+        attachAnew()
+    }
+
     mutating func command(_ line: String) {
         look()
         driver.command(line)
@@ -123,16 +137,17 @@ struct LiveCluster {
                     .mapError { $0 as? EngineError ?? EngineError(status: 500, message: "\($0)") }
                 driver.send(.outcome(id, result))
             case .forecast(let request, let id):
-                let forecast = Forecaster.forecast(
-                    request,
-                    in: world,
-                    at: world.now,
-                    basis: .exact
-                )
+                let forecast =
+                    isAttached
+                    ? MirroredWorld.forecast(request, of: snapshot) { false }
+                    : Forecaster.forecast(request, in: world, at: world.now, basis: .exact)
                 driver.send(.forecast(id, .success(forecast)))
             case .askPlacement(let question):
                 do throws(EngineError) {
-                    let report = try world.placement(of: question)
+                    let report =
+                        isAttached
+                        ? try PlacementReader(mirror: snapshot.store).report(on: question)
+                        : try world.placement(of: question)
                     driver.send(.placement(question, .success(report)))
                 } catch {
                     driver.send(.placement(question, .failure(error)))

@@ -45,6 +45,7 @@ struct StandstillTests {
         live.run(.seconds(30))
         live.command("services")
         #expect(live.words.contains("2 missing, 2 stuck"))
+        #expect(live.findings.first?.reason.ranges(of: "places it no more").count == 1)
         live.command("why a.1")
         #expect(live.words.contains("Swarm places it no more, only a forced update (r) does"))
         #expect(!live.words.contains("would take it"))
@@ -68,9 +69,11 @@ struct StandstillTests {
         #expect(live.words.contains("✗ no restarts left"))
         live.command("why app")
         #expect(live.words.contains("3 of 3 restarts used: nothing comes until the service is"))
-        #expect(!live.words.contains("would take it"))
+        #expect(!live.words.contains("would take it") && !live.words.contains("→"))
         if mode == nil { live.command("rollout app") }
         #expect(!live.words.contains("waits for its turn"))
+        live.command("update app")
+        if mode == nil { #expect(live.words.contains(replicas == nil ? "5 tasks: " : "1 task: ")) }
     }
 
     @Test func `RST-15 why says of a limit that it is never reached`() throws {
@@ -135,8 +138,21 @@ struct StandstillTests {
         let policy = RestartPolicy(delay: .seconds(5), maxAttempts: 3, window: .seconds(5))
         var live = try ends(policy)
         #expect(live.words.contains("✗ restarting"))
+        #expect(live.findings.first?.reason.contains("never adds up") == true)
         live.command("describe service app")
         #expect(live.words.contains("never adds up: the window is no longer than the delay"))
+    }
+
+    @Test func `failures that have paused an update are not said to count for nothing`() throws {
+        var live = try LiveCluster()
+        try live.create("web", replicas: 4, image: "myapp:v1")
+        live.run(.seconds(20))
+        try live.update("web") { $0.task.container.image = "myapp:crash" }
+        live.run(.seconds(60))
+        let reasons = live.findings.map(\.reason).joined()
+        #expect(reasons.contains("end soon after") && !reasons.contains("no update counts"))
+        live.command("rollback web")
+        #expect(live.words.contains("is given up") && !live.words.contains("goes on with this"))
     }
 
     @Test func `a release that dies after its time of watch is not called running`() throws {

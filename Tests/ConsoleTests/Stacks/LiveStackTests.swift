@@ -7,6 +7,58 @@ import Testing
 @testable import Console
 
 struct LiveStackTests {
+    /// What the table says of a stack with a plain service and one more, and whether it is in trouble.
+    private func row(
+        _ change: (inout ServiceSpec) -> Void,
+        then update: (inout ServiceSpec) -> Void = { _ in }
+    ) throws -> (words: String, isFaulty: Bool) {
+        var live = try LiveCluster()
+        try live.create("S_web", replicas: 2) { $0.labels = [StackLabel.namespace: "S"] }
+        try live.create("S_app", image: "alpine") {
+            $0.labels = [StackLabel.namespace: "S"]
+            $0.task.container.command = ["sleep", "1d"]
+            change(&$0)
+        }
+        live.run(.seconds(20))
+        try live.update("S_app", update)
+        live.run(.seconds(60))
+        live.command("stacks")
+        let words = live.words
+        live.type("^z")
+        return (words, !live.words.contains("nothing is in trouble"))
+    }
+
+    @Test(arguments: [
+        ServiceMode.replicated(replicas: 1), .replicatedJob(maxConcurrent: 1, totalCompletions: 1),
+    ])
+    func `a stack misses nothing that has done its work`(mode: ServiceMode) throws {
+        let row = try row {
+            $0.mode = mode
+            $0.task.container.command = ["true"]
+            $0.task.restart = RestartPolicy(condition: .onFailure)
+        }
+        #expect(row.words.contains("● running") && !row.isFaulty)
+    }
+
+    @Test func `a stack is not called running whose global service has no restarts left`() throws {
+        let row = try row {
+            $0.mode = .global
+            $0.task.container.command = ["false"]
+            $0.task.restart = RestartPolicy(delay: .seconds(1), maxAttempts: 1)
+        }
+        #expect(row.words.contains("✗ app: no restarts left") && row.isFaulty)
+    }
+
+    @Test func `a stack whose update stands is in trouble, though all its replicas run`() throws {
+        let row = try row {
+            $0.update = UpdateConfig(order: .startFirst)
+        } then: {
+            $0.task.resources.reservations.memoryBytes = 1 << 50
+            $0.task.forceUpdate = 1
+        }
+        #expect(row.words.contains("✗ app: update stands 0/1") && row.isFaulty)
+    }
+
     @Test func `a stack's network that others use stays, and the box says so`() throws {
         let labels = [StackLabel.namespace: "S"]
         var live = try LiveCluster()

@@ -1,0 +1,51 @@
+import Basics
+import ClusterSession
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+/// What the box of a drain says of the tasks, against what then happens to them.
+struct LiveDrainTests {
+    private static let port = PortConfig(targetPort: 80, publishedPort: 9002, publishMode: .host)
+
+    @Test(arguments: [false, true])
+    func `a task whose port is taken everywhere is not said to move`(attached: Bool) throws {
+        var live = try LiveCluster()
+        try live.create("web", replicas: 5) { $0.endpoint = EndpointSpec(ports: [Self.port]) }
+        live.run(.seconds(20))
+        if attached { live.attachToEngine() }
+        live.command("drain node4")
+        #expect(
+            live.words.contains("web: 1 task cannot move, port 9002 is taken on the other nodes")
+        )
+        #expect(!live.words.contains("task moves") && live.words.contains("✗ waits"))
+    }
+
+    @Test(arguments: UInt64(1)...20)
+    func `as many tasks wait after a drain as were said to`(seed: UInt64) throws {
+        var random = SeededGenerator(seed: seed)
+        var live = try LiveCluster(workers: 2)
+        let node = try live.node("node3")
+        let each = Int.random(in: 1...4, using: &random)
+        let replicas = UInt64.random(in: 3...UInt64(3 * each), using: &random)
+        let web = try live.create("web", replicas: replicas) { spec in
+            let has = node.description.resources
+            switch seed % 4 {
+            case 0: spec.task.placement.maxReplicas = UInt64(each)
+            case 1: spec.task.resources.reservations.memoryBytes = has.memoryBytes / Int64(each)
+            case 2: spec.task.resources.reservations.nanoCPUs = has.nanoCPUs / Int64(each)
+            default: spec.endpoint = EndpointSpec(ports: [Self.port])
+            }
+        }
+        live.run(.seconds(20))
+        let before = live.store.tally(of: web).running
+        let estimate = DrainEstimate(node, in: try #require(live.driver.model.cluster))
+        try live.set(.drain, of: "node3")
+        live.run(.seconds(60))
+        #expect(
+            estimate.stuck.reduce(0) { $0 + $1.count } == before - live.store.tally(of: web).running
+        )
+    }
+}

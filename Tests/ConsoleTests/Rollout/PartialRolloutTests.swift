@@ -1,0 +1,130 @@
+import Basics
+import ClusterSession
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+/// Rollouts in which the image does not tell old tasks from new ones, here and on an engine.
+struct PartialRolloutTests {
+    private func cluster(
+        attached: Bool,
+        replicas: UInt64? = 5,
+        _ change: (inout ServiceSpec) -> Void = { _ in }
+    ) throws -> LiveCluster {
+        var live = try LiveCluster()
+        try live.create("web", replicas: replicas, image: "myapp:v1") {
+            $0.update = UpdateConfig(delay: .seconds(20))
+            change(&$0)
+        }
+        live.run(.seconds(20))
+        if attached { live.attachToEngine() }
+        live.command("rollout web")
+        return live
+    }
+
+    /// What the screen says to who has looked on, and to who comes now.
+    private func accounts(_ live: LiveCluster) -> [String] {
+        var late = live
+        late.attachAnew()
+        late.command("rollout web")
+        return [live.words, late.words]
+    }
+
+    @Test(arguments: [false, true], [5, nil] as [UInt64?])
+    func `other ports replace each task in its turn`(attached: Bool, replicas: UInt64?) throws {
+        var live = try cluster(attached: attached, replicas: replicas)
+        try live.update("web") {
+            $0.endpoint = EndpointSpec(ports: [PortConfig(targetPort: 80, publishedPort: 8080)])
+        }
+        live.run(.seconds(15))
+        for words in accounts(live) {
+            #expect(words.contains("1/5 new") && !words.contains("nothing to replace"))
+        }
+        live.run(.seconds(200))
+        for words in accounts(live) {
+            #expect(words.contains("complete") && words.contains("5/5 new"))
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func `tasks that meet a new constraint are kept, and are in no batch`(attached: Bool) throws {
+        var live = try cluster(attached: attached)
+        try live.update("web") {
+            $0.task.placement.constraints = ["node.hostname != node4", "node.hostname != node5"]
+        }
+        live.run(.seconds(15))
+        for words in accounts(live) {
+            #expect(words.contains("4/5 new, batch 2 of 2"))
+            #expect(words.ranges(of: "kept, nothing to replace").count == 3)
+        }
+        live.run(.seconds(100))
+        for words in accounts(live) {
+            #expect(words.contains("complete") && words.contains("5/5 new"))
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func `a rollback of ports half way ends with all tasks as they should be`(attached: Bool) throws
+    {
+        var live = try cluster(attached: attached)
+        try live.update("web") {
+            $0.endpoint = EndpointSpec(ports: [PortConfig(targetPort: 80, publishedPort: 8080)])
+        }
+        live.run(.seconds(15))
+        let web = try live.service("web")
+        try live.perform(.rollbackService(web.id, version: web.meta.version))
+        live.run(.seconds(100))
+        for words in accounts(live) {
+            #expect(words.contains("rollback complete") && words.contains("5/5 new"))
+            #expect(!words.contains("AUTOMATIC"))
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func `an update that was rolled back by itself has had failures`(attached: Bool) throws {
+        var live = try cluster(attached: attached) { $0.update?.failureAction = .rollback }
+        try live.update("web") { $0.task.container.image = "myapp:crash" }
+        live.run(.seconds(100))
+        for words in accounts(live) {
+            #expect(words.contains("AUTOMATIC ROLLBACK complete"))
+            #expect(words.contains("at least 1 failed in the update, 0 in the rollback"))
+        }
+    }
+
+    @Test func `a task that was on its way at the end does not stay so`() throws {
+        var live = try cluster(attached: false, replicas: 1)
+        try live.update("web") { $0.task.container.image = "myapp:v2" }
+        live.run(.seconds(100))
+        let task = try #require(live.store.allTasks.first { $0.state == .running })
+        try live.perform(.removeContainer(task.id))
+        live.run(.seconds(2))
+        live.attachAnew()
+        live.command("rollout web")
+        #expect(live.words.contains("0/1 new, 1 at work"))
+        live.run(.seconds(30))
+        #expect(live.words.contains("1/1 new") && !live.words.contains("at work"))
+    }
+
+    @Test(arguments: [false, true], [5, nil] as [UInt64?])
+    func `why and the status of an update that stands say what its screen says`(
+        attached: Bool,
+        replicas: UInt64?
+    ) throws {
+        var live = try cluster(attached: attached, replicas: replicas) {
+            $0.update?.order = .startFirst
+            $0.endpoint = EndpointSpec(ports: [
+                PortConfig(targetPort: 80, publishedPort: 9002, publishMode: .host)
+            ])
+        }
+        try live.update("web") { $0.task.container.image = "myapp:v2" }
+        live.run(.seconds(20))
+        let ways = "what helps: a rollback, \(replicas == nil ? "" : "one more node, ")stop-first"
+        live.command("why web")
+        #expect(live.words.contains(ways) && live.words.contains("9002/tcp is web"))
+        #expect(!live.words.contains("would take it"))
+        let finding = try #require(live.findings.first)
+        #expect(finding.reason.contains("port already in use") && finding.reason.hasSuffix(ways))
+    }
+}

@@ -1,0 +1,123 @@
+import Basics
+import ClusterSession
+import Forecasting
+import SwarmModel
+import SwarmStore
+import SwarmWorld
+import Testing
+
+/// Estimates against forecasts: what an engine does not tell of its tasks changes no answer.
+struct EstimateTests {
+    private static let hostPort = EndpointSpec(ports: [
+        PortConfig(targetPort: 80, publishedPort: 9000, publishMode: .host)
+    ])
+    private static let meshPort = PortConfig(targetPort: 81, publishedPort: 9001)
+
+    @Test func `a task whose port is taken on all other nodes does not move`() throws {
+        var stage = try Stage()
+        try stage.create("web", replicas: 5) { $0.endpoint = Self.hostPort }
+        let estimate = stage.estimate(try stage.drain("node4"))
+        #expect(estimate.services.map(\.after) == [4])
+        let replica = try #require(estimate.replicas.first)
+        #expect("\(replica.outcome)".contains("host-mode port already in use on 4 nodes"))
+    }
+
+    @Test func `no node would take a task whose port is taken there`() throws {
+        var stage = try Stage()
+        let web = try stage.create("web", replicas: 4) { $0.endpoint = Self.hostPort }
+        let report = try PlacementReader(mirror: stage.toldSnapshot.store).report(on: .next(web))
+        #expect(report.rows.count { $0.refusal == .hostPorts } == 4)
+        #expect(report.rows == (try stage.world.placement(of: .next(web))).rows)
+    }
+
+    @Test func `old tasks hold the old port while an update of ports is under way`() throws {
+        var stage = try Stage()
+        try stage.create("web", replicas: 5) {
+            $0.endpoint = Self.hostPort
+            $0.update = UpdateConfig(parallelism: 2, delay: .seconds(600))
+        }
+        let other = try stage.create("other", replicas: 0) { $0.endpoint = Self.hostPort }
+        try stage.perform(try stage.update("web") { $0.endpoint?.ports[0].publishedPort = 9100 })
+        stage.run(.seconds(60))
+        let report = try PlacementReader(mirror: stage.toldSnapshot.store).report(on: .next(other))
+        #expect(report.rows.count { $0.refusal == .hostPorts } == 3)
+    }
+
+    @Test(arguments: [nil, hostPort])
+    func `one more port replaces all tasks`(before: EndpointSpec?) throws {
+        var stage = try Stage()
+        try stage.create("web", replicas: 3) { $0.endpoint = before }
+        let command = try stage.update("web") {
+            $0.endpoint = EndpointSpec(ports: (before?.ports ?? []) + [Self.meshPort])
+        }
+        #expect(stage.estimate(command).replicas.map(\.outcome) == [.running, .running, .running])
+    }
+
+    @Test func `tasks that the scheduler has given up are not placed when room comes`() throws {
+        var stage = try Stage()
+        try stage.perform(try stage.drain("node5"))
+        try stage.create("a", replicas: 2) {
+            $0.task.placement.constraints = ["node.hostname == node5"]
+        }
+        try stage.perform(try stage.update("a") { $0.mode = .replicated(replicas: 3) })
+        stage.run(.seconds(30))
+        try stage.perform(try stage.drain("node4"))
+        let estimate = stage.estimate(try stage.set(.active, of: "node5"))
+        #expect(estimate.replicas.map(\.name) == ["a.3"])
+    }
+
+    @Test func `an update that stands stops no task before the estimate begins`() throws {
+        var stage = try Stage()
+        try stage.create("web", replicas: 5) { $0.endpoint = Self.hostPort }
+        try stage.perform(
+            try stage.update("web") { $0.task.placement.constraints = ["node.role == manager"] }
+        )
+        stage.run(.seconds(60))
+        let estimate = stage.estimate(try stage.drain("node1"))
+        #expect(estimate.services.map { [$0.before, $0.after] } == [[4, 3]])
+    }
+
+    @Test(arguments: UInt64(41)...64)
+    func `as many run in the end as in the forecast`(seed: UInt64) throws {
+        var random = SeededGenerator(seed: seed)
+        var stage = try Stage(managers: 1, workers: 3, seed: seed)
+        let replicas = Bool.random(using: &random) ? UInt64.random(in: 2...5, using: &random) : nil
+        try stage.create("web", replicas: replicas) { spec in
+            if Bool.random(using: &random) { spec.endpoint = Self.hostPort }
+            if Bool.random(using: &random) { spec.update = UpdateConfig(order: .startFirst) }
+        }
+        for _ in 0..<5 {
+            let command = try Self.command(in: stage, using: &random)
+            let (estimate, forecast) = (stage.estimate(command), stage.forecast(command))
+            // Which waiting task is tried first, and who waits for it, the leader alone knows.
+            if stage.store.taskTally.waiting == 0 {
+                #expect(estimate.services.map(\.after) == forecast.services.map(\.after))
+                #expect(estimate.services.map(\.update) == forecast.services.map(\.update))
+            }
+            try stage.perform(command)
+            stage.run(.seconds(120))
+        }
+    }
+
+    private static func command(
+        in stage: Stage,
+        using random: inout SeededGenerator
+    ) throws -> ClusterCommand {
+        let number = UInt64.random(in: 1...6, using: &random)
+        let node = "node\(number % 3 + 2)"
+        switch Int.random(in: 0..<6, using: &random) {
+        case 0: return try stage.drain(node)
+        case 1: return try stage.set(.active, of: node)
+        case 2: return try stage.update("web") { $0.task.container.image = "plain:\(number).1" }
+        case 3:
+            return try stage.update("web") {
+                $0.task.placement.constraints = ["node.hostname != \(node)"]
+            }
+        case 4: return try stage.update("web") { $0.labels["round"] = "\(number)" }
+        default:
+            return try stage.update("web") {
+                if $0.mode != .global { $0.mode = .replicated(replicas: number) }
+            }
+        }
+    }
+}
