@@ -119,6 +119,7 @@ package struct ServiceWatch: Sendable {
         hasLooked = true
         if let service = snapshot.store.service(id) {
             let places = ServicePlaces(of: service, in: snapshot.store)
+            if isFirst, occasion == .lastUpdate { recordTakenBack(of: service, snapshot.store) }
             events = record(snapshot.store, places)
             // What was there before anybody waited is no news.
             if isFirst, occasion != .change { events = [] }
@@ -140,12 +141,28 @@ package struct ServiceWatch: Sendable {
         return state != before
     }
 
+    /// Who comes after a rollback by itself finds the failures among the tasks of the spec that is gone.
+    private mutating func recordTakenBack(of service: Service, _ store: Store) {
+        guard service.updateStatus?.state.isRollback == true, service.previousSpec == nil else {
+            return
+        }
+        let others = store.tasks(of: id).filter { $0.spec != revision }
+            .sorted { $0.meta.createdAt < $1.meta.createdAt }
+        for task in others where task.spec == others.last?.spec && Self.hasFailed(task) {
+            failures.append(TaskFailure(task, in: store))
+        }
+    }
+
+    private static func hasFailed(_ task: SwarmTask) -> Bool {
+        [.failed, .rejected, .orphaned].contains(task.state)
+    }
+
     private mutating func record(_ store: Store, _ places: ServicePlaces) -> [RolloutEvent] {
         var events: [RolloutEvent] = []
         var risen: [SwarmTask] = []
         for task in store.tasks(of: id)
         where task.spec == revision && task.meta.createdAt >= beganAt {
-            if [.failed, .rejected, .orphaned].contains(task.state) {
+            if Self.hasFailed(task) {
                 if failures.contains(where: { $0.task == task.id }) { continue }
                 let failure = TaskFailure(task, in: store)
                 failures.append(failure)

@@ -95,6 +95,7 @@ import Testing
         var late = try await cluster.watch("web", after: .lastUpdate)
         _ = await cluster.follow(&late)
         #expect(late.outcome == .failed, "who comes later is told, too")
+        #expect(late.services.first?.failures.first?.exitCode == 1)
         var present = try await cluster.watch("web", after: .presence)
         _ = await cluster.follow(&present)
         #expect(present.outcome == .done, "the old tasks are as they should be")

@@ -64,6 +64,8 @@ struct SafeDrain: Sendable {
         /// The tasks that were to be replaced.
         let old: Set<TaskID>
         fileprivate var watch = ReplacementWatch()
+        /// How many of its tasks ran when its turn came; `nil` if that was in an earlier drain.
+        fileprivate var ranBefore: Int?
     }
 
     let node: NodeID
@@ -266,13 +268,15 @@ struct SafeDrain: Sendable {
             return []
         }
         let isUpdating = service.updateStatus?.state.isActive ?? false
-        guard mark.marks(service.spec) else { return begin(index, service, isUpdating: isUpdating) }
+        guard mark.marks(service.spec) else { return begin(index, service, store, now: now) }
         items[index].state = .moving
         if let reason = items[index].watch.obstacle(service, store, now: now) {
             items[index].state = .straggling(reason)
             return [restoring(service)]
         }
-        guard items[index].left == 0, !isUpdating, isComplete(service, store) else { return [] }
+        guard items[index].left == 0, !isUpdating, isWhole(items[index], service, store) else {
+            return []
+        }
         // The next look finds the spec without the mark, and goes on to the next service.
         return [restoring(service)]
     }
@@ -280,16 +284,21 @@ struct SafeDrain: Sendable {
     private mutating func begin(
         _ index: Int,
         _ service: Service,
-        isUpdating: Bool
+        _ store: Store,
+        now: Moment
     ) -> [ClusterCommand] {
         items[index].waitsForUpdate = false
         if items[index].left == 0 {
             items[index].state = .moved
             return []
         }
-        if isUpdating {
+        if service.updateStatus?.state.isActive == true {
             if UpdateHold.isHeld(service.spec) {
                 items[index].state = .straggling(ReplacementWatch.holdWords)
+            } else if items[index].watch.obstacle(service, store, now: now) != nil,
+                RolloutTracker(service: service, in: store, isSampled: true).isBlocked
+            {
+                items[index].state = .straggling("its own update stands")
             } else {
                 items[index].waitsForUpdate = true
             }
@@ -300,6 +309,7 @@ struct SafeDrain: Sendable {
             return []
         }
         items[index].watch = ReplacementWatch()
+        items[index].ranBefore = store.tally(of: service.id).running
         return [
             .updateService(
                 service.id,
@@ -309,8 +319,11 @@ struct SafeDrain: Sendable {
         ]
     }
 
-    private func isComplete(_ service: Service, _ store: Store) -> Bool {
-        UInt64(store.tally(of: service.id).running) >= service.spec.mode.replicas ?? 0
+    /// What did not run before is not waited for, nor what the restart policy has given up.
+    private func isWhole(_ item: Item, _ service: Service, _ store: Store) -> Bool {
+        let health = ServiceHealth(service, in: store)
+        let possible = health.wanted - health.ended.failed - health.ended.complete
+        return health.running >= min(possible, item.ranBefore ?? .max)
     }
 
     // MARK: - Commands

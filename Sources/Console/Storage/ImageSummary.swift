@@ -10,6 +10,8 @@ struct ImageSummary: Sendable {
     let services: [Service]
     private(set) var running = 0
     private(set) var wanted = 0
+    /// Whether a service lacks replicas: those that are complete are not missed.
+    private(set) var isMissing = false
 
     /// O(services that name it).
     init(reference: String, services: [Service], in store: Store) {
@@ -19,6 +21,7 @@ struct ImageSummary: Sendable {
             let reading = ServiceHealth(service, in: store)
             running += reading.running
             wanted += reading.wanted
+            isMissing = isMissing || reading.isMissing
         }
     }
 

@@ -11,7 +11,7 @@ extension RowReader {
         case .tasks:
             CellText(
                 "\(image.running)/\(image.wanted)",
-                image.running < image.wanted ? .warn : .text
+                image.isMissing ? .warn : .text
             )
         case .stack: CellText(image.stacks.joined(separator: " "), .dim)
         case .id: CellText(image.parts.digest, .dim)
@@ -53,7 +53,7 @@ extension Describer {
         text.field(
             "Tasks",
             "\(image.running) of \(image.wanted) running",
-            image.running < image.wanted ? .warn : .ok
+            image.isMissing ? .warn : .ok
         )
         text.section("Named by")
         for service in image.services {

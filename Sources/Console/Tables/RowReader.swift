@@ -116,7 +116,7 @@ struct RowReader {
         case .stack(let stack):
             stack.members.services.compactMap { cluster.store.service($0) }
                 .contains { isFaulty($0, in: cluster) }
-        case .image(let image): image.running < image.wanted
+        case .image(let image): image.services.contains { isFaulty($0, in: cluster) }
         case .container(let container): SingleAppearance(container).isFaulty
         case .network, .config, .secret, .volume: false
         }

@@ -86,5 +86,7 @@ extension KoreanTexts {
             %2$@개 중 %1$@개 이동, %3$@개 정상
         Moved away
             이동 완료
+        its own update stands
+            서비스의 업데이트가 막혀 있습니다
         """#
 }

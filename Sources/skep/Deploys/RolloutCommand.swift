@@ -43,11 +43,8 @@ struct RolloutStatusCommand: AsyncParsableCommand {
             )
             _ = watch.look(at: snapshot)
             let outcome = watch.outcome.map { RolloutResult.Outcome($0) } ?? .updating
-            let result = RolloutResult(
-                outcome: outcome,
-                services: watch.services,
-                snapshot: snapshot
-            )
+            let result = await RolloutWait(session: session, progress: progress)
+                .result(of: watch, outcome, in: snapshot)
             return try output.finish(result, after: progress)
         }
     }

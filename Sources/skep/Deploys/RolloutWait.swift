@@ -53,7 +53,8 @@ struct RolloutWait: Sendable {
         return RolloutResult(outcome: .sent, services: watch.services, snapshot: snapshot)
     }
 
-    private func result(
+    /// What services have come to; of those that have failed, with what their tasks left behind.
+    func result(
         of watch: RolloutWatch,
         _ outcome: RolloutResult.Outcome,
         in snapshot: ClusterSnapshot

@@ -124,6 +124,35 @@ struct SafeDrainTests {
         }
     }
 
+    @Test(arguments: [RestartPolicy(condition: .none), RestartPolicy(delay: .seconds(3_600))])
+    func `a replica that was missing before is not waited for`(policy: RestartPolicy) throws {
+        var stage = try Stage()
+        try stage.create("web", replicas: 4) { $0.task.restart = policy }
+        try stage.perform(.removeContainer(try #require(stage.tasks(on: "node2").first).id))
+        stage.run(.seconds(10))
+        let holder = try #require(
+            stage.store.nodes.first { stage.store.tasks(on: $0.id).map(\.state) == [.running] }
+        )
+        try stage.begin(holder.displayName)
+        #expect(try stage.follow(atMost: 120))
+        #expect(stage.drain?.phase == .done && stage.lowest["web"] == 3)
+    }
+
+    @Test func `an update that stands is not waited for`() throws {
+        var stage = try Stage()
+        try stage.create("web", replicas: 4) {
+            $0.task.placement.maxReplicas = 1
+            $0.update = UpdateConfig(order: .startFirst)
+        }
+        let service = try stage.service("web")
+        var spec = service.spec
+        spec.task.forceUpdate = 1
+        try stage.perform(.updateService(service.id, version: service.meta.version, spec: spec))
+        try stage.begin("node3")
+        #expect(try stage.follow(atMost: 60) { $0.phase == .held })
+        #expect(stage.drain?.stragglers.map(\.reason) == ["its own update stands"])
+    }
+
     @Test func `no service has a replica less, and every spec is as it was`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 6)

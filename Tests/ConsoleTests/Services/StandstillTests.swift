@@ -132,6 +132,10 @@ struct StandstillTests {
         #expect(live.words.contains("● complete"))
         live.type("^z")
         #expect(live.words.contains("nothing is in trouble"))
+        live.command("images")
+        #expect(live.words.contains("alpine"))
+        live.type("^z")
+        #expect(live.words.contains("nothing is in trouble"))
     }
 
     @Test func `RST-15 a window that never adds up is said to be one, and restarts go on`() throws {
