@@ -36,7 +36,8 @@ struct ServicePlaces: Sendable {
                     && !service.wantsOtherEndpoint(than: task)
             }
             if living.isEmpty {
-                guard let last = current.last, note(end: last) else { continue }
+                guard let last = current.last, !store.isGivenUp(place, by: service), note(end: last)
+                else { continue }
             } else {
                 note(living: current, in: store)
             }

@@ -12,3 +12,17 @@ extension Store {
         }
     }
 }
+
+extension Store {
+    /// Whether a place is a node on which its global service gets no new task.
+    ///
+    /// What has ended there is history, however it ended.
+    ///
+    /// - Source: GLB-4 to GLB-6.
+    package func isGivenUp(_ place: TaskSlot, by service: Service) -> Bool {
+        guard case .node(let id) = place, service.isGlobal else { return false }
+        guard let node = node(id) else { return true }
+        return node.status.state == .down || node.spec.availability != .active
+            || !service.parsedConstraints.allMatch(node)
+    }
+}

@@ -21,7 +21,12 @@ struct RolloutProgress: Sendable {
         guard service.updateStatus?.state.isActive == true else { return nil }
         let isSampled = !cluster.snapshot.source.isEmbedded
         self.init(
-            tracker: RolloutTracker(service: service, in: cluster.store, isSampled: isSampled),
+            tracker: RolloutTracker(
+                service: service,
+                in: cluster.store,
+                nodeNames: cluster.nodeNames,
+                isSampled: isSampled
+            ),
             now: cluster.snapshot.now
         )
     }
@@ -36,9 +41,14 @@ struct RolloutProgress: Sendable {
     var total: Int { tracker.count }
     var up: Int { tracker.count(.up) }
     var working: Int { tracker.count(.working) + tracker.count(.blocked) }
-    /// Why no node takes the next task; `nil` unless the rollout stands for it.
+    /// Why the next task does not come to run; `nil` unless the rollout stands for it.
     var obstacle: String? {
         guard tracker.isBlocked else { return nil }
+        if let task = tracker.stranded.first, let node = task.node.map(tracker.name(of:)) {
+            return task.isCutOff
+                ? localized("Swarm waits for a new task on \(node), which is down")
+                : localized("Swarm waits for a new task on \(node) that it has given up itself")
+        }
         let place = tracker.places.first { tracker.slot(at: $0)?.stage == .blocked }
         return place.flatMap { tracker.slot(at: $0)?.new?.error }
     }
@@ -54,6 +64,8 @@ struct RolloutProgress: Sendable {
         let startsFirst = config.order == .startFirst
         // A global service has its task on each node, and a new one does not help the old ones.
         var ways: [LocalizedText] = tracker.service.isGlobal ? [] : ["one more node"]
+        // A stranded task ends when its node is back or removed, but as a failure of the update.
+        if !tracker.stranded.isEmpty { ways = ["a forced update"] }
         if tracker.kind == .update, tracker.service.previousSpec != nil {
             ways.insert("a rollback", at: 0)
         }
@@ -90,6 +102,13 @@ struct RolloutProgress: Sendable {
     /// Whether Swarm waits though every slot is new: for a task that was lost before it ran (UPD-25).
     var isStuck: Bool {
         completesAt.map { now - $0 > Self.lateness } == true
+    }
+    /// Whether nobody will end it: of a global service, no task is left to update.
+    var isAbandoned: Bool {
+        isActive && tracker.service.isGlobal && tracker.count(.failed) == total
+            && tracker.places.allSatisfy {
+                tracker.slot(at: $0)?.new?.desired ?? .running > .running
+            }
     }
     /// What the end of an update may take in a busy swarm.
     private static let lateness = Duration.seconds(10)
@@ -130,7 +149,7 @@ struct RolloutProgress: Sendable {
 
     /// How long it will still take, by the slots that are done.
     var estimate: Duration? {
-        guard isActive, !isHeld, !tracker.isBlocked else { return nil }
+        guard isActive, !isHeld, !tracker.isBlocked, !isAbandoned else { return nil }
         if let end = completesAt { return max(.zero, end - now) }
         guard let span = medianSpan else { return nil }
         let width = config.parallelism == 0 ? total : Int(clamping: config.parallelism)

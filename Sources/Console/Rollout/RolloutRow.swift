@@ -51,6 +51,9 @@ struct RolloutRow: Sendable {
 
     private static func state(of slot: SlotProgress, reading: RolloutProgress) -> State {
         guard let new = slot.new else { return .untouched }
+        if new.isStranded, new.state < .running {
+            return .failed(localized("given up before it ran"))
+        }
         switch new.state {
         case .new, .pending:
             return new.error.isEmpty ? .working(.assign) : .blocked(new.error)

@@ -45,6 +45,7 @@ struct RolloutSummary {
             case .updating where reading.isHeld: ("HELD", .warn)
             case .updating where tracker.isBlocked, .rollbackStarted where tracker.isBlocked:
                 ("STANDS", .bad)
+            case _ where reading.isStuck || reading.isAbandoned: ("STANDS", .warn)
             case .updating: ("under way", .progress)
             case .rollbackStarted: ("under way", .warn)
             case .paused, .rollbackPaused: ("PAUSED", .bad)
@@ -92,6 +93,7 @@ struct RolloutSummary {
     private var watch: Line {
         var line = Line()
         if let obstacle = reading.obstacle { return Line(obstacle, .bad) }
+        if reading.isAbandoned { return Line(WaitReason.abandonedWords, .warn) }
         if reading.isStuck {
             line += Span(
                 "all are new; Swarm waits for a task that was lost, until the next update",

@@ -3,59 +3,6 @@ import HashTreeCollections
 import SwarmModel
 import SwarmStore
 
-/// What is remembered of a task in a rollout, also after the swarm has forgotten the task.
-struct TaskSummary: Hashable, Sendable {
-    let id: TaskID
-    let createdAt: Moment
-    let image: String
-    var node: NodeID?
-    var state: TaskState
-    var desired: TaskState
-    var error: String
-    /// When the state was entered.
-    var since: Moment
-    var milestones: TaskMilestones
-
-    init(_ task: SwarmTask) {
-        id = task.id
-        createdAt = task.meta.createdAt
-        image = task.image
-        node = task.nodeID
-        state = task.state
-        desired = task.desiredState
-        error = task.status.error
-        since = task.status.timestamp
-        milestones = task.milestones
-    }
-
-    var isDead: Bool { state > .running }
-    /// Whether the scheduler has found no room: on any node, or on a global service's own.
-    var isRefused: Bool { state == .pending && !error.isEmpty }
-}
-
-/// One place of a service in a rollout: the task that was there, and the one that takes over.
-struct SlotProgress: Hashable, Sendable {
-    let place: TaskSlot
-    var old: TaskSummary?
-    var new: TaskSummary?
-    /// Tasks of the new spec that were made here, failed ones included.
-    var attempts = 0
-
-    /// How far a place is, without regard to time.
-    enum Stage: Int, Hashable, Sendable, CaseIterable {
-        /// `blocked`: no node takes the new task, and nothing here makes room for it.
-        case untouched, working, blocked, up, failed
-    }
-
-    var stage: Stage {
-        guard let new else { return .untouched }
-        if new.isDead { return .failed }
-        if new.state == .running { return .up }
-        let makesRoom = old.map { !$0.isDead && $0.desired > .running } ?? false
-        return new.isRefused && !makesRoom ? .blocked : .working
-    }
-}
-
 /// Follows one update or rollback of a service, slot by slot, and keeps it when it is over.
 ///
 /// It is fed with differences, so that it costs what changes; it can also be made from a service
@@ -96,6 +43,9 @@ struct RolloutTracker: Sendable {
     private var spared: Set<TaskID> = []
     /// Places that had nothing to replace when it began.
     private var keptCount = 0
+    private var downNodes: Set<NodeID> = []
+    /// New tasks that were given up on their nodes before they ran.
+    private var unstarted: [TaskID: TaskSummary] = [:]
 
     /// Whether tasks are looked at now and then, so that a state may pass unseen.
     let isSampled: Bool
@@ -109,7 +59,7 @@ struct RolloutTracker: Sendable {
         nodeNames: [NodeID: SafeText] = [:],
         isSampled: Bool = false,
         after failed: Failure? = nil,
-        node: (NodeID) -> Node? = { _ in nil }
+        in store: Store? = nil
     ) {
         self.service = service
         self.isSampled = isSampled
@@ -119,9 +69,13 @@ struct RolloutTracker: Sendable {
         startedAt = service.updateStatus?.startedAt
         beganAt = startedAt
         oldImage = service.previousSpec?.task.container.image
-        let places = Self.places(of: service, tasks)
-        spared = Self.spared(tasks, by: service, node)
-        for task in tasks where places.contains(task.place) { place(task) }
+        let places = Self.places(of: service, tasks, in: store)
+        spared = Self.spared(tasks, by: service) { store?.node($0) }
+        downNodes = store?.downNodes ?? []
+        for task in tasks {
+            noteUnstarted(task)
+            if places.contains(task.place) { place(task) }
+        }
         keptCount = slots.values.count { slot in
             slot.stage == .up && (beganAt == nil || slot.new.map(isKept) == true)
         }
@@ -142,8 +96,9 @@ struct RolloutTracker: Sendable {
             tasks: store.tasks(of: service.id),
             nodeNames: nodeNames,
             isSampled: isSampled,
-            after: failed
-        ) { store.node($0) }
+            after: failed,
+            in: store
+        )
     }
 
     /// The updater asks once, when it begins (UPD-4).
@@ -164,18 +119,19 @@ struct RolloutTracker: Sendable {
     /// Swarm is through, so that what it has left running had nothing to be replaced for.
     private mutating func keepWhatIsLeft() {
         for (place, slot) in slots where slot.new == nil && slot.old?.state == .running {
-            slots[place] = SlotProgress(place: place, new: slot.old)
-            recount(from: .untouched, to: .up)
+            keep(SlotProgress(place: place, new: slot.old))
         }
     }
 
     /// The places that the service has: of one that was given up, only history is left.
-    private static func places(of service: Service, _ tasks: [SwarmTask]) -> Set<TaskSlot> {
+    private static func places(of service: Service, _ tasks: [SwarmTask], in store: Store?) -> Set<
+        TaskSlot
+    > {
         let wanted = Set(tasks.filter { $0.desiredState <= .complete }.map(\.place))
         if let replicas = service.spec.mode.replicas, wanted.count >= replicas { return wanted }
         // The others have ended by themselves, and the restart policy leaves them so.
         let ended = tasks.filter { $0.desiredState == .shutdown && $0.state != .shutdown }
-        return wanted.union(ended.map(\.place))
+        return wanted.union(ended.map(\.place).filter { store?.isGivenUp($0, by: service) != true })
     }
 
     private static func kind(of service: Service) -> Kind {
@@ -191,14 +147,23 @@ struct RolloutTracker: Sendable {
     var state: UpdateStatus.State? { service.updateStatus?.state }
     var isOver: Bool { state == .completed || state == .rollbackCompleted }
     func count(_ stage: SlotProgress.Stage) -> Int { stages[stage.rawValue] }
-    /// Whether it stands: no node takes the tasks that are next, and no others are begun.
+    /// Whether it stands: the tasks that are next cannot come to run, and no others are begun.
     var isBlocked: Bool {
-        guard state?.isActive == true, count(.blocked) > 0, count(.working) == 0 else {
+        guard state?.isActive == true, count(.working) == 0, count(.up) < count else {
             return false
         }
+        let waitedFor = count(.blocked) + stranded.count
         let width = config.parallelism == 0 ? count : Int(clamping: config.parallelism)
-        return count(.blocked) >= width || count(.untouched) == 0
+        return waitedFor > 0 && (waitedFor >= width || count(.untouched) == 0)
     }
+    /// Tasks that the updater waits for without end: they will neither run nor fail (UPD-25).
+    var stranded: [TaskSummary] {
+        guard let startedAt else { return [] }
+        return unstarted.values.map(located)
+            .filter { $0.createdAt >= startedAt && $0.node != nil && $0.isStranded }
+            .sorted { $0.id < $1.id }
+    }
+    func name(of node: NodeID) -> String { nodeNames[node]?.string ?? node.short }
     /// How many places there are.
     var count: Int { slots.count }
     /// How many of them the updater has to see to: batches and the ratio of failures go by these.
@@ -223,6 +188,7 @@ struct RolloutTracker: Sendable {
 
     /// Takes over what changed in one of the service's tasks.
     mutating func record(_ task: SwarmTask) {
+        noteUnstarted(task)
         if task.desiredState == .remove {
             let newest = slots[task.place].flatMap { $0.new ?? $0.old }
             if newest?.id == task.id { leave(task.place) }
@@ -235,6 +201,35 @@ struct RolloutTracker: Sendable {
         let count = slots.count
         place(task)
         if slots.count != count { sortPlaces() }
+    }
+
+    /// Takes over which nodes are down; O(places).
+    mutating func record(downNodes nodes: Set<NodeID>) {
+        guard nodes != downNodes else { return }
+        downNodes = nodes
+        for slot in slots.values { keep(slot) }
+    }
+
+    /// Takes in that the swarm has forgotten a task, whose end may have passed unseen.
+    mutating func forget(_ task: SwarmTask) {
+        unstarted[task.id] = nil
+        guard var slot = slots[task.place] else { return }
+        // A task that lives goes only with its place.
+        if slot.new?.id == task.id, slot.new?.isDead == false { return leave(task.place) }
+        guard slot.old?.id == task.id, slot.old?.isDead == false else { return }
+        slot.old?.state = .shutdown
+        keep(slot)
+    }
+
+    private mutating func noteUnstarted(_ task: SwarmTask) {
+        let isOne =
+            task.state < .running && task.desiredState > .running
+            && Self.isClean(task, for: service)
+        if isOne {
+            unstarted[task.id] = TaskSummary(task)
+        } else if !unstarted.isEmpty {
+            unstarted[task.id] = nil
+        }
     }
 
     /// Forgets a place that the service has no more, also when the rollout is over.
@@ -252,16 +247,27 @@ struct RolloutTracker: Sendable {
 
     private mutating func place(_ task: SwarmTask) {
         let place = task.place
-        let known = slots[place]
-        let before = known?.stage
-        var slot = known ?? SlotProgress(place: place)
+        var slot = slots[place] ?? SlotProgress(place: place)
         if isNew(task, in: slot) {
             takeNew(task, into: &slot)
         } else if task.meta.createdAt >= slot.old?.createdAt ?? .zero || slot.old?.id == task.id {
             slot.old = TaskSummary(task)
         }
-        slots[place] = slot
-        recount(from: before, to: slot.stage)
+        keep(slot)
+    }
+
+    private func located(_ task: TaskSummary) -> TaskSummary {
+        var task = task
+        task.isCutOff = task.node.map(downNodes.contains) ?? false
+        return task
+    }
+
+    private mutating func keep(_ slot: SlotProgress) {
+        var slot = slot
+        (slot.old, slot.new) = (slot.old.map(located), slot.new.map(located))
+        let before = slots.updateValue(slot, forKey: slot.place)
+        if let before { stages[before.stage.rawValue] -= 1 }
+        stages[slot.stage.rawValue] += 1
     }
 
     /// Whether a task is what the rollout wants in its place.
@@ -311,11 +317,6 @@ struct RolloutTracker: Sendable {
         failures.insert(task.id)
     }
 
-    private mutating func recount(from old: SlotProgress.Stage?, to new: SlotProgress.Stage) {
-        if let old { stages[old.rawValue] -= 1 }
-        stages[new.rawValue] += 1
-    }
-
     private mutating func sortPlaces() {
         places = slots.keys.sorted { one, other in
             guard case .node(let left) = one, case .node(let right) = other,
@@ -340,4 +341,9 @@ struct RolloutTracker: Sendable {
             failures: failures.count
         )
     }
+}
+
+extension Store {
+    /// O(nodes).
+    var downNodes: Set<NodeID> { Set(nodes { $0.status.state == .down }.map(\.id)) }
 }

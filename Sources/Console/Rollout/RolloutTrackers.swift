@@ -43,24 +43,35 @@ struct RolloutTrackers: Sendable {
     /// Tasks are taken before a status, since a rollout that is complete is not touched any more.
     mutating func record(_ differences: StoreDifferences, in cluster: ClusterState) {
         for change in differences.services { noteTarget(change, in: cluster) }
+        if differences.nodes.contains(where: { $0.before?.status.state != $0.after?.status.state })
+        {
+            let down = cluster.store.downNodes
+            for id in trackers.keys { trackers[id]?.record(downNodes: down) }
+        }
         for change in differences.tasks {
             if let after = change.after {
                 trackers[after.serviceID]?.record(after)
-                // One that is told to go may leave its place to an older one (UPD-21).
-                if after.desiredState > .running, trackers[after.serviceID] != nil {
-                    for task in cluster.store.tasks(of: after.serviceID, in: after.place)
-                    where task.isLive && task.desiredState <= .running {
-                        trackers[after.serviceID]?.record(task)
-                    }
-                }
-            } else if let before = change.before,
-                cluster.store.tasks(of: before.serviceID, in: before.place).isEmpty
-            {
+                if after.desiredState > .running { review(placeOf: after, in: cluster.store) }
+            } else if let before = change.before {
+                trackers[before.serviceID]?.forget(before)
                 // The swarm forgets old tasks, but never the last one of a place that it keeps.
-                trackers[before.serviceID]?.leave(before.place)
+                if cluster.store.tasks(of: before.serviceID, in: before.place).isEmpty {
+                    trackers[before.serviceID]?.leave(before.place)
+                }
             }
         }
         for change in differences.services { noteStatus(change, in: cluster) }
+    }
+
+    /// One that is told to go may leave its place to an older one (UPD-21), or take it along.
+    private mutating func review(placeOf task: SwarmTask, in store: Store) {
+        guard let service = trackers[task.serviceID]?.service else { return }
+        let staying = store.tasks(of: service.id, in: task.place)
+            .filter { $0.isLive && $0.desiredState <= .running }
+        for other in staying { trackers[service.id]?.record(other) }
+        if staying.isEmpty, store.isGivenUp(task.place, by: service) {
+            trackers[service.id]?.leave(task.place)
+        }
     }
 
     private mutating func noteTarget(_ change: Difference<Service>, in cluster: ClusterState) {

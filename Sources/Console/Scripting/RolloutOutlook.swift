@@ -17,6 +17,10 @@ package struct RolloutOutlook: Hashable, Sendable {
         let tracker = RolloutTracker(
             service: service,
             in: snapshot.store,
+            nodeNames: Dictionary(
+                uniqueKeysWithValues: snapshot.store.nodes { $0.status.state == .down }
+                    .map { ($0.id, $0.displayName.safe) }
+            ),
             isSampled: !snapshot.source.isEmbedded
         )
         let progress = RolloutProgress(tracker: tracker, now: snapshot.now)

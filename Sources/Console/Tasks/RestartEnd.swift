@@ -74,6 +74,7 @@ struct EndedSlots: Sendable {
             guard let last = tasks.last, !tasks.contains(where: { $0.desiredState <= .running }),
                 // A global service's task also stops where its node is not wanted any more.
                 service.spec.mode != .global || last.state != .shutdown,
+                !store.isGivenUp(place, by: service),
                 let end = RestartEnd(last)
             else { continue }
             if end == .complete { complete += 1 } else { failed += 1 }

@@ -53,8 +53,9 @@ enum WaitReason {
             [.updating, .rollbackStarted].contains(service.updateStatus?.state),
             !store.tasks(of: service.id).contains(where: { $0.desiredState <= .running })
         else { return nil }
-        return localized(
-            "no task is left to update: Swarm leaves the state so until the next update"
-        )
+        return localized(abandonedWords)
     }
+
+    static let abandonedWords: LocalizedText =
+        "no task is left to update: Swarm leaves the state so until the next update"
 }

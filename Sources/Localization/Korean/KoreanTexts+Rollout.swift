@@ -124,5 +124,13 @@ extension KoreanTexts {
             아직 업데이트 없음
         at least %@ failed in the update, %@ in the rollback
             업데이트에서 최소 %@개, 롤백에서 %@개 실패
+        Swarm waits for a new task on %@, which is down
+            스웜이 다운된 %@의 새 태스크를 기다립니다
+        a forced update
+            강제 업데이트
+        Swarm waits for a new task on %@ that it has given up itself
+            스웜이 스스로 포기한 %@의 새 태스크를 기다립니다
+        given up before it ran
+            실행되기 전에 포기됨
         """#
 }

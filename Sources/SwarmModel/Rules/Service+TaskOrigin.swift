@@ -10,10 +10,8 @@ extension Service {
             return false
         }
         if let own = task.specVersion, let current = specVersion { return own < current }
-        // What else writes a service, the allocation of addresses and the state of an update, comes
-        // within the second or with a pause.
-        guard previousSpec != nil, updateStatus?.state.isPaused != true else { return false }
-        return meta.updatedAt - task.meta.createdAt > .seconds(1)
+        // The allocation of addresses writes a service, too, but within the second.
+        return previousSpec != nil && specChangedAt - task.meta.createdAt > .seconds(1)
     }
 
     /// The ports that a task was made with.
@@ -37,6 +35,9 @@ extension Service {
         let state = updateStatus?.state
         if state == .completed || state == .rollbackCompleted { return false }
         if previousSpec?.task != spec.task { return task.spec != taskSpec }
-        return task.meta.createdAt < updateStatus?.startedAt ?? meta.updatedAt
+        return task.meta.createdAt < specChangedAt
     }
+
+    /// Each change of the spec takes the state of an update away, so one that is there began after it.
+    private var specChangedAt: Moment { updateStatus?.startedAt ?? meta.updatedAt }
 }

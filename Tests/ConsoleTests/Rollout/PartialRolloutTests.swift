@@ -93,6 +93,36 @@ struct PartialRolloutTests {
         }
     }
 
+    @Test(
+        arguments: ["a rollback", "a forced update"],
+        [false, true]
+    )
+    func `an update stands whose new task was lost with its node, until one of its ways is taken`(
+        way: String,
+        attached: Bool
+    ) throws {
+        var live = try cluster(attached: attached, replicas: nil) { $0.update?.delay = .zero }
+        try live.perform(.fault(.powerOff(live.node("node4").id)))
+        try live.update("web") { $0.task.container.image = "myapp:v2" }
+        live.run(.seconds(90))
+        for words in accounts(live) {
+            #expect(words.contains("update STANDS"))
+            #expect(words.contains("Swarm waits for a new task on node4, which is down"))
+            #expect(
+                words.contains("what helps: a rollback, a forced update")
+            )
+        }
+        let web = try live.service("web")
+        if way == "a rollback" {
+            try live.perform(.rollbackService(web.id, version: web.meta.version))
+        } else {
+            try live.update("web") { $0.task.forceUpdate = 1 }
+        }
+        live.run(.seconds(120))
+        #expect(try live.service("web").updateStatus?.state.isActive == false)
+        #expect(live.words.contains("complete"), "\(live.words)")
+    }
+
     @Test func `a task that was on its way at the end does not stay so`() throws {
         var live = try cluster(attached: false, replicas: 1)
         try live.update("web") { $0.task.container.image = "myapp:v2" }

@@ -1,0 +1,82 @@
+import Basics
+import ClusterSession
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+/// Random changes and lost nodes: where nothing happens any more, the rollout promises nothing.
+struct RandomStandingTests {
+    private static let port = PortConfig(targetPort: 80, publishedPort: 9002, publishMode: .host)
+    private static let promises = [
+        "under way", "about 0", "if nothing fails", "assigning", "preparing", "held ",
+    ]
+    /// Stories in which a node is lost or drained under an update.
+    private static let losses: [UInt64] = [
+        20, 29, 33, 114, 116, 185, 237, 251, 302, 354, 383, 398, 547,
+    ]
+
+    @Test(arguments: losses + Array(40...70))
+    func `nothing is promised at rest, to who looks on, comes late or asks an engine`(seed: UInt64)
+        throws
+    {
+        var random = SeededGenerator(seed: seed)
+        var live = try LiveCluster(workers: 2)
+        try live.create("web", replicas: Bool.random(using: &random) ? 3 : nil) {
+            if Bool.random(using: &random) { $0.update = UpdateConfig(order: .startFirst) }
+            if seed % 5 == 0 {
+                $0.update = UpdateConfig(failureAction: seed % 2 == 0 ? .rollback : .continue)
+            }
+            // Tasks that crash come to rest, too.
+            $0.task.restart = RestartPolicy(delay: .seconds(1), maxAttempts: 1)
+        }
+        for _ in 0..<4 {
+            try Self.change(&live, using: &random)
+            live.run(.seconds([1, 5, 60].randomElement(using: &random) ?? 0))
+        }
+        live.run(.seconds(120))
+        var (late, attached) = (live, live)
+        late.attachAnew()
+        attached.attachToEngine()
+        for var console in [live, late, attached] {
+            console.command("rollout web")
+            #expect(Self.promises.filter { console.words.contains($0) } == [], "\(console.words)")
+        }
+        let version = live.store.version
+        live.run(.seconds(60))
+        #expect(live.store.version == version, "it was at rest")
+    }
+
+    private static func change(_ live: inout LiveCluster, using random: inout SeededGenerator)
+        throws
+    {
+        let number = UInt64.random(in: 1...5, using: &random)
+        let node = "node\(number % 2 + 2)"
+        switch Int.random(in: 0..<12, using: &random) {
+        case 0: try live.set(.drain, of: node)
+        case 1: try live.set(.active, of: node)
+        case 2: try live.update("web") { $0.task.container.image = "plain:\(number).1" }
+        case 3: try live.update("web") { $0.task.container.image = "plain:crash" }
+        case 4:
+            try live.update("web") { $0.task.placement.constraints = ["node.hostname != \(node)"] }
+        case 5: try live.update("web") { $0.endpoint = EndpointSpec(ports: [port]) }
+        case 6:
+            try live.update("web") { if $0.mode != .global { $0.task.placement.maxReplicas = 1 } }
+        case 7:
+            try live.update("web") {
+                $0.task.resources.reservations.memoryBytes = Int64(number) << 31
+            }
+        case 8:
+            let web = try live.service("web")
+            guard web.previousSpec != nil else { return }
+            try live.perform(.rollbackService(web.id, version: web.meta.version))
+        case 9: try live.perform(.fault(.powerOff(live.node(node).id)))
+        case 10: try live.set(.pause, of: node)
+        default:
+            try live.update("web") {
+                if $0.mode != .global { $0.mode = .replicated(replicas: number) }
+            }
+        }
+    }
+}
