@@ -86,12 +86,17 @@ struct PlacementText {
             text.answer("The managers have no quorum: nothing is placed until it is back", .bad)
         } else if unallocated != nil {
             text.answer("No node is looked for until its networks have given it addresses", .warn)
+        } else if case .next = question, let rollout = rollout(report),
+            !rollout.tracker.stranded.isEmpty,
+            let obstacle = rollout.obstacle
+        {
+            text.answer(LocalizedText(named: obstacle), .bad, help: rollout.waysOut ?? "")
         } else if let (words, slot) = standstill(report) {
             // A forced update places nothing either where no node takes the task.
             if words.english == WaitReason.passedOverWords.english, ranked.open.isEmpty {
                 refusal(report, into: &text)
             }
-            text.answer(words, slot, help: isGlobal ? waysOut(report) ?? "" : "")
+            text.answer(words, slot, help: isGlobal ? rollout(report)?.waysOut ?? "" : "")
         } else {
             verdict(report, ranked, into: &text)
         }
@@ -224,14 +229,13 @@ struct PlacementText {
         text.answer(
             "No node takes it: \(obstacles.words)",
             .bad,
-            help: waysOut(report) ?? obstacles.help
+            help: rollout(report)?.waysOut ?? obstacles.help
         )
     }
 
-    /// What helps where the task holds an update up: there it waits beside the one that it replaces.
-    private func waysOut(_ report: PlacementReport) -> LocalizedText? {
-        cluster.store.service(report.service)
-            .flatMap { RolloutProgress(underWay: $0, in: cluster)?.waysOut }
+    /// The service's, while one is under way: where it stands, other things help than a task alone.
+    private func rollout(_ report: PlacementReport) -> RolloutProgress? {
+        cluster.store.service(report.service).flatMap { RolloutProgress(underWay: $0, in: cluster) }
     }
 
     /// The node that gets the task; `nil` where none is looked for, or none takes it.

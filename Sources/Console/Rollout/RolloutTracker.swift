@@ -124,9 +124,11 @@ struct RolloutTracker: Sendable {
     }
 
     /// The places that the service has: of one that was given up, only history is left.
-    private static func places(of service: Service, _ tasks: [SwarmTask], in store: Store?) -> Set<
-        TaskSlot
-    > {
+    private static func places(
+        of service: Service,
+        _ tasks: [SwarmTask],
+        in store: Store?
+    ) -> Set<TaskSlot> {
         let wanted = Set(tasks.filter { $0.desiredState <= .complete }.map(\.place))
         if let replicas = service.spec.mode.replicas, wanted.count >= replicas { return wanted }
         // The others have ended by themselves, and the restart policy leaves them so.

@@ -26,6 +26,9 @@ struct ReplacementWatch: Sendable {
             return "its replacement failed: "
                 + (error.isEmpty ? service.updateStatus?.message ?? "" : error)
         }
+        if Self.waitsForLostTask(service, tasks, store) {
+            return "a new task of it was lost with its node"
+        }
         // One that stays new is not seen by the scheduler, which could say why.
         let waiting = tasks.first {
             $0.desiredState <= .running
@@ -40,5 +43,15 @@ struct ReplacementWatch: Sendable {
         guard now - since >= Self.patience else { return nil }
         return waiting.state < .pending
             ? "its networks give its replacement no address" : waiting.status.error
+    }
+
+    /// Whether its update will never end (UPD-25).
+    private static func waitsForLostTask(_ service: Service, _ tasks: [SwarmTask], _ store: Store)
+        -> Bool
+    {
+        guard service.updateStatus?.state.isActive == true,
+            tasks.contains(where: { $0.state < .running && $0.desiredState > .running })
+        else { return false }
+        return !RolloutTracker(service: service, in: store, isSampled: true).stranded.isEmpty
     }
 }

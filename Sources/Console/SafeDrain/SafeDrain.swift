@@ -296,7 +296,8 @@ struct SafeDrain: Sendable {
             if UpdateHold.isHeld(service.spec) {
                 items[index].state = .straggling(ReplacementWatch.holdWords)
             } else if items[index].watch.obstacle(service, store, now: now) != nil,
-                RolloutTracker(service: service, in: store, isSampled: true).isBlocked
+                case let rollout = RolloutTracker(service: service, in: store, isSampled: true),
+                rollout.isBlocked || !rollout.stranded.isEmpty
             {
                 items[index].state = .straggling("its own update stands")
             } else {

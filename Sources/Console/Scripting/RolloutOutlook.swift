@@ -18,8 +18,7 @@ package struct RolloutOutlook: Hashable, Sendable {
             service: service,
             in: snapshot.store,
             nodeNames: Dictionary(
-                uniqueKeysWithValues: snapshot.store.nodes { $0.status.state == .down }
-                    .map { ($0.id, $0.displayName.safe) }
+                uniqueKeysWithValues: snapshot.store.nodes.map { ($0.id, $0.displayName.safe) }
             ),
             isSampled: !snapshot.source.isEmbedded
         )

@@ -60,10 +60,8 @@ extension RowReader {
 
     /// Whether somebody should look at it; an update may stand while all replicas run.
     static func isFaulty(_ service: Service, in cluster: ClusterState) -> Bool {
-        let health = ServiceHealth(service, in: cluster)
-        if health.isFaulty { return true }
-        return health.tally.wanted > health.running
-            && RolloutProgress(underWay: service, in: cluster)?.obstacle != nil
+        ServiceHealth(service, in: cluster).isFaulty
+            || RolloutProgress(underWay: service, in: cluster)?.obstacle != nil
     }
 
     private func ports(of service: Service) -> String {

@@ -88,5 +88,7 @@ extension KoreanTexts {
             이동 완료
         its own update stands
             서비스의 업데이트가 막혀 있습니다
+        a new task of it was lost with its node
+            새 태스크가 노드와 함께 유실되었습니다
         """#
 }

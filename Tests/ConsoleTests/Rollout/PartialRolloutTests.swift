@@ -112,6 +112,12 @@ struct PartialRolloutTests {
                 words.contains("what helps: a rollback, a forced update")
             )
         }
+        live.command("why web")
+        #expect(live.words.contains("✗ Swarm waits for a new task on node4"))
+        live.command("services")
+        live.type("^z")
+        #expect(live.words.contains("✗ update stands"))
+        live.command("rollout web")
         let web = try live.service("web")
         if way == "a rollback" {
             try live.perform(.rollbackService(web.id, version: web.meta.version))

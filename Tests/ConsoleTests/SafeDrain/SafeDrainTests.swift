@@ -138,6 +138,22 @@ struct SafeDrainTests {
         #expect(stage.drain?.phase == .done && stage.lowest["web"] == 3)
     }
 
+    @Test func `a replacement that is lost with its node is not waited for`() throws {
+        var stage = try Stage()
+        try stage.create("web", replicas: 1) {
+            $0.task.placement.constraints = ["node.role == worker"]
+        }
+        let home = try #require(stage.store.allTasks.first?.nodeID.flatMap { stage.store.node($0) })
+        for node in stage.store.nodes where node.role == .worker && node.id != home.id {
+            try stage.perform(.fault(.powerOff(node.id)))
+        }
+        try stage.begin(home.displayName)
+        #expect(try stage.follow(atMost: 120) { $0.phase == .held })
+        #expect(
+            stage.drain?.stragglers.map(\.reason) == ["a new task of it was lost with its node"]
+        )
+    }
+
     @Test func `an update that stands is not waited for`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 4) {
