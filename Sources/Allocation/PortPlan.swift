@@ -72,7 +72,7 @@ enum PortPlan {
     static func needsHostPorts(_ wanted: [PortConfig], in current: [PortConfig]) -> Bool {
         var unclaimed = Unclaimed(current, mode: .host)
         return wanted.contains {
-            $0.publishMode == .host && $0.publishedPort != 0 && unclaimed.claim($0) == nil
+            $0.isFixedOnHost && unclaimed.claim($0) == nil
         }
     }
 

@@ -182,7 +182,7 @@ struct ForecastRecord {
     }
 
     private static func isRefused(_ task: SwarmTask) -> Bool {
-        task.state == .pending && task.desiredState <= .complete && !task.status.error.isEmpty
+        task.isRefused && task.desiredState <= .complete
     }
 
     private func isStopping(_ task: SwarmTask) -> Bool {
@@ -198,7 +198,7 @@ struct ForecastRecord {
             return last.node(id)?.status.state == .ready && !dark.contains(id)
         }
         if task.state == .running { return false }
-        return !(task.state == .pending && !task.status.error.isEmpty)
+        return !task.isRefused
     }
 
     private func runs(_ task: SwarmTask) -> Bool {

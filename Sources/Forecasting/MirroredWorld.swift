@@ -150,8 +150,7 @@ package enum MirroredWorld {
         let coming = store.tasks(of: service.id).filter {
             $0.desiredState <= .running && $0.state < .running && $0.spec == service.taskSpec
         }
-        return !coming.isEmpty
-            && coming.allSatisfy { $0.state == .pending && !$0.status.error.isEmpty }
+        return !coming.isEmpty && coming.allSatisfy(\.isRefused)
     }
 
     /// Nobody waits for the answer.

@@ -84,11 +84,7 @@ package struct PlacementReader {
         let tasks = store.tasks(of: id).filter { $0.isLive && $0.desiredState <= .complete }
         // Where a successor waits beside it, it is.
         return Set(tasks.filter { $0.state >= .assigned }.compactMap(\.nodeID))
-            .subtracting(
-                tasks.filter { $0.state == .pending && !$0.status.error.isEmpty }.compactMap(
-                    \.nodeID
-                )
-            )
+            .subtracting(tasks.filter(\.isRefused).compactMap(\.nodeID))
     }
 
     /// A task as the service would make one, which has no node yet.
@@ -224,7 +220,7 @@ package struct PlacementReader {
     }
 
     private static func hostPorts(of task: SwarmTask) -> [String] {
-        (task.endpoint?.ports ?? []).filter { $0.publishMode == .host && $0.publishedPort != 0 }
+        (task.endpoint?.ports ?? []).filter { $0.isFixedOnHost }
             .map { "\($0.publishedPort)/\($0.transport.rawValue)" }
     }
 

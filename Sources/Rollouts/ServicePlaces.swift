@@ -63,10 +63,7 @@ struct ServicePlaces: Sendable {
             up += 1
             lastUp = max(lastUp ?? .zero, task.milestones.running ?? task.status.timestamp)
         }
-        obstacle =
-            obstacle
-            ?? tasks.first { $0.state == .pending && !$0.status.error.isEmpty }?
-            .status.error
+        obstacle = obstacle ?? tasks.first(where: \.isRefused)?.status.error
     }
 
     /// Takes a place in which nothing lives.

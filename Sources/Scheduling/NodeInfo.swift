@@ -26,7 +26,7 @@ struct HostPorts: Sendable {
 
     /// A protocol and a published port as one number (SCH-24).
     static func key(of port: PortConfig) -> UInt32? {
-        guard port.publishMode == .host, port.publishedPort != 0 else { return nil }
+        guard port.isFixedOnHost else { return nil }
         let transport: UInt32 =
             switch port.transport {
             case .tcp: 0

@@ -39,7 +39,7 @@ extension SwarmCheck {
         ground.services.compactMap { service in
             guard service.spec.update?.order == .startFirst else { return nil }
             let host = service.spec.endpoint?.ports.first {
-                $0.publishMode == .host && $0.publishedPort != 0
+                $0.isFixedOnHost
             }
             if service.isGlobal {
                 return host.map { ground.subject(service, "port \($0.publishedPort) of each node") }

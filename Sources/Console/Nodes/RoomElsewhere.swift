@@ -69,8 +69,3 @@ struct RoomElsewhere: Sendable {
         return rooms.min { $0.count < $1.count }
     }
 }
-
-extension PortConfig {
-    /// Whether one task alone can have it on a node (SCH-24).
-    fileprivate var isFixedOnHost: Bool { publishMode == .host && publishedPort != 0 }
-}

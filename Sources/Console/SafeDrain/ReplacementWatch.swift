@@ -31,8 +31,7 @@ struct ReplacementWatch: Sendable {
         }
         // One that stays new is not seen by the scheduler, which could say why.
         let waiting = tasks.first {
-            $0.desiredState <= .running
-                && ($0.state < .pending || $0.state == .pending && !$0.status.error.isEmpty)
+            $0.desiredState <= .running && ($0.state < .pending || $0.isRefused)
         }
         guard let waiting else {
             since = nil

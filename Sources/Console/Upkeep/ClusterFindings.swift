@@ -36,7 +36,8 @@ package struct ClusterFindings: Sendable {
         for id in cluster.serviceOrder {
             guard let service = cluster.store.service(id) else { continue }
             let glance = rollouts.glance(at: service)
-            readRollout(of: service, glance)
+            let standing = glance?.isBlocked == true ? rollouts.tracker(of: id) : nil
+            readRollout(of: service, standing: standing)
             readMark(of: service)
             readReplicas(of: service, glance)
         }
@@ -199,7 +200,7 @@ extension ClusterFindings {
         )
     }
 
-    private mutating func readRollout(of service: Service, _ glance: RolloutGlance?) {
+    private mutating func readRollout(of service: Service, standing tracker: RolloutTracker?) {
         guard let status = service.updateStatus else { return }
         var message = cluster.updateWords(of: service)
         // The task that the update stopped at may be forgotten, but others failed as it did.
@@ -209,14 +210,14 @@ extension ClusterFindings {
         switch status.state {
         case .updating, .rollbackStarted:
             let isByHand = status.message.hasPrefix("manually")
-            if glance?.isBlocked == true {
+            if let tracker {
                 let word = status.state.isRollback ? "rollback" : "update"
                 return add(
                     .rollout,
                     .failure,
                     service,
                     "its \(word: word) stands",
-                    RolloutProgress(underWay: service, in: cluster)?.standstill ?? ""
+                    RolloutProgress(tracker: tracker, now: cluster.snapshot.now).standstill ?? ""
                 )
             }
             guard status.state == .rollbackStarted, !isByHand else { return }

@@ -258,3 +258,8 @@ package struct NetworkAttachment: Hashable, Codable, Sendable {
         self.addresses = addresses
     }
 }
+
+extension SwarmTask {
+    /// Whether the scheduler has found no room for it: on any node, or on a global service's own.
+    package var isRefused: Bool { state == .pending && !status.error.isEmpty }
+}

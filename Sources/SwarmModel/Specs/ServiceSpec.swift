@@ -158,3 +158,8 @@ package struct PortConfig: Hashable, Sendable {
         self.publishMode = publishMode
     }
 }
+
+extension PortConfig {
+    /// Whether one task alone can have it on a node (SCH-24).
+    package var isFixedOnHost: Bool { publishMode == .host && publishedPort != 0 }
+}
