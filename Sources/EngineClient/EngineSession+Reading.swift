@@ -67,6 +67,16 @@ extension EngineSession {
         self.connection = connection
     }
 
+    /// A machine that was away may have another time.
+    private func readClock() async {
+        let generation = generation
+        guard let standing = try? await EngineStanding(of: connection),
+            generation == self.generation, let reading = standing.clock
+        else { return }
+        clock.set(by: reading)
+        publisher.publish(current)
+    }
+
     private func record(
         _ difference: EngineMirror.Difference,
         of read: EngineRead,
@@ -84,6 +94,7 @@ extension EngineSession {
         // What happened while nobody listened is read again.
         schedule.readEverything()
         publisher.publish(current)
+        Task { await readClock() }
     }
 
     /// Asks, and takes the answer over; reading it holds nobody up who asks the session meanwhile.
@@ -158,6 +169,7 @@ extension EngineSession {
                         for line in lines.feed(bytes) {
                             guard let news = EngineEventHint(line: line) else { continue }
                             newest = max(newest ?? 0, news.time)
+                            clock.hear(of: WallTime(nanoseconds: news.time), at: .now)
                             if schedule.record(news, at: .now) { nudge.yield() }
                         }
                     }
@@ -173,7 +185,7 @@ extension EngineSession {
     private static func events(after time: Int64?) -> EngineRequest {
         let types = ["config", "container", "network", "node", "secret", "service", "volume"]
         var query = [EngineRequest.filters(["type": types])]
-        if let time, time > 0 {
+        if let time, time > 0, time < .max {
             query.append((name: "since", value: EngineRequest.seconds(time + 1)))
         }
         return EngineRequest(.get, "/events", query: query)

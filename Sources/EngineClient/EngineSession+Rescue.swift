@@ -91,7 +91,7 @@ extension EngineSession {
         generation += 1
         connection = found
         connection.give(patience * 10)
-        mirror.ownNode = standing.node
+        take(standing)
         rescue = nil
         schedule = ReadSchedule(now: .now)
         events?.cancel()

@@ -20,6 +20,8 @@ package actor EngineSession: ClusterSession {
     var mirror = EngineMirror()
     var schedule: ReadSchedule
     var publisher = SnapshotFeed()
+    var clock = EngineClock(showing: EngineSession.wallNow, at: .now)
+    /// By this machine's clock.
     var lastContact: WallTime
     /// Why the engine does not answer; `nil` while it does.
     var trouble: String?
@@ -78,7 +80,7 @@ package actor EngineSession: ClusterSession {
 
     private func begin() async throws(AttachFailure) {
         let standing = try await EngineStanding(of: connection)
-        mirror.ownNode = standing.node
+        take(standing)
         isSimulated = standing.isSimulated
         hasRealReplicas = standing.hasRealReplicas
         if standing.isLocked {
@@ -91,6 +93,11 @@ package actor EngineSession: ClusterSession {
         }
         work = Task { await readAgainAndAgain() }
         events = Task { await followEvents() }
+    }
+
+    func take(_ standing: EngineStanding) {
+        mirror.ownNode = standing.node
+        if let reading = standing.clock { clock.set(by: reading) }
     }
 
     /// The way to the engine in use, and the node that it is; `nil` as long as nobody has told.
@@ -120,7 +127,7 @@ package actor EngineSession: ClusterSession {
     }
 
     var current: ClusterSnapshot {
-        let now = Self.wallNow
+        let now = clock.time(at: .now)
         let name = connection.target.name
         var snapshot = ClusterSnapshot(
             store: mirror.store,
@@ -160,47 +167,5 @@ package actor EngineSession: ClusterSession {
 
     package func logs(_ request: LogRequest) async -> AsyncStream<[LogLine]> {
         EngineLogs(request: request, session: self).lines()
-    }
-}
-
-/// What an engine says of its own place in a swarm.
-struct EngineStanding: Sendable {
-    static let lockedWords = "the engine is locked: :unlock KEY opens it"
-
-    let node: NodeID?
-    let isLocked: Bool
-    /// Whether it says that nothing of it is real, as a skep that serves its cluster does.
-    let isSimulated: Bool
-    let hasRealReplicas: Bool
-
-    /// Asks the engine.
-    ///
-    /// - Throws: ``AttachFailure`` when it is no manager of a swarm, or does not answer.
-    init(of connection: EngineConnection) async throws(AttachFailure) {
-        let address = "\(connection.target.address)"
-        let bytes: [UInt8]
-        do throws(EngineError) {
-            bytes = try await connection.send(EngineRequest(.get, "/info"))
-        } catch {
-            throw .unreachable(address, error.message)
-        }
-        guard let info = try? JSONValue(bytes: bytes), let swarm = info["Swarm"],
-            let state = swarm["LocalNodeState"]?.text
-        else { throw .noEngine(address, "its info names no swarm") }
-        node = swarm["NodeID"]?.text.flatMap { NodeID($0) }
-        isLocked = state == "locked"
-        isSimulated = Self.isSimulated(info)
-        hasRealReplicas = info["DefaultRuntime"]?.text == ClusterSnapshot.localRuntime
-        switch state {
-        case "locked": break
-        case "active", "pending", "error":
-            if swarm["ControlAvailable"]?.flag != true { throw .notManager(address) }
-        default: throw .inactive(address)
-        }
-    }
-    /// Whether an engine's own account of itself says so.
-    static func isSimulated(_ info: JSONValue) -> Bool {
-        let version = info["ServerVersion"]?.text ?? ""
-        return version.hasPrefix("skep-") && version.hasSuffix("-simulated")
     }
 }

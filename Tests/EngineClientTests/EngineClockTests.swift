@@ -1,0 +1,67 @@
+import Basics
+import ClusterSession
+import Synchronization
+import Testing
+
+@testable import EngineClient
+
+/// Times of an attached swarm go by its manager's clock.
+@Suite struct EngineClockTests {
+    private let start = ContinuousClock.now
+    private let noon = WallTime(nanoseconds: 1_800_000_000_000_000_000)
+
+    @Test(arguments: [
+        (-382_000, -382_000), (-1, -1), (0, 0), (120, 0), (200, 0), (201, 1), (382_200, 382_000),
+    ])
+    func `a reading moves the clock no further than it proves`(lead: Int, moved: Int) {
+        var clock = EngineClock(showing: noon, at: start)
+        let answered = start + .milliseconds(200)
+        clock.set(by: .init(time: noon + .milliseconds(lead), asked: start, answered: answered))
+        #expect(clock.time(at: start + .seconds(9)) - noon == .seconds(9) + .milliseconds(moved))
+    }
+
+    @Test func `what has happened is never in the future`() {
+        var clock = EngineClock(showing: noon, at: start)
+        clock.hear(of: noon + .seconds(-60), at: start)
+        #expect(clock.time(at: start) == noon)
+        clock.hear(of: noon + .seconds(60), at: start)
+        #expect(clock.time(at: start) == noon + .seconds(60))
+    }
+
+    @Test(arguments: [Int64.min, -1, 0, .max])
+    func `a time that is no clock's is passed over`(nanoseconds: Int64) {
+        var clock = EngineClock(showing: noon, at: start)
+        let time = WallTime(nanoseconds: nanoseconds)
+        clock.set(by: .init(time: time, asked: start, answered: start))
+        clock.hear(of: time, at: start)
+        #expect(clock.time(at: start) == noon)
+    }
+
+    @Test(.timeLimit(.minutes(1)), arguments: [86_400, -86_400])
+    func `a session goes by its engine's clock, also after that was away`(lead: Int) async throws {
+        let state = Mutex((lead: Duration.seconds(lead), isAway: false))
+        let engine = try await FakeEngine.start { call in
+            let (lead, isAway) = state.withLock { $0 }
+            if isAway { return .cut }
+            guard call.place == "/info" else { return nil }
+            return .json(
+                #"{"SystemTime":"\#((EngineSession.wallNow + lead).rfc3339)","Swarm":"#
+                    + #"{"LocalNodeState":"active","ControlAvailable":true}}"#
+            )
+        }
+        func snapshot(_ snapshot: ClusterSnapshot, leadsBy seconds: Int) -> Bool {
+            let seen = snapshot.wallTime(of: snapshot.now) - EngineSession.wallNow
+            return (Duration.seconds(seconds - 60)..<Duration.seconds(seconds + 60)).contains(seen)
+        }
+        let session = try await EngineSession.attach(to: engine.target)
+        #expect(snapshot(await session.snapshot(), leadsBy: lead))
+
+        state.withLock { $0 = (.zero, true) }
+        for await seen in await session.snapshots() where seen.lostContact != nil { break }
+        state.withLock { $0.isAway = false }
+        for await seen in await session.snapshots() where snapshot(seen, leadsBy: 0) { break }
+        #expect(snapshot(await session.snapshot(), leadsBy: 0))
+        await session.close()
+        await engine.stop()
+    }
+}
