@@ -15,7 +15,7 @@ extension ConsoleModel {
         let height = RolloutLayout(layout.content).rows.rows
         guard case .rollout(let page) = pages.top.body else { return }
         let reading = rollouts.tracker(of: page.service).map {
-            RolloutProgress(tracker: $0, now: clusterNow)
+            RolloutProgress(tracker: $0, now: clusterNow, in: cluster)
         }
         let count = reading?.total ?? 0
         let first = reading.map { page.firstRow($0, height: height) } ?? 0

@@ -40,7 +40,7 @@ extension Painter {
             )
             return
         }
-        let reading = RolloutProgress(tracker: tracker, now: model.clusterNow)
+        let reading = RolloutProgress(tracker: tracker, now: model.clusterNow, in: model.cluster)
         let restarts = model.cluster?.restarts
         let restarting = restarts?.count(of: page.service, at: reading.now) ?? 0
         let summary = RolloutSummary(

@@ -10,6 +10,7 @@ struct RolloutProgress: Sendable {
     let now: Moment
     /// The time from creation to running that is usual in this rollout.
     let medianSpan: Duration?
+    let standstill: RolloutTracker.Standstill?
 
     /// Reads a rollout off a service and its tasks alone, or off what a tracker has remembered.
     init(service: Service, tasks: [SwarmTask], now: Moment, tracker: RolloutTracker? = nil) {
@@ -31,7 +32,8 @@ struct RolloutProgress: Sendable {
         )
     }
 
-    init(tracker: RolloutTracker, now: Moment) {
+    init(tracker: RolloutTracker, now: Moment, in cluster: ClusterState? = nil) {
+        standstill = tracker.standstill(at: cluster?.known(upTo: now) ?? now)
         self.tracker = tracker
         self.now = now
         medianSpan = tracker.spans.isEmpty ? nil : tracker.spans.sorted()[tracker.spans.count / 2]
@@ -82,36 +84,16 @@ struct RolloutProgress: Sendable {
     }
 
     /// Why it stands and what helps, in one line; `nil` if it does not.
-    var standstill: String? {
-        guard let obstacle, let waysOut else { return nil }
-        return "\(obstacle); \(localized(waysOut))"
+    var standstillWords: String? {
+        switch standstill {
+        case .blocked: obstacle.flatMap { why in waysOut.map { "\(why); \(localized($0))" } }
+        case .lostTask:
+            localized("all are new; Swarm waits for a task that was lost, until the next update")
+        case .abandoned:
+            localized("no task is left to update: Swarm leaves the state so until the next update")
+        case nil: nil
+        }
     }
-
-    /// How long the last slot is watched after it came up: delay, then one more period (UPD-51).
-    var watch: Duration {
-        let monitor = config.effectiveMonitor
-        return config.delay + (config.delay >= monitor ? config.delay + .seconds(1) : monitor)
-    }
-
-    /// When the rollout is complete if nothing fails any more; `nil` while slots are missing.
-    var completesAt: Moment? {
-        guard isActive, remaining == 0, let last = tracker.lastRunning else { return nil }
-        return last + watch
-    }
-
-    /// Whether Swarm waits though every slot is new: for a task that was lost before it ran (UPD-25).
-    var isStuck: Bool {
-        completesAt.map { now - $0 > Self.lateness } == true
-    }
-    /// Whether nobody will end it: of a global service, no task is left to update.
-    var isAbandoned: Bool {
-        isActive && tracker.service.isGlobal && tracker.count(.failed) == total
-            && tracker.places.allSatisfy {
-                tracker.slot(at: $0)?.new?.desired ?? .running > .running
-            }
-    }
-    /// What the end of an update may take in a busy swarm.
-    private static let lateness = Duration.seconds(10)
 
     /// The number of failures that makes the updater act; `nil` if it never does (UPD-30, UPD-33).
     var failuresToAct: Int? {
@@ -149,12 +131,12 @@ struct RolloutProgress: Sendable {
 
     /// How long it will still take, by the slots that are done.
     var estimate: Duration? {
-        guard isActive, !isHeld, !tracker.isBlocked, !isAbandoned else { return nil }
-        if let end = completesAt { return max(.zero, end - now) }
+        guard isActive, !isHeld, standstill == nil else { return nil }
+        if let end = tracker.completesAt { return max(.zero, end - now) }
         guard let span = medianSpan else { return nil }
         let width = config.parallelism == 0 ? total : Int(clamping: config.parallelism)
         let rounds = (remaining + width - 1) / max(1, width)
-        return (span + config.delay) * rounds + watch
+        return (span + config.delay) * rounds + tracker.watch
     }
 
     /// How long the rollout has taken so far, or took.

@@ -43,9 +43,8 @@ struct RolloutSummary {
         let (word, slot): (LocalizedText, StyleRole) =
             switch tracker.state {
             case .updating where reading.isHeld: ("HELD", .warn)
-            case .updating where tracker.isBlocked, .rollbackStarted where tracker.isBlocked:
-                ("STANDS", .bad)
-            case _ where reading.isStuck || reading.isAbandoned: ("STANDS", .warn)
+            case _ where reading.standstill == .blocked: ("STANDS", .bad)
+            case _ where reading.standstill != nil: ("STANDS", .warn)
             case .updating: ("under way", .progress)
             case .rollbackStarted: ("under way", .warn)
             case .paused, .rollbackPaused: ("PAUSED", .bad)
@@ -93,13 +92,8 @@ struct RolloutSummary {
     private var watch: Line {
         var line = Line()
         if let obstacle = reading.obstacle { return Line(obstacle, .bad) }
-        if reading.isAbandoned { return Line(WaitReason.abandonedWords, .warn) }
-        if reading.isStuck {
-            line += Span(
-                "all are new; Swarm waits for a task that was lost, until the next update",
-                .warn
-            )
-        } else if let end = reading.completesAt {
+        if let words = reading.standstillWords { return Line(words, .warn) }
+        if let end = tracker.completesAt {
             let left = Age.tenths(max(.zero, end - reading.now))
             line += Span("complete in \(left) s if nothing fails", .ok)
         } else if let estimate = reading.estimate {

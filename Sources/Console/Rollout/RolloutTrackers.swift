@@ -10,7 +10,7 @@ struct RolloutTrackers: Sendable {
     func tracker(of service: ServiceID) -> RolloutTracker? { trackers[service] }
 
     /// How far a rollout of the service is; `nil` while none goes on.
-    func glance(at service: Service) -> RolloutGlance? {
+    func glance(at service: Service, in cluster: ClusterState, now: Moment) -> RolloutGlance? {
         guard service.updateStatus?.state.isActive == true, let tracker = trackers[service.id]
         else {
             return nil
@@ -18,7 +18,7 @@ struct RolloutTrackers: Sendable {
         return RolloutGlance(
             up: tracker.count(.up),
             count: tracker.count,
-            isBlocked: tracker.isBlocked
+            standstill: tracker.standstill(at: cluster.known(upTo: now))
         )
     }
 

@@ -25,8 +25,8 @@ package struct RolloutOutlook: Hashable, Sendable {
         let progress = RolloutProgress(tracker: tracker, now: snapshot.now)
         remaining = progress.estimate
         isHeld = progress.isHeld
-        isStuck = progress.isStuck
-        standstill = progress.standstill
+        isStuck = progress.standstill == .lostTask
+        standstill = progress.standstillWords
     }
 }
 

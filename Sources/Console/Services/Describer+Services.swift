@@ -7,7 +7,7 @@ extension Describer {
     func lines(_ service: Service) -> [Line] {
         var text = Description()
         let reading = ServiceHealth(service, in: cluster)
-        let (word, slot) = reading.status(rollouts.glance(at: service))
+        let (word, slot) = reading.status(rollouts.glance(at: service, in: cluster, now: now))
         text.section("Service")
         text.field("Name", service.name)
         text.field("Status", word, slot)
@@ -29,7 +29,10 @@ extension Describer {
         if let status = service.updateStatus {
             text.field("State", status.state.rawValue, status.state.isPaused ? .bad : .text)
             text.field("Message", cluster.updateWords(of: service))
-            text.field("Stays", WaitReason.reason(updateOf: service, in: store) ?? "", .warn)
+            let progress = rollouts.tracker(of: service.id).map {
+                RolloutProgress(tracker: $0, now: now, in: cluster)
+            }
+            text.field("Stays", progress?.standstillWords ?? "", .warn)
             text.field("Started", status.startedAt.map { date($0) } ?? "")
             text.field("Completed", status.completedAt.map { date($0) } ?? "")
         }

@@ -42,7 +42,8 @@ extension RowReader {
     }
 
     private func status(of service: Service) -> CellText {
-        let (word, slot) = ServiceHealth(service, in: cluster).status(rollouts.glance(at: service))
+        let glance = rollouts.glance(at: service, in: cluster, now: now)
+        let (word, slot) = ServiceHealth(service, in: cluster).status(glance)
         return Self.status(word, slot)
     }
 
@@ -61,7 +62,7 @@ extension RowReader {
     /// Whether somebody should look at it; an update may stand while all replicas run.
     static func isFaulty(_ service: Service, in cluster: ClusterState) -> Bool {
         ServiceHealth(service, in: cluster).isFaulty
-            || RolloutProgress(underWay: service, in: cluster)?.obstacle != nil
+            || RolloutProgress(underWay: service, in: cluster)?.standstill != nil
     }
 
     private func ports(of service: Service) -> String {

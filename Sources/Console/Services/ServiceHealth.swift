@@ -82,10 +82,11 @@ struct ServiceHealth: Sendable {
     /// `rollout` is how far an update is that is under way.
     func status(_ rollout: RolloutGlance?) -> (word: String, slot: StyleRole) {
         let tail = rollout.map { " \($0.up)/\($0.count)" } ?? ""
+        let standstill = rollout?.standstill
+        let role: StyleRole = standstill == .blocked ? .bad : .warn
         switch service.updateStatus?.state {
-        case .updating where rollout?.isBlocked == true: return ("update stands" + tail, .bad)
-        case .rollbackStarted where rollout?.isBlocked == true:
-            return ("rollback stands" + tail, .bad)
+        case .updating where standstill != nil: return ("update stands" + tail, role)
+        case .rollbackStarted where standstill != nil: return ("rollback stands" + tail, role)
         case .updating: return ("updating" + tail, .progress)
         case .rollbackStarted: return ("rolling back" + tail, .warn)
         case .paused: return ("update paused", .bad)
@@ -165,6 +166,5 @@ struct ServiceHealth: Sendable {
 struct RolloutGlance: Hashable, Sendable {
     let up: Int
     let count: Int
-    /// Whether no node takes the tasks that are next.
-    var isBlocked = false
+    let standstill: RolloutTracker.Standstill?
 }

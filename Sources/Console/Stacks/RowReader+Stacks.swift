@@ -37,7 +37,8 @@ extension RowReader {
         let services = stack.members.services.compactMap { cluster.store.service($0) }
         if services.isEmpty { return CellText("- no services", .off) }
         let standings = services.map { service in
-            (service, ServiceHealth(service, in: cluster).status(rollouts.glance(at: service)))
+            let glance = rollouts.glance(at: service, in: cluster, now: now)
+            return (service, ServiceHealth(service, in: cluster).status(glance))
         }
         for slot in [StyleRole.bad, .warn, .progress] {
             let alike = standings.filter { $1.slot == slot }

@@ -120,9 +120,9 @@ extension Painter {
     private func glances(at entries: [RowEntry]) -> [RolloutGlance?] {
         entries.map { entry in
             guard case .service(let id) = entry.reference,
-                let service = model.cluster?.store.service(id)
+                let cluster = model.cluster, let service = cluster.store.service(id)
             else { return nil }
-            return model.rollouts.glance(at: service)
+            return model.rollouts.glance(at: service, in: cluster, now: model.clusterNow)
         }
     }
 

@@ -44,18 +44,4 @@ enum WaitReason {
 
     static let passedOverWords: LocalizedText =
         "the service was changed since: Swarm places it no more, only a forced update (r) does"
-
-    /// Why the state of an update stays as it is; `nil` if it need not.
-    ///
-    /// Nobody ends the update of a global service of which no task is left.
-    static func reason(updateOf service: Service, in store: Store) -> String? {
-        guard service.isGlobal,
-            [.updating, .rollbackStarted].contains(service.updateStatus?.state),
-            !store.tasks(of: service.id).contains(where: { $0.desiredState <= .running })
-        else { return nil }
-        return localized(abandonedWords)
-    }
-
-    static let abandonedWords: LocalizedText =
-        "no task is left to update: Swarm leaves the state so until the next update"
 }

@@ -123,7 +123,9 @@ extension ConsoleModel {
             guard let cluster else { return }
             page.lines = Description.fitting(
                 withUsage(
-                    Describer(cluster: cluster, rollouts: shownRollouts).lines(about: reference),
+                    Describer(cluster: cluster, rollouts: shownRollouts, now: clusterNow).lines(
+                        about: reference
+                    ),
                     of: reference
                 ),
                 width: layout.logArea.columns

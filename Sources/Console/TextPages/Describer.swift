@@ -8,6 +8,7 @@ import SwarmStore
 struct Describer {
     let cluster: ClusterState
     let rollouts: RolloutTrackers
+    let now: Moment
     var store: Store { cluster.store }
 
     func lines(about reference: ObjectReference) -> [Line] {

@@ -35,8 +35,8 @@ package struct ClusterFindings: Sendable {
         rollouts.begin(in: cluster)
         for id in cluster.serviceOrder {
             guard let service = cluster.store.service(id) else { continue }
-            let glance = rollouts.glance(at: service)
-            let standing = glance?.isBlocked == true ? rollouts.tracker(of: id) : nil
+            let glance = rollouts.glance(at: service, in: cluster, now: snapshot.now)
+            let standing = glance?.standstill == nil ? nil : rollouts.tracker(of: id)
             readRollout(of: service, standing: standing)
             readMark(of: service)
             readReplicas(of: service, glance)
@@ -212,12 +212,13 @@ extension ClusterFindings {
             let isByHand = status.message.hasPrefix("manually")
             if let tracker {
                 let word = status.state.isRollback ? "rollback" : "update"
+                let progress = RolloutProgress(tracker: tracker, now: cluster.snapshot.now)
                 return add(
                     .rollout,
-                    .failure,
+                    progress.standstill == .blocked ? .failure : .warning,
                     service,
                     "its \(word: word) stands",
-                    RolloutProgress(tracker: tracker, now: cluster.snapshot.now).standstill ?? ""
+                    progress.standstillWords ?? ""
                 )
             }
             guard status.state == .rollbackStarted, !isByHand else { return }
@@ -246,7 +247,7 @@ extension ClusterFindings {
         let health = ServiceHealth(service, in: cluster)
         guard health.isMissing || health.restarting > 0 || health.ended.failed > 0 else { return }
         let isUpdating = service.updateStatus?.state.isActive == true
-        let (word, role) = health.status(glance?.isBlocked == true ? glance : nil)
+        let (word, role) = health.status(glance?.standstill == nil ? nil : glance)
         let severity: ClusterFinding.Severity =
             if health.running - health.lost <= 0 || role == .bad && !isUpdating {
                 .failure

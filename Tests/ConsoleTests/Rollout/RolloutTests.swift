@@ -20,6 +20,33 @@ struct RolloutTests {
         )
     }
 
+    /// What the rollout screen says of an update that never ends, all others say too.
+    private func expectStandstill(of demo: DemoCluster) {
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("services shop")
+        #expect(driver.text.contains("update stands 6/6"))
+        driver.command("describe service shop_web")
+        #expect(driver.text.contains("all are new; Swarm waits"))
+        let findings = ClusterFindings(demo.snapshot, at: demo.builder.wall).about(demo.web)
+        #expect(findings.contains { $0.severity == .warning && $0.reason.hasPrefix("all are new") })
+    }
+
+    @Test mutating func `an update is not said to stand because its engine is silent`() throws {
+        demo.beginUpdate()
+        for slot in 3...4 { run(&demo, slot: slot) }
+        for slot in 5...6 { demo.builder.task(demo.web, slot: slot, on: demo.nodes[0], .running) }
+        let tracker = try reading(demo).tracker
+        let later = try #require(tracker.completesAt) + .seconds(60)
+        var snapshot = demo.snapshot
+        func standstill() -> RolloutTracker.Standstill? {
+            let cluster = ClusterState(snapshot, receivedAt: demo.builder.wall)
+            return RolloutProgress(tracker: tracker, now: later, in: cluster).standstill
+        }
+        #expect(standstill() == .lostTask)
+        snapshot.lostContact = LostContact(since: demo.builder.wall, reason: "no answer")
+        #expect(standstill() == nil)
+    }
+
     /// Lets the newest task of a slot run now.
     func run(_ demo: inout DemoCluster, slot: Int) {
         guard let task = demo.builder.store.tasks(of: demo.web, in: .slot(slot)).last else {
@@ -177,7 +204,10 @@ struct RolloutTests {
             }
             let service = try #require(builder.store.service(id))
             let reading = RolloutProgress(service: service, tasks: [], now: builder.now)
-            #expect(reading.watch == .seconds(watch), "delay \(delay), monitor \(monitor ?? 5)")
+            #expect(
+                reading.tracker.watch == .seconds(watch),
+                "delay \(delay), monitor \(monitor ?? 5)"
+            )
         }
     }
 
@@ -215,6 +245,7 @@ struct RolloutTests {
         late.builder.pass(.seconds(16))
         driver.show(late.builder)
         #expect(driver.text.contains("all are new; Swarm waits for a task that was lost"))
+        expectStandstill(of: late)
         driver.show(demo.builder)
         demo.builder.pass(.seconds(5))
         demo.builder.setStatus(

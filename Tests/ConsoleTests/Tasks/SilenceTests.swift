@@ -52,10 +52,10 @@ struct SilenceTests {
         )
         let service = try #require(builder.store.service(agent))
         #expect(
-            WaitReason.reason(updateOf: service, in: builder.store)
+            RolloutOutlook(of: service, in: builder.snapshot).standstill
                 == "no task is left to update: Swarm leaves the state so until the next update"
         )
         builder.task(agent, slot: 0, on: node)
-        #expect(WaitReason.reason(updateOf: service, in: builder.store) == nil)
+        #expect(RolloutOutlook(of: service, in: builder.snapshot).standstill == nil)
     }
 }
