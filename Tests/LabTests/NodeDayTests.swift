@@ -51,6 +51,10 @@ extension LabTests {
         #expect(Self.page(at: port).contains("web 1 on "))
         try skep.command("tasks day")
         try skep.useShell(in: "day@m2")
+        // The one that was cut off may have led: nothing is changed until another one does.
+        try skep.nodesAgree("a leader") {
+            $0.contains { $0.hasSuffix(" leader") && !$0.hasPrefix("m3") }
+        }
         try skep.command("disks")
         try skep.see("3 of 5 nodes have told")
         try skep.command("prune")
