@@ -257,10 +257,10 @@ struct ForecastRecord {
         at end: Moment,
         goesOn: Bool
     ) -> [Forecast.Replica] {
-        let places = places(of: service, in: first).union(places(of: service, in: last))
+        let places = Set(first.shownPlaces(of: service)).union(last.shownPlaces(of: service))
         return places.sorted().compactMap { place in
-            let before = tasks(of: service, in: place, first)
-            let tasks = tasks(of: service, in: place, last)
+            let before = first.tasks(of: service, shownIn: place)
+            let tasks = last.tasks(of: service, shownIn: place)
             let (old, new) = (Self.wanted(before), Self.wanted(tasks))
             if let old, let new, old.id == new.id, old.state == new.state, old.nodeID == new.nodeID
             {
@@ -307,25 +307,9 @@ struct ForecastRecord {
     }
 
     private func place(of task: SwarmTask) -> Place {
-        guard task.jobIteration != nil, task.slot == 0, let node = task.nodeID,
-            last.service(task.serviceID)?.spec.mode == .globalJob
-        else { return Place(service: task.serviceID, place: task.place) }
-        return Place(service: task.serviceID, place: .node(node))
-    }
-
-    /// The places of a service; of a global job, whose tasks all have slot 0, its nodes.
-    private func places(of service: ServiceID, in store: Store) -> Set<TaskSlot> {
-        guard store.service(service)?.spec.mode == .globalJob else {
-            return Set(store.places(of: service))
-        }
-        return Set(store.tasks(of: service).compactMap { $0.nodeID.map(TaskSlot.node) })
-    }
-
-    private func tasks(of service: ServiceID, in place: TaskSlot, _ store: Store) -> [SwarmTask] {
-        guard case .node(let node) = place, store.service(service)?.spec.mode == .globalJob else {
-            return store.tasks(of: service, in: place)
-        }
-        return store.tasks(of: service).filter { $0.nodeID == node }
+        // Of a service that is removed meanwhile, only the beginning knows the mode.
+        let store = task.jobIteration != nil && last.service(task.serviceID) == nil ? first : last
+        return Place(service: task.serviceID, place: store.shownPlace(of: task))
     }
 
     /// The newest task of a place that is wanted.
@@ -334,8 +318,7 @@ struct ForecastRecord {
     }
 
     private func name(of task: SwarmTask) -> String {
-        let isGlobalJob = last.service(task.serviceID)?.spec.mode == .globalJob
-        guard let node = task.nodeID, isGlobalJob || task.place == .node(node) else {
+        guard case .node(let node) = place(of: task).place else {
             return "\(task.serviceName).\(task.slot)"
         }
         let host = (last.node(node) ?? first.node(node))?.displayName ?? node.description

@@ -157,7 +157,7 @@ private actor ForwardRoute {
     func port() async throws(EngineError) -> ContainerPort {
         let store = await engines.session.snapshot().store
         let own = store.task(forward.task)
-        if place == nil, let own { place = (own.serviceID, own.place) }
+        if place == nil, let own { place = (own.serviceID, store.shownPlace(of: own)) }
         var task = known.flatMap { store.task($0.task) } ?? own
         if task?.isDead != false, let place {
             task = store.currentTask(of: place.service, in: place.slot)

@@ -190,7 +190,7 @@ package struct TaskTally: Hashable, Sendable {
     package internal(set) var running = 0
     /// Observed up to running.
     package internal(set) var live = 0
-    /// Wanted to run or be ready to.
+    /// Wanted to run or be ready to, those of jobs included.
     package internal(set) var wanted = 0
     /// Observed pending or new, and wanted to run or be ready to.
     package internal(set) var waiting = 0
@@ -200,7 +200,7 @@ package struct TaskTally: Hashable, Sendable {
     /// What one task adds to a tally.
     init(of task: SwarmTask) {
         let state = task.state
-        let isWanted = task.desiredState <= .running
+        let isWanted = task.isWanted
         total = 1
         running = state == .running ? 1 : 0
         live = state <= .running ? 1 : 0

@@ -34,8 +34,9 @@ struct StoreModel {
                 total += 1
                 if task.state == .running { running += 1 }
                 if task.isLive { live += 1 }
-                if task.desiredState <= .running { wanted += 1 }
-                if task.state <= .pending, task.desiredState <= .running { waiting += 1 }
+                guard task.desiredState <= (task.isLive ? .complete : .running) else { continue }
+                wanted += 1
+                if task.state <= .pending { waiting += 1 }
             }
         }
 

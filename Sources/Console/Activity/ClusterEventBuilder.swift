@@ -382,13 +382,7 @@ extension ClusterState {
 
     /// `web.3`, or `agent@node2` for a global service.
     func placeName(of task: SwarmTask) -> SafeText {
-        // The tasks of a global job all have slot 0.
-        if task.slot == 0, let node = task.nodeID,
-            store.service(task.serviceID)?.spec.mode == .globalJob
-        {
-            return task.serviceName.safe + "@" + nodeName(node)
-        }
-        return switch task.place {
+        switch store.shownPlace(of: task) {
         case .slot(let slot): "\(task.serviceName).\(slot)".safe
         case .node(let node): task.serviceName.safe + "@" + nodeName(node)
         }

@@ -226,7 +226,7 @@ extension ClusterState {
     /// What is worth asking about a service: its first task that waits, else its next replica.
     func openQuestion(about service: ServiceID) -> PlacementQuestion {
         let waiting = store.tasks(of: service).first {
-            $0.nodeID == nil && $0.isLive && $0.desiredState <= .running
+            $0.nodeID == nil && $0.isLive && $0.isWanted
         }
         return waiting.map { .task($0.id) } ?? .next(service)
     }

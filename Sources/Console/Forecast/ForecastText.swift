@@ -103,9 +103,11 @@ struct ForecastText {
 
     private func replicaLines(_ forecast: Forecast, limit: Int) -> [Line] {
         // What goes wrong comes first, so that it is seen where there is little room.
+        // What ends by itself comes last.
+        let others = forecast.replicas.filter { !$0.outcome.isTrouble }
         let sorted =
             forecast.replicas.filter(\.outcome.isTrouble)
-            + forecast.replicas.filter { !$0.outcome.isTrouble }
+            + others.filter { $0.outcome != .complete } + others.filter { $0.outcome == .complete }
         var lines = sorted.prefix(limit).flatMap { Self.wrapped(line($0), width) }
         if sorted.count > limit { lines.append(rest(sorted.dropFirst(limit))) }
         if sorted.isEmpty, forecast.refusals.isEmpty { lines.append(Self.stillness) }

@@ -84,6 +84,12 @@ struct PlacementText {
     ) {
         if !cluster.snapshot.managers.hasQuorum {
             text.answer("The managers have no quorum: nothing is placed until it is back", .bad)
+        } else if let task = unallocated, let network = fullNetwork(of: task) {
+            text.answer(
+                "Network \(network.name) has no address left",
+                .bad,
+                help: "what helps: fewer tasks on it, or a network with a larger subnet"
+            )
         } else if unallocated != nil {
             text.answer("No node is looked for until its networks have given it addresses", .warn)
         } else if case .next = question, let rollout = rollout(report),
@@ -93,7 +99,9 @@ struct PlacementText {
             text.answer(LocalizedText(named: obstacle), .bad, help: rollout.waysOut ?? "")
         } else if let (words, slot) = standstill(report) {
             // A forced update places nothing either where no node takes the task.
-            if words.english == WaitReason.passedOverWords.english, ranked.open.isEmpty {
+            let needsUpdate = [WaitReason.passedOverWords, JobEnds.neverBegunWords]
+                .contains { $0.english == words.english }
+            if needsUpdate, ranked.open.isEmpty {
                 refusal(report, into: &text)
             }
             text.answer(words, slot, help: isGlobal ? rollout(report)?.waysOut ?? "" : "")
@@ -130,12 +138,18 @@ struct PlacementText {
         return task
     }
 
+    private func fullNetwork(of task: SwarmTask) -> Network? {
+        WaitReason.networks(of: task, in: cluster.store).first { network in
+            NetworkMembers(network, in: cluster).occupancy.map { $0.used >= $0.total } == true
+        }
+    }
+
     /// Why a task stays new: what its networks have left.
     private func tellAllocation(of task: SwarmTask, into text: inout Description) {
-        for attachment in task.spec.value.networks {
-            guard let network = cluster.store.network(attachment.target),
-                let (used, total) = NetworkMembers(network, in: cluster).occupancy
-            else { continue }
+        for network in WaitReason.networks(of: task, in: cluster.store) {
+            guard let (used, total) = NetworkMembers(network, in: cluster).occupancy else {
+                continue
+            }
             let words: LocalizedText = "\(network.name): \(used) of \(total) addresses are in use"
             text.field("Network", words, used >= total ? .bad : .text)
         }
@@ -146,9 +160,12 @@ struct PlacementText {
         guard let service = cluster.store.service(report.service) else { return nil }
         switch question {
         case .next:
-            if ServiceHealth(service, in: cluster).isCompleteJob {
+            let health = ServiceHealth(service, in: cluster)
+            if health.isCompleteJob {
                 return ("The job is complete: an update runs it anew", .ok)
             }
+            if health.isNeverBegun { return (JobEnds.neverBegunWords, .bad) }
+            if health.ended.cutOff > 0 { return (JobEnds.cutOffWords, .bad) }
             if let end = EndedSlots(of: service, in: cluster.store).reason {
                 return (end.words, end == .complete ? .ok : .bad)
             }
@@ -174,7 +191,8 @@ struct PlacementText {
 
     /// Whether nothing came after a task in its place.
     private func isLast(_ task: SwarmTask) -> Bool {
-        cluster.store.tasks(of: task.serviceID, in: task.place).last?.id == task.id
+        let place = cluster.store.shownPlace(of: task)
+        return cluster.store.tasks(of: task.serviceID, shownIn: place).last?.id == task.id
     }
 
     private func verdict(

@@ -17,6 +17,8 @@ struct DrainEstimate: Sendable {
     private(set) var moving: [Share] = []
     private(set) var stuck: [Share] = []
     private(set) var stopping: [Share] = []
+    /// Of jobs, at which Swarm does not look when a node changes (JOB-2).
+    private(set) var staying: [Share] = []
     /// Named volumes here that tasks on this node use.
     private(set) var volumes: [String] = []
     let otherNodes: Int
@@ -28,7 +30,7 @@ struct DrainEstimate: Sendable {
         otherNodes = others.count
         var counts: [ServiceID: Int] = [:]
         for task in cluster.store.tasks(on: node.id)
-        where task.isLive && task.desiredState <= .running {
+        where task.isLive && task.isWanted {
             counts[task.serviceID, default: 0] += 1
         }
         for id in cluster.serviceOrder {
@@ -38,7 +40,8 @@ struct DrainEstimate: Sendable {
     }
 
     private mutating func add(_ service: Service, count: Int, others: [Node], in store: Store) {
-        if service.spec.mode == .global || service.spec.mode == .globalJob {
+        if service.spec.mode.isJob { return staying.append(Share(service: service, count: count)) }
+        if service.isGlobal {
             stopping.append(Share(service: service, count: count))
         } else {
             let room = RoomElsewhere(for: service, on: others, in: store, wanted: count)
@@ -67,7 +70,7 @@ struct DrainEstimate: Sendable {
     ///   - contents: the box's.
     ///   - stopsFirst: whether tasks stop before their replacements run, as in Swarm's own drain.
     func tellTasks(_ contents: inout DialogContent, stopsFirst: Bool) {
-        if moving.isEmpty, stuck.isEmpty, stopping.isEmpty {
+        if moving.isEmpty, stuck.isEmpty, stopping.isEmpty, staying.isEmpty {
             contents.say("No tasks run here; nothing moves.")
         }
         if !moving.isEmpty {
@@ -89,9 +92,22 @@ struct DrainEstimate: Sendable {
             let names = Amount.list(stopping.map(\.service.name))
             contents.say("Global tasks stop here and are not replaced: \(names)")
         }
+        tellJobs(&contents)
         for name in volumes.uniqued() {
             contents.warn("volume \(name) stays behind: moved tasks start with an empty one")
         }
+    }
+
+    /// - Source: JOB-2, JOB-9.
+    private func tellJobs(_ contents: inout DialogContent) {
+        guard !staying.isEmpty else { return }
+        let names = Amount.list(staying.map(\.service.name))
+        contents.warn("tasks of jobs are not moved, the node is empty when they end: \(names)")
+        let global = staying.filter { $0.service.spec.mode == .globalJob }.map(\.service.name)
+        guard !global.isEmpty else { return }
+        contents.warn(
+            "stopped here, done or not, when it ends on another node: \(Amount.list(global))"
+        )
     }
 
     private func tellManager(_ contents: inout DialogContent) {

@@ -61,10 +61,7 @@ struct DeathReport {
     // MARK: - The place that it was in
 
     private var place: [SwarmTask] {
-        let tasks = cluster.store.tasks(of: task.serviceID, in: task.place)
-        // Those of a global job all have slot 0.
-        guard cluster.store.service(task.serviceID)?.spec.mode == .globalJob else { return tasks }
-        return tasks.filter { $0.nodeID == task.nodeID }
+        cluster.store.tasks(of: task.serviceID, shownIn: cluster.store.shownPlace(of: task))
     }
 
     /// What Swarm remembers of those before it that failed, the newest kind first.

@@ -42,8 +42,6 @@ struct WhyText {
             case .task(let id): [cluster.store.task(id)].compactMap(\.self)
             case .next(let id): cluster.store.tasks(of: id)
             }
-        return tasks.contains {
-            $0.state == .pending && $0.desiredState <= .running && !$0.status.error.isEmpty
-        }
+        return tasks.contains { $0.isRefused && $0.isWanted }
     }
 }

@@ -30,6 +30,9 @@ struct DrainText {
             let names = Amount.list(drain.stopping)
             text.line(Line("  stop with the drain, not replaced: \(names)", .dim))
         }
+        if !drain.jobs.isEmpty {
+            text.line(Line("  jobs, whose end is waited for: \(Amount.list(drain.jobs))", .dim))
+        }
         text.line(Line())
         for words in notes { text.line(Line("  " + words.safe, .dim)) }
         return text.lines(width: width)

@@ -77,6 +77,8 @@ struct SafeDrain: Sendable {
     private(set) var items: [Item] = []
     /// Services whose tasks stop with the drain, as global ones have no other place.
     private(set) var stopping: [String] = []
+    /// Jobs with tasks on the node: Swarm moves none, so that their end is waited for.
+    private(set) var jobs: [String] = []
     /// Whether it ended because the node was lost, with tasks on it that nobody could stop.
     private(set) var isLost = false
     private var turn = CommandTurn()
@@ -93,7 +95,12 @@ struct SafeDrain: Sendable {
         for service in store.services {
             let own = tasks[service.id] ?? []
             if service.spec.mode.replicas == nil {
-                if !own.isEmpty { stopping.append(service.name) }
+                if own.isEmpty { continue }
+                if service.isGlobal {
+                    stopping.append(service.name)
+                } else {
+                    jobs.append(service.name)
+                }
                 continue
             }
             // One that bears the mark is taken up where an earlier drain left it.
@@ -111,7 +118,7 @@ struct SafeDrain: Sendable {
     }
 
     private static func isWanted(_ task: SwarmTask) -> Bool {
-        task.isLive && task.desiredState <= .running
+        task.isLive && task.isWanted
     }
 
     // MARK: - Progress

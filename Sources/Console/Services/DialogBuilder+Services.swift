@@ -238,7 +238,7 @@ extension DialogBuilder {
     ///
     /// - Source: JOB-6.
     private func tellNextRun(of job: Service, _ contents: inout DialogContent) {
-        if store.tally(of: job.id).live > 0 {
+        if store.tally(of: job.id).running > 0 {
             contents.warn("what runs of it now is stopped, done or not")
         }
         if case .replicatedJob(let concurrent, let total) = job.spec.mode {

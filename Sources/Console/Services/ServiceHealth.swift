@@ -17,6 +17,8 @@ struct ServiceHealth: Sendable {
     /// Places whose tasks end again and again.
     private(set) var restarting = 0
     private var jobCounts: EngineServiceCounts?
+    /// Whether it is a job of which no task runs, as no node takes those that wait.
+    private var isRefusedJob = false
 
     /// For the numbers alone; a status needs the cluster.
     init(_ service: Service, in store: Store) {
@@ -34,6 +36,9 @@ struct ServiceHealth: Sendable {
         if service.spec.mode.isJob {
             jobCounts = cluster.store.counts(of: service.id)
             restarting = ended.isFailingJob ? max(1, tally.live) : 0
+            isRefusedJob =
+                tally.running == 0 && tally.waiting > 0
+                && cluster.store.tasks(of: service.id).contains { $0.isRefused && $0.isWanted }
         }
         guard tally.waiting > 0, service.previousSpec != nil else { return }
         passedOver = cluster.store.tasks(of: service.id).count {
@@ -43,7 +48,7 @@ struct ServiceHealth: Sendable {
 
     private static func lost(of service: ServiceID, in store: Store) -> Int {
         store.tasks(of: service).count { task in
-            task.state == .running && task.desiredState > .running
+            task.state == .running && !task.isWanted
                 && task.nodeID.flatMap { store.node($0) }?.status.state == .down
         }
     }
@@ -71,9 +76,18 @@ struct ServiceHealth: Sendable {
     /// `3/3`, as `service ls` counts (LIF-62).
     var replicas: String { "\(running)/\(wanted)" }
 
+    /// Whether tasks that should run do not, or not for long.
+    var lacksTasks: Bool { isMissing || ended.failed > 0 || restarting > 0 || isStandingJob }
+
+    /// Whether a job has work left that does not go on by itself.
+    private var isStandingJob: Bool { ended.cutOff > 0 || isRefusedJob || isNeverBegun }
+
+    /// Whether a global job has found no node; one that comes later gets no task (JOB-2).
+    var isNeverBegun: Bool { service.spec.mode == .globalJob && tally.total == 0 }
+
     /// Whether somebody should look at it.
     var isFaulty: Bool {
-        isMissing || ended.failed > 0 || restarting > 0 || service.updateStatus?.state == .paused
+        lacksTasks || service.updateStatus?.state == .paused
             || service.updateStatus?.state == .rollbackPaused
     }
 
@@ -113,6 +127,8 @@ struct ServiceHealth: Sendable {
                 ? (endedWord, .bad) : ("\(ended.failed) ended for good", .bad)
         }
         if restarting > 0 { return ("job fails", .bad) }
+        if ended.cutOff > 0 { return ("job waits, \(ended.cutOff) lost", .warn) }
+        if isNeverBegun { return ("no node took it", .warn) }
         return counts.running > 0 ? ("job runs", .progress) : ("job waits", .warn)
     }
 
@@ -151,6 +167,8 @@ struct ServiceHealth: Sendable {
         if let reason = ended.reason { return reason.words }
         if passedOver > 0 { return WaitReason.passedOverWords }
         if ended.isFailingJob { return "its tasks fail, and others take their places" }
+        if ended.cutOff > 0 { return JobEnds.cutOffWords }
+        if isNeverBegun { return JobEnds.neverBegunWords }
         guard restarting > 0 else { return nil }
         if service.spec.task.restart?.neverAddsUp == true {
             return

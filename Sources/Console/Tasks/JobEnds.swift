@@ -15,30 +15,27 @@ struct JobEnds {
     private(set) var reason: RestartEnd?
     /// Whether tasks go on failing, and none has ended well meanwhile.
     private(set) var isFailing = false
-
-    /// A task's place: a global job has one on each node, and no numbers.
-    private enum Place: Hashable {
-        case slot(Int)
-        case node(NodeID?)
-    }
+    /// Tasks that are wanted on a node that is down: nobody replaces them (JOB-2).
+    private(set) var cutOff = 0
 
     /// One end may be chance.
     private static let least = 2
 
     /// O(tasks of the job).
     init(of service: Service, in store: Store) {
-        let isGlobal = service.spec.mode == .globalJob
-        var last: [Place: SwarmTask] = [:]
+        var last: [TaskSlot: SwarmTask] = [:]
         var failuresInARow = 0
         var isAlive = false
         for task in store.tasks(of: service.id)
             .filter({ $0.jobIteration == service.jobStatus?.iteration })
             .sorted(by: { $0.meta.createdAt < $1.meta.createdAt })
         {
-            last[isGlobal ? .node(task.nodeID) : .slot(task.slot)] = task
+            last[store.shownPlace(of: task)] = task
             if task.state == .complete { failuresInARow = 0 }
             if task.hasFailed { failuresInARow += 1 }
-            isAlive = isAlive || task.isLive && task.desiredState <= .complete
+            guard task.isLive, task.isWanted else { continue }
+            isAlive = true
+            if task.nodeID.flatMap({ store.node($0) })?.status.state == .down { cutOff += 1 }
         }
         if isAlive {
             isFailing = failuresInARow >= Self.least
@@ -61,4 +58,8 @@ struct JobEnds {
 
     static let fillsAnewWords: LocalizedText =
         "its restarts are used up; the job fills its place when another task of it ends"
+    static let cutOffWords: LocalizedText =
+        "Swarm replaces no task of a job on a node that is down: its return or an update helps"
+    static let neverBegunWords: LocalizedText =
+        "no node took it when it began, and Swarm does not ask again: only an update (r) runs it"
 }

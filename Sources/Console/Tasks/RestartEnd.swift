@@ -54,6 +54,8 @@ struct EndedSlots: Sendable {
     private(set) var failed = 0
     /// Whether a job fails again and again: its places are filled as long as a task of it ends.
     private(set) var isFailingJob = false
+    /// Tasks of a job that stay on a node that is down.
+    private(set) var cutOff = 0
     /// Of the first that failed; else of the first that is complete.
     private(set) var reason: RestartEnd?
 
@@ -64,6 +66,7 @@ struct EndedSlots: Sendable {
         if service.spec.mode.isJob {
             let job = JobEnds(of: service, in: store)
             (failed, reason, isFailingJob) = (job.failed, job.reason, job.isFailing)
+            cutOff = job.cutOff
             return
         }
         guard let policy = service.spec.task.restart,

@@ -15,13 +15,13 @@ struct TaskAppearance: Sendable {
     }
 
     private static func word(of task: SwarmTask) -> String {
-        if task.isLive, task.desiredState > .running { return "stopping" }
+        if task.isLive, !task.isWanted { return "stopping" }
         if task.state == .ready, task.desiredState == .ready { return "held" }
         return task.state.word
     }
 
     private static func look(of task: SwarmTask) -> (SafeText, StyleRole) {
-        if task.isLive, task.desiredState > .running { return ("◌", .off) }
+        if task.isLive, !task.isWanted { return ("◌", .off) }
         return switch task.state {
         case .new, .pending: ("·", .warn)
         case .assigned, .accepted, .preparing, .ready: ("○", .progress)

@@ -124,6 +124,9 @@ struct TaskListing {
     }
 
     private mutating func addPlace(_ tasks: ArraySlice<SwarmTask>, rank: UInt64) {
+        // The tasks of a global job share their slot, but none came in another one's place.
+        let standAlone =
+            order != nil || tasks.first.map { cluster.store.shownPlace(of: $0) != $0.place } == true
         var isFirst = true
         for task in tasks.reversed() {
             if task.isHistory, !showsFinished {
@@ -134,7 +137,7 @@ struct TaskListing {
             if keeps(task) {
                 rows.append(
                     // Sorted rows stand alone: what came before is not under its place then.
-                    RowEntry(reference: .task(task.id), isHistory: !isFirst && order == nil),
+                    RowEntry(reference: .task(task.id), isHistory: !isFirst && !standAlone),
                     rank: TaskRows.Rank(place: rank, created: task.meta.createdAt),
                     key: order.map { reader.sortKey($0.column, of: task) }
                 )

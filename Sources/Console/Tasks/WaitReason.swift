@@ -12,7 +12,7 @@ enum WaitReason {
             return nil
         }
         switch task.state {
-        case .new: return takenPort(of: service, in: store)
+        case .new: return takenPort(of: service, in: store) ?? address(for: task, in: store)
         case .pending where task.nodeID == nil: return laterSpec(task, of: service)
         default: return nil
         }
@@ -36,6 +36,19 @@ enum WaitReason {
             )
         }
         return nil
+    }
+
+    /// Those on which a task needs an address: its own, and the routing mesh for a published port.
+    static func networks(of task: SwarmTask, in store: Store) -> [Network] {
+        let own = task.spec.value.networks.compactMap { store.network($0.target) }
+        let usesIngress = store.service(task.serviceID)?.spec.endpoint?.usesIngress == true
+        return own + (usesIngress ? [store.ingressNetwork].compactMap(\.self) : [])
+    }
+
+    /// Swarm tells only its own log that a network is full.
+    private static func address(for task: SwarmTask, in store: Store) -> String? {
+        let names = networks(of: task, in: store).filter { !$0.spec.isNodeLocal }.map(\.name)
+        return names.isEmpty ? nil : localized("waits for an address on \(Amount.list(names))")
     }
 
     private static func laterSpec(_ task: SwarmTask, of service: Service) -> String? {

@@ -245,11 +245,13 @@ extension ClusterFindings {
 
     private mutating func readReplicas(of service: Service, _ glance: RolloutGlance?) {
         let health = ServiceHealth(service, in: cluster)
-        guard health.isMissing || health.restarting > 0 || health.ended.failed > 0 else { return }
+        guard health.lacksTasks else { return }
         let isUpdating = service.updateStatus?.state.isActive == true
         let (word, role) = health.status(glance?.standstill == nil ? nil : glance)
+        // A job serves nobody, so that one that waits is no outage.
+        let isDown = health.running - health.lost <= 0 && !service.spec.mode.isJob
         let severity: ClusterFinding.Severity =
-            if health.running - health.lost <= 0 || role == .bad && !isUpdating {
+            if isDown || role == .bad && !isUpdating {
                 .failure
             } else if isUpdating, waiting(of: service).isEmpty { .note } else { .warning }
         let standstill = health.standstill.map { localized($0) } ?? ""
@@ -267,7 +269,7 @@ extension ClusterFindings {
     private func waiting(of service: Service) -> String {
         var counts: [String: Int] = [:]
         var order: [String] = []
-        for place in cluster.store.places(of: service.id) {
+        for place in cluster.store.shownPlaces(of: service.id) {
             guard let task = cluster.store.currentTask(of: service.id, in: place),
                 task.state != .running, let words = reason(of: task)
             else { continue }
@@ -282,7 +284,8 @@ extension ClusterFindings {
     private func reason(of task: SwarmTask) -> String? {
         if let words = WaitReason.reason(task, in: cluster.store) { return words }
         if !task.status.error.isEmpty { return task.status.error }
-        let failed = cluster.store.tasks(of: task.serviceID, in: task.place).last {
+        let place = cluster.store.shownPlace(of: task)
+        let failed = cluster.store.tasks(of: task.serviceID, shownIn: place).last {
             ($0.state == .failed || $0.state == .rejected) && !$0.status.error.isEmpty
         }
         return failed?.status.error

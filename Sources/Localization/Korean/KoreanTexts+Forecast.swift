@@ -248,6 +248,10 @@ extension KoreanTexts {
             매니저에 쿼럼이 없습니다. 돌아올 때까지 아무것도 배치되지 않습니다
         No node is looked for until its networks have given it addresses
             네트워크가 주소를 줄 때까지 노드를 찾지 않습니다
+        Network %@ has no address left
+            네트워크 %@에 남은 주소가 없습니다
+        what helps: fewer tasks on it, or a network with a larger subnet
+            해결: 이 네트워크의 태스크 줄이기, 서브넷이 더 큰 네트워크
         Every node takes one
             모든 노드에 하나씩 배치됩니다
         %@ of %@ nodes take one; %@

@@ -104,6 +104,10 @@ extension KoreanTexts {
             레플리카가 하나뿐이라 중단됩니다: %@
         Global tasks stop here and are not replaced: %@
             global 태스크는 중지되고 교체되지 않습니다: %@
+        tasks of jobs are not moved, the node is empty when they end: %@
+            작업(job)의 태스크는 이동하지 않으며, 끝나야 노드가 비워집니다: %@
+        stopped here, done or not, when it ends on another node: %@
+            다른 노드에서 끝나면 여기서는 완료 전이라도 중지됩니다: %@
         volume %@ stays behind: moved tasks start with an empty one
             볼륨 %@{은} 이 노드에 남고, 이동한 태스크는 빈 볼륨으로 시작합니다
         Old tasks stop first: drain does not wait for their replacements.

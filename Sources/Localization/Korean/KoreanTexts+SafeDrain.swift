@@ -22,6 +22,8 @@ extension KoreanTexts {
             이동할 것 없음
         stop with the drain, not replaced: %@
             드레인과 함께 중지, 교체되지 않음: %@
+        jobs, whose end is waited for: %@
+            끝나기를 기다리는 작업(job): %@
         pausing the node
             노드 일시 중지 중
         moving its tasks, each replacement runs first

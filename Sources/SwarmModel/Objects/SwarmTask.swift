@@ -109,6 +109,8 @@ package struct SwarmTask: Hashable, Sendable, Identifiable {
     package var isDead: Bool { state > .running }
     /// Observed up to running.
     package var isLive: Bool { state <= .running }
+    /// Wanted to run or be ready to; a job's task, which is wanted complete, until it has ended.
+    package var isWanted: Bool { desiredState <= .running || desiredState == .complete && isLive }
     package var image: String { spec.value.container.image }
     /// Whether it belongs to no service (ALC-26).
     package var isServiceless: Bool { serviceID == .none }

@@ -1,13 +1,38 @@
 package import Basics
 package import SwarmModel
 
+// Places as people know them: the tasks of a global job all have slot 0, but each has its node.
 extension Store {
     /// The task that `SERVICE.SLOT` means: one that runs and may stay, else one that is to run, else the last one.
     ///
     /// The newest one may have been told to go, and an older one to stay (UPD-21).
     package func currentTask(of service: ServiceID, in place: TaskSlot) -> SwarmTask? {
-        let tasks = tasks(of: service, in: place)
-        return tasks.last { $0.state == .running && $0.desiredState <= .running }
-            ?? tasks.last { $0.isLive && $0.desiredState <= .running } ?? tasks.last
+        let tasks = tasks(of: service, shownIn: place)
+        return tasks.last { $0.state == .running && $0.isWanted }
+            ?? tasks.last { $0.isLive && $0.isWanted } ?? tasks.last
     }
+
+    package func shownPlace(of task: SwarmTask) -> TaskSlot {
+        guard task.slot == 0, let node = task.nodeID, isGlobalJob(task.serviceID) else {
+            return task.place
+        }
+        return .node(node)
+    }
+
+    /// Slots ascending, then nodes.
+    package func shownPlaces(of service: ServiceID) -> [TaskSlot] {
+        guard isGlobalJob(service) else { return places(of: service) }
+        return Set(tasks(of: service).compactMap(\.nodeID)).sorted().map { .node($0) }
+    }
+
+    /// Oldest first.
+    package func tasks(of service: ServiceID, shownIn place: TaskSlot) -> [SwarmTask] {
+        guard case .node(let node) = place, isGlobalJob(service) else {
+            return tasks(of: service, in: place)
+        }
+        return tasks(on: node).filter { $0.serviceID == service }
+            .sorted { ($0.meta.createdAt, $0.id) < ($1.meta.createdAt, $1.id) }
+    }
+
+    private func isGlobalJob(_ id: ServiceID) -> Bool { service(id)?.spec.mode == .globalJob }
 }

@@ -41,6 +41,21 @@ struct SilenceTests {
         )
     }
 
+    @Test func `a task on a network that is full says so`() throws {
+        var live = try LiveCluster()
+        try live.perform(
+            .createNetwork(NetworkSpec(name: "tiny", subnets: [Subnet(subnet: "10.77.0.0/29")]))
+        )
+        let tiny = try #require(live.store.network(named: "tiny"))
+        try live.create("web", replicas: 8) { $0.task.networks = [.init(target: tiny.id)] }
+        live.run(.seconds(10))
+        live.command("tasks web")
+        #expect(live.words.contains("waits for an address on tiny"))
+        #expect(live.findings.contains { $0.reason == "waits for an address on tiny" })
+        live.command("why web")
+        #expect(live.words.contains("Network tiny has no address left"))
+    }
+
     @Test mutating func `GLB-3 a rollback of a global service without tasks says why it stays`()
         throws
     {

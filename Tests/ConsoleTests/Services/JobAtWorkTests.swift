@@ -1,0 +1,96 @@
+import Basics
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+/// The tasks of a job are wanted complete, not running: no screen takes them for ones that are to go.
+struct JobAtWorkTests {
+    private static let modes: [ServiceMode] = [
+        .globalJob, .replicatedJob(maxConcurrent: 5, totalCompletions: 5),
+    ]
+
+    /// A job with a task for each node that takes a day.
+    private func job(_ mode: ServiceMode, constraints: [String] = []) throws -> LiveCluster {
+        var live = try LiveCluster()
+        try live.create("job", image: "alpine") {
+            $0.mode = mode
+            $0.task.container.command = ["sleep", "1d"]
+            $0.task.placement.constraints = constraints
+        }
+        live.run(.seconds(10))
+        return live
+    }
+
+    @Test(arguments: modes, [false, true])
+    func `its tasks run, and count as wanted`(mode: ServiceMode, isAttached: Bool) throws {
+        var live = try job(mode)
+        if isAttached { live.attachToEngine() }
+        live.command("tasks job")
+        #expect(live.words.ranges(of: "● running").count == 5)
+        #expect(!live.words.contains("\\_"))
+        #expect(live.words.contains("tasks 5/5 running"))
+        #expect(live.findings.allSatisfy { $0.kind != .replicas })
+    }
+
+    @Test(arguments: modes) func `JOB-2 a drain says that they stay`(mode: ServiceMode) throws {
+        var live = try job(mode)
+        for line in ["drain node3", "safe-drain node3"] {
+            live.command(line)
+            #expect(live.words.contains("tasks of jobs are not moved"))
+            #expect(!live.words.contains("No tasks run here"))
+            #expect(live.words.contains("when it ends on another node") == (mode == .globalJob))
+            live.type("<esc>")
+        }
+        try live.set(.drain, of: "node3")
+        live.run(.seconds(60))
+        #expect(live.store.tally(on: try live.node("node3").id).running == 1)
+    }
+
+    @Test(arguments: modes)
+    func `JOB-2 one on a node that is down is not said to run`(mode: ServiceMode) throws {
+        var live = try job(mode)
+        let node = try live.node("node3").id
+        try live.perform(.fault(.powerOff(node)))
+        live.run(.seconds(120))
+        #expect(live.store.tasks(of: try live.service("job").id).count == 5)
+        live.command("services")
+        #expect(live.words.contains("▲ job waits, 1 lost"))
+        #expect(live.findings.contains { $0.reason == JobEnds.cutOffWords.english })
+        try live.perform(.fault(.powerOn(node)))
+        live.run(.seconds(60))
+        #expect(live.words.contains("◐ job runs"))
+        #expect(live.store.tally(of: try live.service("job").id).running == 5)
+    }
+
+    @Test func `JOB-2 a global job that found no node is not run by a label`() throws {
+        var live = try job(.globalJob, constraints: ["node.labels.x==1"])
+        let node = try live.node("node3")
+        var spec = node.spec
+        spec.labels["x"] = "1"
+        try live.perform(.updateNode(node.id, version: node.meta.version, spec: spec))
+        live.run(.seconds(60))
+        live.command("why job")
+        #expect(live.words.contains("only an update (r) runs it"))
+        #expect(live.findings.contains { $0.words.hasSuffix("no node took it") })
+        try live.update("job") { $0.task.forceUpdate += 1 }
+        live.run(.seconds(10))
+        #expect(live.store.tally(on: node.id).running == 1)
+    }
+
+    @Test func `a job whose tasks no node takes is a finding`() throws {
+        let live = try job(Self.modes[1], constraints: ["node.labels.x==1"])
+        let finding = try #require(live.findings.first { $0.kind == .replicas })
+        #expect(finding.severity == .warning)
+        #expect(finding.reason.contains("constraints not satisfied"))
+    }
+
+    @Test func `a task of a global job is called by its node`() throws {
+        var live = try job(.globalJob)
+        live.command("why job@node4")
+        #expect(live.words.contains("Node node4"))
+        live.command("rm service job")
+        #expect(live.words.contains("job on node4"))
+    }
+}
