@@ -1,7 +1,7 @@
 /// An optional moment in the room of a moment, for what there are hundreds of thousands of.
 ///
 /// Saved as an optional is: an absent one leaves no trace.
-@propertyWrapper
+@propertyWrapper @usableFromInline
 package struct CompactMoment: Hashable, Sendable {
     @usableFromInline var nanoseconds: Int64
 
@@ -16,11 +16,13 @@ package struct CompactMoment: Hashable, Sendable {
 }
 
 extension CompactMoment: Codable {
+    @usableFromInline
     package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         self.init(wrappedValue: container.decodeNil() ? nil : try container.decode(Moment.self))
     }
 
+    @usableFromInline
     package func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         if let moment = wrappedValue {

@@ -2,6 +2,7 @@
 ///
 /// A binary heap over plain values. Cancelling is lazy: the owner ignores a key that no longer
 /// means anything when it comes up.
+@usableFromInline
 package struct DeadlineQueue<Key: Sendable>: Sendable {
     @usableFromInline
     struct Entry: Sendable {
@@ -85,11 +86,13 @@ extension DeadlineQueue: Codable where Key: Codable {
         let key: Key
     }
 
+    @usableFromInline
     package init(from decoder: any Decoder) throws {
         self.init()
         for saved in try [Saved](from: decoder) { add(saved.key, at: saved.moment) }
     }
 
+    @usableFromInline
     package func encode(to encoder: any Encoder) throws {
         try pending.map { Saved(moment: $0.moment, key: $0.key) }.encode(to: encoder)
     }

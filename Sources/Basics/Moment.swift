@@ -1,19 +1,22 @@
 /// A point on the cluster's own time line, in nanoseconds since the cluster's epoch.
 ///
 /// The core never reads a clock: time is an argument. The host maps moments to wall time.
+@usableFromInline
 package struct Moment: Hashable, Comparable, Codable, Sendable {
     /// Nanoseconds since the cluster's epoch; may be negative for times before it.
-    package let nanoseconds: Int64
+    @usableFromInline package let nanoseconds: Int64
 
     @inlinable package init(nanoseconds: Int64) { self.nanoseconds = nanoseconds }
 
     /// The cluster's epoch.
     package static let zero = Moment(nanoseconds: 0)
 
+    @usableFromInline
     package init(from decoder: any Decoder) throws {
         nanoseconds = try decoder.singleValueContainer().decode(Int64.self)
     }
 
+    @usableFromInline
     package func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(nanoseconds)

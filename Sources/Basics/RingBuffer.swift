@@ -1,4 +1,5 @@
 /// A queue of bounded length that drops its oldest elements and counts them.
+@usableFromInline
 package struct RingBuffer<Element: Sendable>: Sendable {
     @usableFromInline var storage: [Element] = []
     @usableFromInline var head = 0

@@ -19,12 +19,15 @@ extension Journal {
 
     /// Adds an input; returns when it is on the disk.
     ///
+    /// Its row is all that is written, so that there is one page to wait for.
+    ///
     /// - Parameters:
     ///   - input: the input.
     ///   - payload: its ``JournalInput/payload``, if that is known; `nil` = it is made here.
     /// - Throws: ``HostingError/diskFull(path:)`` and others; then nothing was added.
     func append(_ input: JournalInput, payload: String? = nil) throws(HostingError) {
-        try write { database in
+        // One statement is a transaction by itself.
+        try read { database in
             let payload = try payload ?? input.payload
             let kind = JournalInput.kind(ofPayload: payload)
             try database.run(
@@ -35,14 +38,16 @@ extension Journal {
                     RowChecksum.of(input.sequence, input.moment, Array(payload.utf8)),
                 ]
             )
-            try database.setMeta("sequence", .integer(Int64(input.sequence)))
-            try database.setMeta("clock", .integer(input.moment.nanoseconds))
         }
     }
 
-    /// Notes how far the cluster's time has come, so that it goes on from there.
-    func mark(_ moment: Moment) throws(HostingError) {
-        try write { try $0.setMeta("clock", .integer(moment.nanoseconds)) }
+    /// Notes how far the cluster's time has come, so that it goes on from there, and up to which
+    /// input none may be missing.
+    func mark(_ moment: Moment, after sequence: UInt64) throws(HostingError) {
+        try write { database in
+            try database.setMeta("sequence", .integer(Int64(sequence)))
+            try database.setMeta("clock", .integer(moment.nanoseconds))
+        }
     }
 
     /// Adds a snapshot and drops the oldest ones, but never the first.
@@ -95,7 +100,7 @@ extension Journal {
         try read { try $0.meta("rules")?.text }.flatMap(RuleChange.init)
     }
 
-    /// How far the cluster's time had come.
+    /// How far the cluster's time had come at the last mark; inputs may be later.
     func clockMark() throws(HostingError) -> Moment {
         Moment(nanoseconds: try read { try $0.meta("clock")?.integer ?? 0 })
     }

@@ -14,6 +14,8 @@ struct JournalKeeper {
     private static let timeBetweenMarks = Duration.seconds(5)
 
     let journal: Journal
+    /// The last input that is in the journal.
+    private var writtenSequence: UInt64
     private var savedSequence: UInt64
     private var savedMoment: Moment
     private var saveTime: Duration
@@ -25,6 +27,7 @@ struct JournalKeeper {
 
     init(_ opened: Opened, at time: Duration) {
         journal = opened.journal
+        writtenSequence = opened.recovery.sequence
         savedSequence = opened.recovery.snapshotSequence
         savedMoment = opened.recovery.world.now
         saveTime = time
@@ -39,6 +42,7 @@ struct JournalKeeper {
         }
         do {
             try journal.append(input, payload: payload)
+            writtenSequence = input.sequence
             hasNews = true
         } catch {
             throw EngineError(status: 500, message: "the command was not accepted: \(error)")
@@ -57,7 +61,7 @@ struct JournalKeeper {
         markTime = time
         // A mark that could not be written costs some seconds of the cluster's time after a kill;
         // what happened in them will happen again.
-        try? journal.mark(moment)
+        try? journal.mark(moment, after: writtenSequence)
     }
 
     /// - Parameters:
@@ -102,6 +106,7 @@ struct JournalKeeper {
         at time: Duration
     ) throws(HostingError) -> String? {
         let kept = try journal.branch(at: try world.packed(after: sequence, path: journal.path))
+        writtenSequence = sequence
         savedSequence = sequence
         savedMoment = world.now
         saveTime = time
@@ -130,7 +135,7 @@ struct JournalKeeper {
         if hasNews || sequence != savedSequence {
             await Self.save(world, sequence: sequence, in: journal)
         }
-        try? journal.mark(world.now)
+        try? journal.mark(world.now, after: sequence)
         journal.close()
     }
 }

@@ -18,7 +18,9 @@ extension TableObject {
 }
 
 extension Node: TableObject {}
-extension Service: TableObject {}
+extension Service: TableObject {
+    static var chunkLength: Int { 8 }
+}
 extension Network: TableObject {}
 extension Secret: TableObject {}
 extension Config: TableObject {}

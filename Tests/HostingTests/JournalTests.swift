@@ -46,8 +46,7 @@ import Testing
         for number in 1...5 { try journal.append(input(UInt64(number))) }
         #expect(try inputs(of: journal) == (1...5).map { input($0) })
         #expect(try inputs(of: journal, after: 3) == [input(4), input(5)])
-        #expect(try journal.clockMark() == Moment(nanoseconds: 5_000))
-        try journal.mark(Moment(nanoseconds: 7_000))
+        try journal.mark(Moment(nanoseconds: 7_000), after: 5)
         journal.close()
         let again = try Journal(path: folder.state.journalPath)
         #expect(try again.identity() == identity)
@@ -63,6 +62,16 @@ import Testing
         #expect(try journal.read { try $0.value("PRAGMA journal_mode") } == .text("wal"))
     }
 
+    @Test func `an input is one page of the log`() throws {
+        let folder = try TemporaryFolder()
+        let journal = try begin(folder)
+        let log = folder.state.journalPath + "-wal"
+        let before = try SystemFiles.modeAndSize(of: log).size
+        try journal.append(input(1))
+        // With the head of its frame (sqlite.org, "Database File Format", 4.1).
+        #expect(try SystemFiles.modeAndSize(of: log).size - before == 4_096 + 24)
+    }
+
     @Test func `a log that was laid out holds what was answered, and no more, after a kill`() throws
     {
         let folder = try TemporaryFolder()
@@ -71,9 +80,9 @@ import Testing
         journal.layOutLog()
         let length = try SystemFiles.modeAndSize(of: log).size
         #expect(length == 4 << 20)
-        for number in 1...700 {
+        for number in 1...1_200 {
             try journal.append(input(UInt64(number)))
-            guard [1, 2, 50, 700].contains(number) else { continue }
+            guard [1, 2, 50, 1_200].contains(number) else { continue }
             // What a process that is killed leaves behind.
             let left = try TemporaryFolder()
             for name in folder.names where !name.hasSuffix("-shm") {
@@ -141,7 +150,7 @@ import Testing
             }
         }
         #expect(try journal.clockMark() == .zero)
-        try journal.mark(Moment(nanoseconds: 3))
+        try journal.mark(Moment(nanoseconds: 3), after: 0)
         #expect(try journal.clockMark() == Moment(nanoseconds: 3))
     }
 
@@ -203,6 +212,7 @@ import Testing
         let folder = try TemporaryFolder()
         let journal = try begin(folder)
         for number in 1...3 { try journal.append(input(UInt64(number))) }
+        try journal.mark(Moment(nanoseconds: 3_000), after: 3)
         journal.close()
         try tamper(folder, sql)
         let again = try Journal(path: folder.state.journalPath)
