@@ -35,6 +35,8 @@ package struct StackPlan: Hashable, Sendable {
         /// The name in the cluster.
         package var name: String
         package var change: Change
+        /// Whether it is a job, which runs anew whenever it is sent (JOB-6).
+        package var isJob = false
     }
 
     /// In the order in which they are carried out: networks, secrets, configs, services.

@@ -51,6 +51,8 @@ extension StackPlan.Item {
         switch change {
         case .add: return line("%@ %@")
         case .succeed(let old): return line("%@ %@ in the place of %@", old)
+        case .credentials where isJob:
+            return line("%@ %@ gets the registry's credentials anew (the job runs anew)")
         case .credentials: return line("%@ %@ gets the registry's credentials anew")
         case .resume: return line("%@ %@ goes on with the update that is paused")
         case .unchanged: return line("%@ %@ is unchanged")
@@ -67,6 +69,7 @@ extension StackPlan.Item {
             return StackPlanLine(words: "%@", kind: nil, values: [error.message])
         case .change(let fields, let effect):
             let list = fields.map(\.text).joined(separator: "; ")
+            if isJob { return line("%@ %@: %@ (the job runs anew)", list) }
             switch effect {
             case .none where fields.contains(where: \.isScalingDown):
                 return line("%@ %@: %@ (spare tasks stop)", list)

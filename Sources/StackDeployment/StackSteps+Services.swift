@@ -62,7 +62,12 @@ extension StackSteps {
             undo: ClusterCommand? = nil
         ) -> Step {
             Step(
-                item: .init(kind: .service, name: wanted.name, change: change),
+                item: .init(
+                    kind: .service,
+                    name: wanted.name,
+                    change: change,
+                    isJob: wanted.mode.isJob
+                ),
                 command: command,
                 undo: undo
             )
@@ -104,8 +109,9 @@ extension StackSteps {
         }
         // What docker notes for itself of an image is said by the image.
         let told = differences.filter { $0.field != "deploy.labels \(StackLabel.image)" }
+        let effect = spec.mode.isJob ? .replaced : stored.spec.effect(of: spec)
         return step(
-            .change(told.isEmpty ? differences : told, stored.spec.effect(of: spec)),
+            .change(told.isEmpty ? differences : told, effect),
             update,
             undo: .updateService(stored.id, version: 0, spec: stored.spec)
         )

@@ -34,6 +34,18 @@ import Testing
         return await session.store
     }
 
+    @Test func `JOB-6 a job runs anew for a label, and not where nothing differs`() async throws {
+        let text = "services: {migrate: {image: m, deploy: {mode: replicated-job, labels: [a=1]}}}"
+        let session = StubSession()
+        _ = try await session.deploy(stack(text), as: "s")
+        let store = await session.store
+        #expect(try StackPlan(stack(text), as: "s", in: store).isEmpty)
+        let plan = try StackPlan(stack(text.replacing("a=1", with: "a=2")), as: "s", in: store)
+        #expect(
+            plan.items.last?.text == "service s_migrate: deploy.labels a: 1 → 2 (the job runs anew)"
+        )
+    }
+
     private func plan(_ changes: (String, String)..., in store: Store) throws -> StackPlan {
         try StackPlan(base(changes), as: "s", in: store)
     }

@@ -115,9 +115,9 @@ extension Painter {
         in place: Rect
     ) {
         for id in cluster.serviceOrder {
-            guard let row = rowOf[id], cluster.store.service(id)?.isReplicated == true else {
-                continue
-            }
+            guard let row = rowOf[id], let mode = cluster.store.service(id)?.spec.mode,
+                mode != .global, mode != .globalJob
+            else { continue }
             let count = cluster.store.tally(of: id).waiting
             guard count > 0 else { continue }
             let dots = Self.dot.repeated(min(count, max(0, place.columns - 4)))

@@ -152,6 +152,9 @@ extension DialogBuilder {
                 )
             }
         }
+        for case .updateService(let id, _, _) in plan.commands {
+            if let service = store.service(id) { tellNextRun(of: service, &contents) }
+        }
         contents.isDestructive = plan.isDestructive
         if plan.isDestructive {
             contents.warn("there is no way back")

@@ -227,6 +227,7 @@ extension DialogBuilder {
                     : "The managers see them down after about 15 s and replace the tasks then.",
                 .dim
             )
+            tellLoss(of: nodes, areRemoved: false, &contents)
         }
         let old = Set(before.strays)
         let lost = after.strays.filter { !old.contains($0) }

@@ -122,7 +122,7 @@ extension DialogBuilder {
             contents.refusal =
                 "it is a manager: demote it first (the engine refuses, even with --force)"
         }
-        let live = store.tasks(on: node.id).count { $0.isLive }
+        let live = tellLoss(of: [node.id], areRemoved: true, &contents)
         if live > 0 {
             let count = Amount.count(live, "task")
             contents.say(

@@ -234,22 +234,6 @@ extension DialogBuilder {
         tellUpdate(service, &contents)
     }
 
-    /// A job begins anew with each change of its tasks.
-    ///
-    /// - Source: JOB-6.
-    private func tellNextRun(of job: Service, _ contents: inout DialogContent) {
-        if store.tally(of: job.id).running > 0 {
-            contents.warn("what runs of it now is stopped, done or not")
-        }
-        if case .replicatedJob(let concurrent, let total) = job.spec.mode {
-            contents.say(
-                "The job runs anew from the start: \(total) in all, \(concurrent) at once."
-            )
-        } else {
-            contents.say("The job runs anew from the start: once on each node.")
-        }
-    }
-
     private func tellUpdate(_ service: Service, _ contents: inout DialogContent) {
         let isRollback =
             if case .command(.rollbackService) = contents.action { true } else { false }

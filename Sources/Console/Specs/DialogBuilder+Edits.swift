@@ -28,7 +28,11 @@ extension DialogBuilder {
         }
         contents.lines += LineDifference.lines(from: edit.before, to: edit.after)
         if case .service(let id) = reference, let service = store.service(id) {
-            contents.say("Tasks are replaced if their part of it changed.", .dim)
+            if service.spec.mode.isJob {
+                tellNextRun(of: service, &contents)
+            } else {
+                contents.say("Tasks are replaced if their part of it changed.", .dim)
+            }
             if service.updateStatus?.state == .updating {
                 contents.warn("an update is under way: it starts over with the new spec")
             }

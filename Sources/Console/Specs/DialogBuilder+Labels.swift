@@ -75,7 +75,14 @@ extension DialogBuilder {
             return cluster.differences(from: service.spec, to: spec)
         }
         guard let labels else { return contents }
-        contents.say("They are the service's own, not its containers': no task is replaced.", .dim)
+        if service.spec.mode.isJob {
+            tellNextRun(of: service, &contents)
+        } else {
+            contents.say(
+                "They are the service's own, not its containers': no task is replaced.",
+                .dim
+            )
+        }
         if let name = service.stack, labels[StackLabel.namespace] != name {
             contents.warn("it is no part of stack \(name) any more")
         }

@@ -52,7 +52,8 @@ struct StackSummary: Sendable {
         for service in members.services.compactMap({ store.service($0) }) {
             let reading = ServiceHealth(service, in: store)
             running += reading.running
-            wanted += reading.wanted
+            // A job that is done wants no task, however many it may run at once.
+            wanted += service.spec.mode.isJob ? reading.tally.wanted : reading.wanted
             isMissing = isMissing || reading.isMissing
         }
     }

@@ -17,6 +17,7 @@ extension DialogBuilder {
         contents.say("\(rotation.newName) is made of what is in \(rotation.path) now.")
         for service in users {
             contents.say("\(service.name) takes it at the same place; its tasks are replaced")
+            tellNextRun(of: service, &contents)
         }
         if users.isEmpty { contents.say("No service uses \(rotation.name).", .dim) }
         contents.say("\(rotation.name) stays, to go back to: rm \(kind) \(rotation.name).", .dim)

@@ -83,7 +83,7 @@ extension DialogBuilder {
         contents.isDestructive = true
         contents.confirmName = node.displayName
         contents.say("Its containers stop; it stays in the list as down until it is removed.")
-        let live = store.tasks(on: node.id).count { $0.isLive }
+        let live = tellLoss(of: [node.id], areRemoved: false, &contents)
         if live > 0 {
             contents.say("\(Amount.count(live, "task")) there are replaced once it is seen down.")
         }

@@ -61,5 +61,5 @@ struct JobEnds {
     static let cutOffWords: LocalizedText =
         "Swarm replaces no task of a job on a node that is down: its return or an update helps"
     static let neverBegunWords: LocalizedText =
-        "no node took it when it began, and Swarm does not ask again: only an update (r) runs it"
+        "Swarm does not look for nodes again: only an update (r) runs the job"
 }

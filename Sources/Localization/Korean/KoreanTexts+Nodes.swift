@@ -106,6 +106,8 @@ extension KoreanTexts {
             global 태스크는 중지되고 교체되지 않습니다: %@
         tasks of jobs are not moved, the node is empty when they end: %@
             작업(job)의 태스크는 이동하지 않으며, 끝나야 노드가 비워집니다: %@
+        tasks of jobs are not replaced: %@
+            작업(job)의 태스크는 교체되지 않습니다: %@
         stopped here, done or not, when it ends on another node: %@
             다른 노드에서 끝나면 여기서는 완료 전이라도 중지됩니다: %@
         volume %@ stays behind: moved tasks start with an empty one

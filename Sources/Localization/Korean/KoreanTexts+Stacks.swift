@@ -110,6 +110,10 @@ extension KoreanTexts {
             %@ %@: 파일에 더 이상 없어 제거
         %@ %@ is no longer in the file, and stays
             %@ %@: 파일에 더 이상 없지만 남음
+        %@ %@: %@ (the job runs anew)
+            %@ %@: %@ (작업을 처음부터 다시 실행)
+        %@ %@ gets the registry's credentials anew (the job runs anew)
+            %@ %@: 레지스트리 자격 증명을 새로 받음 (작업을 처음부터 다시 실행)
         %@ %@: %@ (its tasks run on)
             %@ %@: %@ (태스크는 계속 실행)
         %@ %@: %@ (spare tasks stop)

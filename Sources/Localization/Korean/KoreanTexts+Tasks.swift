@@ -14,8 +14,8 @@ extension KoreanTexts {
             %@의 주소를 기다립니다
         Swarm replaces no task of a job on a node that is down: its return or an update helps
             다운된 노드에 있는 작업(job) 태스크는 Swarm이 교체하지 않습니다. 노드를 복구하거나 업데이트하세요
-        no node took it when it began, and Swarm does not ask again: only an update (r) runs it
-            시작할 때 맞는 노드가 없었고 Swarm은 다시 찾지 않습니다. 업데이트(r)해야 실행됩니다
+        Swarm does not look for nodes again: only an update (r) runs the job
+            Swarm은 노드를 다시 찾지 않습니다. 업데이트(r)해야 작업이 실행됩니다
         no task is left to update: Swarm leaves the state so until the next update
             업데이트할 태스크가 없어 다음 업데이트까지 이 상태로 남습니다
         it is complete: its restart policy asks for no more

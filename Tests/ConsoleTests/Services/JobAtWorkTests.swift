@@ -52,6 +52,9 @@ struct JobAtWorkTests {
     func `JOB-2 one on a node that is down is not said to run`(mode: ServiceMode) throws {
         var live = try job(mode)
         let node = try live.node("node3").id
+        live.command("fault kill node3")
+        #expect(live.words.contains("tasks of jobs are not replaced: job"))
+        live.type("<esc>")
         try live.perform(.fault(.powerOff(node)))
         live.run(.seconds(120))
         #expect(live.store.tasks(of: try live.service("job").id).count == 5)
@@ -72,7 +75,7 @@ struct JobAtWorkTests {
         try live.perform(.updateNode(node.id, version: node.meta.version, spec: spec))
         live.run(.seconds(60))
         live.command("why job")
-        #expect(live.words.contains("only an update (r) runs it"))
+        #expect(live.words.contains("only an update (r) runs the job"))
         #expect(live.findings.contains { $0.words.hasSuffix("no node took it") })
         try live.update("job") { $0.task.forceUpdate += 1 }
         live.run(.seconds(10))
@@ -80,10 +83,39 @@ struct JobAtWorkTests {
     }
 
     @Test func `a job whose tasks no node takes is a finding`() throws {
-        let live = try job(Self.modes[1], constraints: ["node.labels.x==1"])
+        var live = try job(Self.modes[1], constraints: ["node.labels.x==1"])
         let finding = try #require(live.findings.first { $0.kind == .replicas })
         #expect(finding.severity == .warning)
         #expect(finding.reason.contains("constraints not satisfied"))
+        live.command("deck")
+        #expect(live.words.contains("job ·····"))
+    }
+
+    @Test(arguments: modes) func `JOB-6 a label runs it anew`(mode: ServiceMode) throws {
+        var live = try job(mode)
+        live.command("label job a=b")
+        #expect(live.words.contains("The job runs anew from the start"))
+        #expect(!live.words.contains("no task is replaced"))
+        live.type("<enter>")
+        #expect(try live.service("job").jobStatus?.iteration == 1)
+    }
+
+    @Test(arguments: modes, ["leave node3", "rm node node3"])
+    func `a node that goes is said to be made up for only where it is`(
+        mode: ServiceMode,
+        line: String
+    ) throws {
+        var live = try job(mode)
+        try live.create("agent", replicas: nil)
+        live.run(.seconds(10))
+        live.command(line)
+        let words = live.words
+        live.type("node3<enter>")
+        live.run(.seconds(120))
+        let isReplaced = live.store.tasks(of: try live.service("job").id).count > 5
+        #expect(words.contains("tasks of jobs are not replaced: job") != isReplaced)
+        #expect(words.contains("it is replaced elsewhere") == isReplaced)
+        #expect(words.contains("Global tasks stop here and are not replaced: agent"))
     }
 
     @Test func `a task of a global job is called by its node`() throws {

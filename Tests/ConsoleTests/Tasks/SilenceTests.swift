@@ -54,6 +54,8 @@ struct SilenceTests {
         #expect(live.findings.contains { $0.reason == "waits for an address on tiny" })
         live.command("why web")
         #expect(live.words.contains("Network tiny has no address left"))
+        live.command("whatif scale web 9")
+        #expect(live.words.contains("✗ waits: no address or port is free for it"))
     }
 
     @Test mutating func `GLB-3 a rollback of a global service without tasks says why it stays`()

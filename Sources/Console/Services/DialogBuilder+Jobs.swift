@@ -1,0 +1,53 @@
+import Basics
+import SwarmModel
+import SwarmStore
+
+// What a change does to jobs and global services, whose tasks are not replaced as replicas are.
+extension DialogBuilder {
+    /// A job begins anew with each update, be it of a label; nothing is said of other services.
+    ///
+    /// - Source: OBJ-15, JOB-6.
+    func tellNextRun(of job: Service, _ contents: inout DialogContent) {
+        guard job.spec.mode.isJob else { return }
+        if store.tally(of: job.id).running > 0 {
+            contents.warn("what runs of it now is stopped, done or not")
+        }
+        if case .replicatedJob(let concurrent, let total) = job.spec.mode {
+            contents.say(
+                "The job runs anew from the start: \(total) in all, \(concurrent) at once."
+            )
+        } else {
+            contents.say("The job runs anew from the start: once on each node.")
+        }
+    }
+
+    /// Names the services of which nothing takes over from some nodes.
+    ///
+    /// - Parameters:
+    ///   - nodes: those that are lost.
+    ///   - areRemoved: whether they go for good; a job waits for one that is only down (JOB-2).
+    ///   - contents: the box's.
+    /// - Returns: how many tasks are replaced elsewhere.
+    @discardableResult
+    func tellLoss(of nodes: [NodeID], areRemoved: Bool, _ contents: inout DialogContent) -> Int {
+        var (replaced, global, jobs) = (0, Set<String>(), Set<String>())
+        for task in nodes.flatMap({ store.tasks(on: $0) }) where task.isLive && task.isWanted {
+            switch store.service(task.serviceID)?.spec.mode {
+            case .replicated: replaced += 1
+            case .replicatedJob where areRemoved: replaced += 1
+            case .replicatedJob, .globalJob: jobs.insert(task.serviceName)
+            case .global: global.insert(task.serviceName)
+            case nil: break
+            }
+        }
+        if !jobs.isEmpty {
+            contents.warn("tasks of jobs are not replaced: \(Amount.list(jobs.sorted()))")
+        }
+        if !global.isEmpty {
+            contents.say(
+                "Global tasks stop here and are not replaced: \(Amount.list(global.sorted()))"
+            )
+        }
+        return replaced
+    }
+}
