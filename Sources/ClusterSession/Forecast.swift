@@ -31,6 +31,9 @@ package struct Forecast: Hashable, Sendable {
             case failed(String)
             /// It ended as it should.
             case complete
+
+            /// It stays new: the allocator takes a task at once or not at all, and notes no reason.
+            package static let unallocated = Outcome.waiting("no address or port is free for it")
         }
 
         package var service: ServiceID

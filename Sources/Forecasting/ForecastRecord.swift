@@ -344,9 +344,8 @@ struct ForecastRecord {
         }
         guard let task else { return all.last?.state == .complete ? .complete : .stopped }
         if task.state == .running { return .running }
-        // The allocator takes a task at once or not at all, and notes no reason in it.
         if goesOn, task.state == .new, end - task.meta.createdAt > .seconds(1) {
-            return .waiting("no address or port is free for it")
+            return .unallocated
         }
         if goesOn, isTravelling(task) { return .underWay(task.state) }
         let words = task.status.error.isEmpty ? task.status.message : task.status.error

@@ -18,7 +18,7 @@ struct ServicePlaces: Sendable {
     private(set) var lost: SwarmTask?
     /// When the last of those that run began to.
     private(set) var lastUp: Moment?
-    /// Why a task finds no node.
+    /// Why a task finds no node, or no address, or stays on a node that is down.
     private(set) var obstacle: String?
 
     /// Those that are given up must have gone, too.
@@ -27,8 +27,8 @@ struct ServicePlaces: Sendable {
     init(of service: Service, in store: Store) {
         var dirtiness = TaskDirtiness(service: service, rules: store.rules)
         var places = 0
-        for place in store.places(of: service.id) {
-            let tasks = store.tasks(of: service.id, in: place)
+        for place in store.shownPlaces(of: service.id) {
+            let tasks = store.tasks(of: service.id, shownIn: place)
                 .filter { $0.jobIteration == service.jobStatus?.iteration }
             let living = tasks.filter { $0.desiredState <= .complete }
             let current = (living.isEmpty ? tasks.suffix(1) : living[...]).filter { task in
@@ -63,7 +63,9 @@ struct ServicePlaces: Sendable {
             up += 1
             lastUp = max(lastUp ?? .zero, task.milestones.running ?? task.status.timestamp)
         }
-        obstacle = obstacle ?? tasks.first(where: \.isRefused)?.status.error
+        obstacle =
+            obstacle ?? tasks.first(where: \.isRefused)?.status.error
+            ?? tasks.lazy.compactMap { WaitReason.reason($0, in: store) }.first
     }
 
     /// Takes a place in which nothing lives.

@@ -216,7 +216,8 @@ extension ServiceWatch {
         remaining = nil
         guard places.areFilled else { return shortage(places, now: snapshot.now) }
         let isWatched = status?.state == .completed || status?.state == .rollbackCompleted
-        if isWatched || service.spec.mode.isJob { return .done }
+        // A global job without tasks may be one whose tasks are not listed yet.
+        if isWatched || service.spec.mode.isJob && wanted > 0 { return .done }
         return settled(service, places, now: snapshot.now)
     }
 

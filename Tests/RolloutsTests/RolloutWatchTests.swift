@@ -201,6 +201,44 @@ import Testing
         #expect(job.outcome == .done && job.services.first?.up == 2)
     }
 
+    @Test func `a global job is done when it has ended on every node`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("alpine", name: "job") {
+            $0.mode = .globalJob
+            $0.task.container.environment = ["NODE={{.Node.Hostname}}"]
+            $0.task.container.command = ["sh", "-c", "if [ $NODE = node3 ]; then sleep 90; fi"]
+        }
+        var job = try await cluster.watch("job")
+        _ = await cluster.follow(&job, for: .seconds(60))
+        #expect(job.outcome == nil && job.services.first?.up == 2)
+        _ = await cluster.follow(&job)
+        #expect(job.outcome == .done && job.services.first?.up == 3)
+    }
+
+    @Test func `a global job is not done before its tasks are seen`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("alpine", name: "job") { $0.mode = .globalJob }
+        var job = try await cluster.watch("job")
+        var early = await cluster.session.snapshot()
+        for task in early.store.allTasks { early.store.remove(task.id) }
+        _ = job.look(at: early)
+        #expect(job.outcome == nil)
+    }
+
+    @Test func `a job that waits for a lost node says so`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("alpine", name: "job") {
+            $0.mode = .replicatedJob(maxConcurrent: 3, totalCompletions: 3)
+            $0.task.container.command = ["sleep", "1d"]
+        }
+        await cluster.pass(.seconds(30))
+        let node = try #require(await cluster.session.snapshot().store.nodes.last)
+        _ = try await cluster.session.perform(.fault(.powerOff(node.id)))
+        var job = try await cluster.watch("job")
+        let lines = await cluster.follow(&job, for: .seconds(60))
+        #expect(lines.contains { $0.contains("replaces no task of a job on a node that is down") })
+    }
+
     @Test func `a task that ends badly and is not started again has failed`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:exit7", replicas: 1) {

@@ -55,7 +55,7 @@ struct ForecastAnswer {
             return ("\(name) and \(missing.count - 1) more fail or wait: \(error)", .bad)
         default: break
         }
-        guard case .waiting(let reason) = first.outcome else { return nil }
+        guard let reason = first.outcome.trouble else { return nil }
         return missing.count == 1
             ? ("\(name) finds no node: \(reason)", .warn)
             : ("\(missing.count) tasks find no node, \(name) first: \(reason)", .warn)
@@ -106,6 +106,7 @@ extension Forecast.Replica.Outcome {
     var trouble: String? {
         switch self {
         case .running, .stopped, .complete, .underWay: nil
+        case .unallocated: localized("no address or port is free for it")
         case .waiting(let reason), .failing(let reason), .failed(let reason): reason
         }
     }

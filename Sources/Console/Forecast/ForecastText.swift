@@ -102,8 +102,8 @@ struct ForecastText {
     }
 
     private func replicaLines(_ forecast: Forecast, limit: Int) -> [Line] {
-        // What goes wrong comes first, so that it is seen where there is little room.
-        // What ends by itself comes last.
+        // What goes wrong comes first, so that it is seen where there is little room; what ends by
+        // itself comes last.
         let others = forecast.replicas.filter { !$0.outcome.isTrouble }
         let sorted =
             forecast.replicas.filter(\.outcome.isTrouble)
@@ -147,10 +147,10 @@ struct ForecastText {
             line += leaving
             line += Span("stops, not replaced", .text)
         case .complete: line += Span("completes", .ok)
-        case .waiting(let reason):
+        case .waiting:
             line += leaving
             line += Span("✗ waits: ", .bad)
-            line += Span(reason, .warn)
+            line += Span(replica.outcome.trouble ?? "", .warn)
         case .underWay(let state):
             line += leaving
             line += Span("on its way: \(word: state.word)", .progress)

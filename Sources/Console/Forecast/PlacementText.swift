@@ -166,12 +166,13 @@ struct PlacementText {
             }
             if health.isNeverBegun { return (JobEnds.neverBegunWords, .bad) }
             if health.ended.cutOff > 0 { return (JobEnds.cutOffWords, .bad) }
-            if let end = EndedSlots(of: service, in: cluster.store).reason {
+            if let end = health.ended.reason {
                 return (end.words, end == .complete ? .ok : .bad)
             }
             return isGlobal ? standstill(ofGlobal: service) : nil
         case .task(let id):
             guard let task = cluster.store.task(id) else { return nil }
+            if JobEnds.isCutOff(task, in: cluster.store) { return (JobEnds.cutOffWords, .bad) }
             if let end = RestartEnd(task), isLast(task) {
                 if end == .complete { return (end.words, .ok) }
                 return JobEnds.fillsAnew(task, in: cluster.store)

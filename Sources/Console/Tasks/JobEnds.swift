@@ -35,7 +35,7 @@ struct JobEnds {
             if task.hasFailed { failuresInARow += 1 }
             guard task.isLive, task.isWanted else { continue }
             isAlive = true
-            if task.nodeID.flatMap({ store.node($0) })?.status.state == .down { cutOff += 1 }
+            if Self.isCutOff(task, in: store) { cutOff += 1 }
         }
         if isAlive {
             isFailing = failuresInARow >= Self.least
@@ -46,6 +46,11 @@ struct JobEnds {
             failed += 1
             reason = end
         }
+    }
+
+    static func isCutOff(_ task: SwarmTask, in store: Store) -> Bool {
+        task.jobIteration != nil && task.isLive && task.isWanted
+            && task.nodeID.flatMap { store.node($0) }?.status.state == .down
     }
 
     /// Whether a job's task was given up, but the job will fill its place.

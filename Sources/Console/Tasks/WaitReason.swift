@@ -1,16 +1,17 @@
 import Basics
-import SwarmModel
-import SwarmStore
+package import SwarmModel
+package import SwarmStore
 
 /// What keeps a task or an update waiting where Swarm itself says nothing.
 ///
 /// Swarm behaves so, and skep with it; only the words are skep's own.
-enum WaitReason {
+package enum WaitReason {
     /// Why a task waits; `nil` if it does not, or if its error says why.
-    static func reason(_ task: SwarmTask, in store: Store) -> String? {
+    package static func reason(_ task: SwarmTask, in store: Store) -> String? {
         guard task.desiredState <= .complete, let service = store.service(task.serviceID) else {
             return nil
         }
+        if JobEnds.isCutOff(task, in: store) { return localized(JobEnds.cutOffWords) }
         switch task.state {
         case .new: return takenPort(of: service, in: store) ?? address(for: task, in: store)
         case .pending where task.nodeID == nil: return laterSpec(task, of: service)

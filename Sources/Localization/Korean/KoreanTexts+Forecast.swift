@@ -248,6 +248,8 @@ extension KoreanTexts {
             매니저에 쿼럼이 없습니다. 돌아올 때까지 아무것도 배치되지 않습니다
         No node is looked for until its networks have given it addresses
             네트워크가 주소를 줄 때까지 노드를 찾지 않습니다
+        no address or port is free for it
+            남은 주소나 포트가 없습니다
         Network %@ has no address left
             네트워크 %@에 남은 주소가 없습니다
         what helps: fewer tasks on it, or a network with a larger subnet

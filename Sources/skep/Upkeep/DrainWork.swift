@@ -123,8 +123,12 @@ struct DrainWork: Sendable {
             }
             isDraining = true
             left = snapshot.runningTasks(on: node.id)
+            let jobs = snapshot.store.tasks(on: node.id).count {
+                $0.jobIteration != nil && $0.isWanted
+            }
             nodes.progress.show(
                 "\(node.displayName): \(left) \(left == 1 ? "task" : "tasks") left to stop"
+                    + (jobs > 0 ? ", \(jobs) of jobs, which run to their end" : "")
             )
             // Nobody can stop what a lost node runs.
             return left == 0 || now.status.state == .down
