@@ -22,6 +22,7 @@ struct DrainEstimate: Sendable {
     /// Named volumes here that tasks on this node use.
     private(set) var volumes: [String] = []
     let otherNodes: Int
+    private let unreplaced: UnreplacedTasks
 
     init(_ node: Node, in cluster: ClusterState, leaving: Set<NodeID> = []) {
         self.node = node
@@ -29,10 +30,12 @@ struct DrainEstimate: Sendable {
             .filter { $0.id != node.id && !leaving.contains($0.id) && $0.acceptsNewTasks }
         otherNodes = others.count
         var counts: [ServiceID: Int] = [:]
-        for task in cluster.store.tasks(on: node.id)
-        where task.isLive && task.isWanted {
-            counts[task.serviceID, default: 0] += 1
-        }
+        let tasks = cluster.store.tasks(on: node.id).filter { $0.isLive && $0.isWanted }
+        for task in tasks { counts[task.serviceID, default: 0] += 1 }
+        unreplaced = UnreplacedTasks(
+            tasks.filter { $0.slot > 0 && $0.jobIteration == nil },
+            in: cluster.store
+        )
         for id in cluster.serviceOrder {
             guard let count = counts[id], let service = cluster.store.service(id) else { continue }
             add(service, count: count, others: others, in: cluster.store)
@@ -56,8 +59,6 @@ struct DrainEstimate: Sendable {
         }
     }
 
-    var movingCount: Int { moving.reduce(0) { $0 + $1.count } }
-
     func describe(_ contents: inout DialogContent) {
         tellTasks(&contents, stopsFirst: true)
         tellManager(&contents)
@@ -73,7 +74,11 @@ struct DrainEstimate: Sendable {
         if moving.isEmpty, stuck.isEmpty, stopping.isEmpty, staying.isEmpty {
             contents.say("No tasks run here; nothing moves.")
         }
+        // A safe drain replaces by an update, which does not ask the restart policy.
+        if stopsFirst { unreplaced.warn(&contents) }
+        let moving = moving.filter { !stopsFirst || !unreplaced.never.contains($0.service.name) }
         if !moving.isEmpty {
+            let movingCount = moving.reduce(0) { $0 + $1.count }
             let names = moving.map { "\($0.service.name) (\($0.count))" }
             let count = Amount.count(movingCount, "task")
             contents.say(

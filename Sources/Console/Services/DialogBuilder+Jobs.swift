@@ -30,11 +30,11 @@ extension DialogBuilder {
     /// - Returns: how many tasks are replaced elsewhere.
     @discardableResult
     func tellLoss(of nodes: [NodeID], areRemoved: Bool, _ contents: inout DialogContent) -> Int {
-        var (replaced, global, jobs) = (0, Set<String>(), Set<String>())
+        var (replicas, global, jobs) = ([SwarmTask](), Set<String>(), Set<String>())
         for task in nodes.flatMap({ store.tasks(on: $0) }) where task.isLive && task.isWanted {
             switch store.service(task.serviceID)?.spec.mode {
-            case .replicated: replaced += 1
-            case .replicatedJob where areRemoved: replaced += 1
+            case .replicated: replicas.append(task)
+            case .replicatedJob where areRemoved: replicas.append(task)
             case .replicatedJob, .globalJob: jobs.insert(task.serviceName)
             case .global: global.insert(task.serviceName)
             case nil: break
@@ -48,6 +48,9 @@ extension DialogBuilder {
                 "Global tasks stop here and are not replaced: \(Amount.list(global.sorted()))"
             )
         }
-        return replaced
+        // A job fills a place by itself, too (JOB-8).
+        let unreplaced = UnreplacedTasks(replicas.filter { $0.jobIteration == nil }, in: store)
+        unreplaced.warn(&contents)
+        return replicas.count { !unreplaced.never.contains($0.serviceName) }
     }
 }

@@ -24,6 +24,10 @@ extension DialogBuilder {
             contents.isDestructive = true
             contents.confirmName = name
             contents.warn("restart condition is none: the slot stays empty")
+        } else if case let unreplaced = UnreplacedTasks([task], in: store),
+            !unreplaced.usedUp.isEmpty
+        {
+            unreplaced.warn(&contents)
         } else {
             let delay = GoDuration.format(policy.effectiveDelay)
             contents.say("Another task takes its place after the restart delay of \(delay).")

@@ -106,6 +106,10 @@ extension KoreanTexts {
             global 태스크는 중지되고 교체되지 않습니다: %@
         tasks of jobs are not moved, the node is empty when they end: %@
             작업(job)의 태스크는 이동하지 않으며, 끝나야 노드가 비워집니다: %@
+        not replaced, as the restart condition is none: %@
+            재시작 조건이 none이라 교체되지 않습니다: %@
+        probably not replaced, as the restarts are used up: %@
+            재시작 횟수를 다 써서 교체되지 않을 수 있습니다: %@
         tasks of jobs are not replaced: %@
             작업(job)의 태스크는 교체되지 않습니다: %@
         stopped here, done or not, when it ends on another node: %@

@@ -1,0 +1,63 @@
+import Basics
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+/// A box promises no replacement that the restart policy will not bring.
+struct UnreplacedTests {
+    /// A replica whose container was killed so often, and the name of the node that it runs on.
+    private func replica(_ policy: RestartPolicy, kills: Int) throws -> (LiveCluster, String) {
+        var live = try LiveCluster()
+        let id = try live.create("web") {
+            $0.task.restart = policy
+            $0.task.placement.constraints = ["node.role==worker"]
+        }
+        live.run(.seconds(10))
+        for _ in 0..<kills {
+            let task = try #require(live.store.currentTask(of: id, in: .slot(1)))
+            try live.perform(.removeContainer(task.id))
+            live.run(.seconds(10))
+        }
+        let node = live.store.currentTask(of: id, in: .slot(1))?.nodeID
+        return (live, try #require(node.flatMap { live.store.node($0) }).displayName)
+    }
+
+    @Test(
+        arguments: [
+            (RestartPolicy(condition: .none), 0, false), (RestartPolicy(maxAttempts: 2), 1, true),
+            (RestartPolicy(maxAttempts: 2), 2, false),
+            (RestartPolicy(maxAttempts: 2, window: .seconds(8)), 2, true),
+        ],
+        ["drain NODE", "fault kill NODE", "leave NODE", "rm node NODE", "kill web.1"]
+    )
+    func `RST-10 what a box says of a replacement comes true`(
+        story: (policy: RestartPolicy, kills: Int, isReplaced: Bool),
+        line: String
+    ) throws {
+        var (live, node) = try replica(story.policy, kills: story.kills)
+        let web = try live.service("web").id
+        let old = live.store.currentTask(of: web, in: .slot(1))?.id
+        live.command(line.replacing("NODE", with: node))
+        let warnings = ["not replaced, as the restart", "the slot stays empty"]
+        #expect(warnings.contains { live.words.contains($0) } != story.isReplaced)
+        if story.policy.condition == .none { #expect(!live.words.contains("task moves:")) }
+        let name = [node, "web.1"].first { live.words.contains("type \($0) to confirm") }
+        live.type((name ?? "") + "<enter>")
+        live.run(.seconds(60))
+        let task = try #require(live.store.currentTask(of: web, in: .slot(1)))
+        #expect(task.isWanted == story.isReplaced)
+        #expect((task.id != old) == story.isReplaced)
+    }
+
+    @Test func `a safe drain replaces what the policy would not`() throws {
+        var (live, node) = try replica(RestartPolicy(condition: .none), kills: 0)
+        live.command("safe-drain \(node)")
+        #expect(live.words.contains("1 task moves: web (1)"))
+        live.type("<enter>")
+        live.run(.seconds(60))
+        #expect(live.store.tally(of: try live.service("web").id).running == 1)
+        #expect(live.store.tally(on: try live.node(node).id).running == 0)
+    }
+}
