@@ -24,7 +24,7 @@ struct ServicePlaces: Sendable {
     /// Those that are given up must have gone, too.
     var areFilled: Bool { up + complete >= wanted && up <= wanted }
 
-    init(of service: Service, in store: Store) {
+    init(of service: Service, in store: Store, now: Moment) {
         var dirtiness = TaskDirtiness(service: service, rules: store.rules)
         var places = 0
         for place in store.shownPlaces(of: service.id) {
@@ -39,7 +39,7 @@ struct ServicePlaces: Sendable {
                 guard let last = current.last, !store.isGivenUp(place, by: service), note(end: last)
                 else { continue }
             } else {
-                note(living: current, in: store)
+                note(living: current, in: store, now: now)
             }
             places += 1
         }
@@ -50,7 +50,7 @@ struct ServicePlaces: Sendable {
         }
     }
 
-    private mutating func note(living tasks: [SwarmTask], in store: Store) {
+    private mutating func note(living tasks: [SwarmTask], in store: Store, now: Moment) {
         if tasks.contains(where: { $0.state == .complete && $0.desiredState == .complete }) {
             complete += 1
             return
@@ -63,9 +63,11 @@ struct ServicePlaces: Sendable {
             up += 1
             lastUp = max(lastUp ?? .zero, task.milestones.running ?? task.status.timestamp)
         }
-        obstacle =
-            obstacle ?? tasks.first(where: \.isRefused)?.status.error
-            ?? tasks.lazy.compactMap { WaitReason.reason($0, in: store) }.first
+        obstacle = obstacle ?? tasks.first(where: \.isRefused)?.status.error
+        // Each task waits a moment for its addresses.
+        for task in tasks where obstacle == nil && now - task.meta.createdAt > .seconds(2) {
+            obstacle = WaitReason.reason(task, in: store)
+        }
     }
 
     /// Takes a place in which nothing lives.

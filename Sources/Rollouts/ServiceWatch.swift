@@ -118,7 +118,7 @@ package struct ServiceWatch: Sendable {
         let isFirst = !hasLooked
         hasLooked = true
         if let service = snapshot.store.service(id) {
-            let places = ServicePlaces(of: service, in: snapshot.store)
+            let places = ServicePlaces(of: service, in: snapshot.store, now: snapshot.now)
             if isFirst, occasion == .lastUpdate { recordTakenBack(of: service, snapshot.store) }
             events = record(snapshot.store, places)
             // What was there before anybody waited is no news.
