@@ -102,9 +102,11 @@ extension LabTests {
         try skep.agree(to: "activate w1", "Activate")
         try skep.nodesAgree("w1 active") { $0.contains("w1 ready active") }
         #expect(count(on: "w1") == 0)
+        // Those that were cut off for long enough have lost their tasks, too.
+        let empty = Self.nodeNames.count { count(on: $0) == 0 }
         try skep.agree(to: "rebalance spread", "Rebalance")
-        try skep.see("all has moved that had to: 1 task")
-        #expect(count(on: "w1") == 1)
+        try skep.see("all has moved that had to: \(empty) task")
+        #expect(Self.nodeNames.allSatisfy { count(on: $0) == 1 })
     }
 
     /// What answers at a port of this machine.
