@@ -384,7 +384,7 @@ let package = Package(
                 "Lessons", "DockerCommands", "Localization", "Cells", "ClusterSession",
                 "SwarmWorld", "Agents",
                 "ImageCatalogFile",
-                "Forecasting", "MirrorKit",
+                "Forecasting", "MirrorKit", "ProgramKit",
             ],
             exclude: ["Screens"]
         ),

@@ -128,8 +128,11 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
 
     /// What a user types to see for themselves what `ssh` says: `ssh -p 2222 ann@node4`.
     package var typed: String {
-        let options = (jump.map { "-J \($0) " } ?? "") + (port.map { "-p \($0) " } ?? "")
-        let name = (user.map { $0 + "@" } ?? "") + host.filter { $0 != "[" && $0 != "]" }
+        let options =
+            (jump.map { "-J \(Self.quoted($0)) " } ?? "") + (port.map { "-p \($0) " } ?? "")
+        let name =
+            (user.map { Self.quoted($0) + "@" } ?? "")
+            + Self.quoted(host.filter { $0 != "[" && $0 != "]" })
         return "ssh \(options)\(name)"
     }
 
@@ -143,6 +146,7 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
             default: false
             }
         }
-        return isPlain ? word : "'" + word.replacing("'", with: #"'\''"#) + "'"
+        if isPlain { return word }
+        return "'" + word.unicodeScalars.map { $0 == "'" ? #"'\''"# : String($0) }.joined() + "'"
     }
 }

@@ -55,12 +55,12 @@ extension ExternalOperation.Action {
         }
     }
 
-    fileprivate var docker: String {
+    fileprivate var docker: QuotedCommand {
         switch self {
         case .beginSwarm: "docker swarm init; docker swarm join --token TOKEN ADDRESS:2377"
         case .labelNode(let node, let label): "docker node update --label-add \(label) \(node)"
         case .deployStack(let name, let files):
-            "docker stack deploy \(files.map { "-c \($0) " }.joined())\(name)"
+            .joining(["docker stack deploy"] + files.map { "-c \($0)" } + ["\(name)"])
         }
     }
 }

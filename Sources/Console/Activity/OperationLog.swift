@@ -22,6 +22,7 @@ struct Operation: Sendable {
     /// What was asked and what was typed, to ask again if the object moved meanwhile.
     var change: Change?
     var input: String?
+    var originalInput: String?
     /// The steps that were taken, where there are several.
     var steps: [SafeText] = []
     /// What was left out when the user stopped it.

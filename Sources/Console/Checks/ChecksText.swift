@@ -21,7 +21,7 @@ struct ChecksText {
     private func wayOut(of finding: CheckFinding, for only: CheckFinding.Subject?) -> String {
         let words = localized(finding.wayOut)
         guard let only, ["node", "service"].contains(only.kind) else { return words }
-        return words.replacing(only.kind.uppercased(), with: only.name)
+        return words.replacing(only.kind.uppercased(), with: QuotedCommand.quoted(only.name))
     }
 
     private func write(_ finding: CheckFinding, into text: inout Description) {

@@ -129,7 +129,7 @@ enum ConfirmedAction: Hashable, Sendable {
 /// What a box offers besides what it asks about.
 enum AlternativeAction: Hashable, Sendable {
     /// skep's own drain: no replica less meanwhile; and the docker commands for it.
-    case safeDrain(NodeID, docker: String)
+    case safeDrain(NodeID, docker: QuotedCommand)
     /// Nodes pull the new image before the update begins.
     case pullFirst(PullOrder)
 
@@ -150,7 +150,7 @@ enum AlternativeAction: Hashable, Sendable {
     }
 
     /// The same as docker commands.
-    var docker: String {
+    var docker: QuotedCommand {
         switch self {
         case .safeDrain(_, let docker): docker
         case .pullFirst(let order): "docker pull \(order.image)"
@@ -167,7 +167,7 @@ struct DialogContent: Sendable {
     /// What will happen, in words.
     var lines: [Line] = []
     /// The same as a docker command.
-    var docker: String
+    var docker: QuotedCommand
     /// The word on the button.
     var verb: LocalizedText
     /// Whether data or work is lost for good.
@@ -187,7 +187,7 @@ struct DialogContent: Sendable {
     /// A second way to do it, with a button of its own.
     var alternative: AlternativeAction?
 
-    init(title: LocalizedText, docker: String, verb: LocalizedText) {
+    init(title: LocalizedText, docker: QuotedCommand, verb: LocalizedText) {
         self.title = title
         self.docker = docker
         self.verb = verb

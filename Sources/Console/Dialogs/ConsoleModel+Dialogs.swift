@@ -134,6 +134,7 @@ extension ConsoleModel {
                 docker: part.contents.docker.safe,
                 change: part.change,
                 input: dialog.hasField ? dialog.field.text : nil,
+                originalInput: dialog.originalInput,
                 hasSteps: action.hasSteps,
                 known: part.known
             )
@@ -226,6 +227,7 @@ extension ConsoleModel {
         var again = Dialog(
             [change],
             input: operation.input,
+            originalInput: operation.originalInput,
             origin: operation.origin,
             cluster: cluster
         )

@@ -48,6 +48,10 @@ struct Dialog: Sendable {
     /// The key or command line that it came from, for the operation log.
     let origin: SafeText
     var field: LineEditor
+    /// The field's text before any edit, which separates the user's changes from other clients'.
+    private(set) var originalInput: String
+    /// Until the user enters something, the field follows changes by other clients.
+    private var hasUserInput: Bool
     var focus: Focus
     /// Whether nobody can have read it as it is now: then the first enter changes nothing.
     private(set) var isUnread = false
@@ -59,11 +63,18 @@ struct Dialog: Sendable {
     private(set) var contents: DialogContent
 
     /// Asks about at least one change.
-    init(_ changes: [Change], input: String?, origin: SafeText, cluster: ClusterState) {
-        let reader = DialogBuilder(cluster: cluster, changes: changes)
-        // What they do not have in common is not offered to all of them.
-        let inputs = Set(changes.map { reader.firstInput(for: $0) })
-        let field = LineEditor(input ?? (inputs.count == 1 ? inputs.first : nil) ?? "")
+    init(
+        _ changes: [Change],
+        input: String?,
+        originalInput: String? = nil,
+        origin: SafeText,
+        cluster: ClusterState
+    ) {
+        var reader = DialogBuilder(cluster: cluster, changes: changes)
+        self.originalInput = originalInput ?? reader.commonInput(for: changes)
+        hasUserInput = input != nil
+        reader.originalInput = self.originalInput
+        let field = LineEditor(input ?? self.originalInput)
         parts = changes.map {
             DialogItem($0, contents: reader.contents(of: $0, input: field.text), cluster: cluster)
         }
@@ -83,7 +94,7 @@ struct Dialog: Sendable {
     var hasField: Bool { contents.fieldLabel != nil || contents.confirmName != nil }
 
     /// What enter would do, as docker's command line says it.
-    var dockerLine: String { chosenAlternative?.docker ?? contents.docker }
+    var dockerLine: String { (chosenAlternative?.docker ?? contents.docker).text }
 
     /// Whether everything is there that the change needs.
     var isReady: Bool {
@@ -95,7 +106,13 @@ struct Dialog: Sendable {
 
     /// Reads the situation anew, after a key or a snapshot.
     mutating func refresh(in cluster: ClusterState) {
-        let reader = DialogBuilder(cluster: cluster, changes: parts.map(\.change))
+        var reader = DialogBuilder(cluster: cluster, changes: parts.map(\.change))
+        if field.text != originalInput { hasUserInput = true }
+        if !hasUserInput {
+            originalInput = reader.commonInput(for: parts.map(\.change))
+            if field.text != originalInput { field = LineEditor(originalInput) }
+        }
+        reader.originalInput = originalInput
         for index in parts.indices {
             parts[index].contents = reader.contents(of: parts[index].change, input: field.text)
         }
@@ -171,9 +188,12 @@ extension DialogContent {
         let possible = parts.filter(\.isPossible)
         let kind = first.change.subject.map { ClusterState.kindWord(of: $0) } ?? "object"
         let count = Amount.count(parts.count, kind)
+        // The parts of a typed docker line all carry that same line.
+        var seen: Set<QuotedCommand> = [""]
+        let commands = possible.map(\.contents.docker).filter { seen.insert($0).inserted }
         self.init(
             title: "\(first.contents.verb) \(count)",
-            docker: possible.map(\.contents.docker).joined(separator: " && "),
+            docker: .joining(commands, with: " && "),
             verb: first.contents.verb
         )
         isDestructive = first.contents.isDestructive

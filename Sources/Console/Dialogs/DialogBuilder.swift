@@ -7,6 +7,8 @@ import SwarmStore
 /// Says what a change would do, from the cluster as it is.
 struct DialogBuilder {
     let cluster: ClusterState
+    /// The text of the input field before the user edited it.
+    var originalInput = ""
     /// Nodes that are drained together: none of them takes the others' tasks.
     private let leaving: Set<NodeID>
 
@@ -21,6 +23,12 @@ struct DialogBuilder {
     }
 
     var store: Store { cluster.store }
+
+    /// The text that all changes would begin with, or an empty string if they differ.
+    func commonInput(for changes: [Change]) -> String {
+        let inputs = Set(changes.map { firstInput(for: $0) })
+        return (inputs.count == 1 ? inputs.first : nil) ?? ""
+    }
 
     /// What the input field begins with.
     func firstInput(for change: Change) -> String {

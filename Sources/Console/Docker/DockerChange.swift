@@ -128,7 +128,7 @@ extension DialogBuilder {
         } else {
             return Self.gone("object")
         }
-        contents.docker = change.line
+        contents.docker = QuotedCommand(verbatim: change.line)
         if contents.action != nil { contents.action = .docker(change) }
         return contents
     }

@@ -262,9 +262,9 @@ extension DialogBuilder {
             let names = right.map { cluster.name(of: $0) }.joined(separator: ",")
             contents.docker = "iptables -A INPUT -s \(names) -j DROP"
         case .links(_, _, .latency(let latency, let jitter)):
-            let more = jitter > .zero ? " \(Age.milliseconds(jitter))" : ""
-            contents.docker =
-                "tc qdisc add dev eth0 root netem delay \(Age.milliseconds(latency))\(more)"
+            let times = jitter > .zero ? [latency, jitter] : [latency]
+            let words: [QuotedCommand] = times.map { "\(Age.milliseconds($0))" }
+            contents.docker = .joining(["tc qdisc add dev eth0 root netem delay"] + words)
         case .links(_, _, .loss(let loss)):
             contents.docker = "tc qdisc add dev eth0 root netem loss \(LinkQuality.percent(loss))"
         // Whoever copies what ends all rules would end docker's own as well.

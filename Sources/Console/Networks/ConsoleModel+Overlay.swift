@@ -89,13 +89,13 @@ extension ConsoleModel {
         return (id, [.perform(.request(target, count: count), id)])
     }
 
-    private func docker(for target: RequestTarget, words: String) -> String {
+    private func docker(for target: RequestTarget, words: String) -> QuotedCommand {
         switch target {
-        case .published: return "curl http://\(words)/"
+        case .published: return "curl \("http://" + words + "/")"
         case .name(let name, let port, let task):
             let container = cluster?.store.task(task)?.status.container?.id.short ?? "CONTAINER"
             let tail = port.map { ":\($0)" } ?? ""
-            return "docker container exec \(container) curl http://\(name)\(tail)/"
+            return "docker container exec \(container) curl \("http://" + name + tail + "/")"
         }
     }
 

@@ -111,7 +111,7 @@ extension ConsoleModel {
                 title: localized("Pull \(order.image)").safe,
                 origin: origin,
                 subject: Amount.count(order.nodes.count, "node").safe,
-                docker: "docker pull \(order.image)".safe
+                docker: ("docker pull \(order.image)" as QuotedCommand).safe
             )
         )
         let call = takeNodeCallID()

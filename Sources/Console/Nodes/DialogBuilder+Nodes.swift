@@ -74,9 +74,12 @@ extension DialogBuilder {
         return contents
     }
 
-    private static func safeDrainDocker(_ node: Node) -> String {
-        "docker node update --availability pause \(node.displayName); "
-            + "docker service update --constraint-add 'node.id != \(node.id)' SERVICE …"
+    private static func safeDrainDocker(_ node: Node) -> QuotedCommand {
+        let constraint = "node.id != \(node.id)"
+        return .joining([
+            "docker node update --availability pause \(node.displayName);",
+            "docker service update --constraint-add \(constraint) SERVICE …",
+        ])
     }
 
     func roleContents(_ node: Node, _ role: NodeRole) -> DialogContent {
@@ -111,7 +114,9 @@ extension DialogBuilder {
         let isReady = node.status.state == .ready
         var contents = DialogContent(
             title: "Remove node \(node.displayName)",
-            docker: "docker node rm \(isReady ? "--force " : "")\(node.displayName)",
+            docker: isReady
+                ? "docker node rm --force \(node.displayName)"
+                : "docker node rm \(node.displayName)",
             verb: "Remove"
         )
         contents.isDestructive = true
@@ -150,7 +155,7 @@ extension DialogBuilder {
             verb: "Save"
         )
         var spec = node.spec
-        let labels = contents.readLabels(input) { labels in
+        let labels = contents.readLabels(input, from: originalInput, onto: spec.labels) { labels in
             spec.labels = labels
             return SpecDifference.between(node.spec, spec)
         }

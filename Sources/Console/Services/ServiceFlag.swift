@@ -31,15 +31,15 @@ extension DialogBuilder {
     /// What a box says of a change with flags; a simulated cluster takes them, and they do nothing.
     func flaggedContents(_ change: Change, _ flags: [ServiceFlag], input: String) -> DialogContent {
         var contents = contents(of: change, input: input)
-        let update = "docker service update "
         if case .scale(let id) = change, let service = store.service(id) {
             // docker service scale has no flags.
-            contents.docker = "\(update)--replicas \(input) \(service.name)"
+            contents.docker = "docker service update --replicas \(input) \(service.name)"
         }
         let words = flags.map(\.rawValue).joined(separator: " ")
-        if contents.docker.hasPrefix(update) {
-            contents.docker = update + words + " " + contents.docker.dropFirst(update.count)
-        }
+        contents.docker = contents.docker.inserting(
+            flags.map(\.rawValue),
+            after: "docker service update "
+        )
         guard contents.refusal == nil, contents.action != nil else { return contents }
         guard hasRegistries else {
             contents.say("No registry is asked here: \(words) does nothing.", .dim)

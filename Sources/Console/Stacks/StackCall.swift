@@ -87,9 +87,9 @@ package struct StackCall: Hashable, Sendable {
     }
 
     /// The same on docker's command line.
-    package var docker: String {
-        let names = files.map { "-c \($0)" }
-        var words = ["docker stack deploy"] + names
+    package var docker: QuotedCommand {
+        let names: [QuotedCommand] = files.map { "-c \($0)" }
+        var words: [QuotedCommand] = ["docker stack deploy"] + names
         if isForCompose {
             // Docker does not take what `docker compose config` prints.
             words = ["skep stack config"] + names + ["| docker stack deploy -c -"]
@@ -99,11 +99,9 @@ package struct StackCall: Hashable, Sendable {
         if options.resolveImage != .always {
             words.append("--resolve-image \(options.resolveImage.rawValue)")
         }
-        words.append(name)
+        let command = QuotedCommand.joining(words + ["\(name)"])
         // Docker changes no config or secret; it makes one that has another name.
-        if options.renewsData {
-            words.append("# with a new name: in the file for what has changed")
-        }
-        return words.joined(separator: " ")
+        return options.renewsData
+            ? command.commented("with a new name: in the file for what has changed") : command
     }
 }

@@ -22,7 +22,7 @@ extension DialogBuilder {
         case .network(let id) where store.network(id)?.spec.ingress == true:
             contents.warn("it is the routing mesh: published ports need it")
         case .volume(_, let node):
-            contents.docker += "  (on \(cluster.nodeName(node)))"
+            contents.docker = contents.docker.commented("on \(cluster.nodeName(node))")
             contents.warn("the data in it is lost for good")
         default:
             if users.isEmpty { contents.say("No service refers to it.") }

@@ -10,8 +10,10 @@ extension DialogBuilder {
         let users = rotation.users(in: store)
         var contents = DialogContent(
             title: "Rotate \(word: kind) \(rotation.name) to \(rotation.newName)",
-            docker: ([rotation.dockerCreation(in: store)] + users.map { rotation.docker(for: $0) })
-                .joined(separator: "; "),
+            docker: .joining(
+                [rotation.dockerCreation(in: store)] + users.map { rotation.docker(for: $0) },
+                with: "; "
+            ),
             verb: "Rotate"
         )
         contents.say("\(rotation.newName) is made of what is in \(rotation.path) now.")
@@ -60,27 +62,28 @@ package struct DataRotation: Hashable, Sendable {
     }
 
     /// The docker command that makes the new object.
-    func dockerCreation(in store: Store) -> String {
-        let labels = labels(in: store).sorted { $0.key < $1.key }.map {
-            "--label \($0.key)=\($0.value) "
+    func dockerCreation(in store: Store) -> QuotedCommand {
+        let labels: [QuotedCommand] = labels(in: store).sorted { $0.key < $1.key }.map {
+            "--label \($0.key + "=" + $0.value)"
         }
-        return "docker \(kind.rawValue) create \(labels.joined())\(newName) \(path)"
+        return .joining(["docker \(kind.rawValue) create"] + labels + ["\(newName) \(path)"])
     }
 
     /// The docker command that lets a service use the new object where it used the old one.
-    func docker(for service: Service) -> String {
+    func docker(for service: Service) -> QuotedCommand {
         let container = service.spec.task.container
         let files =
             kind == .secret
             ? container.secrets.filter { $0.name == name }.compactMap(\.file)
             : container.configs.filter { $0.name == name }.compactMap(\.file)
-        let additions = files.map { file in
+        let additions = files.map { file -> QuotedCommand in
             let mode = String(file.mode, radix: 8)
-            return "--\(kind.rawValue)-add source=\(newName),target=\(file.name),"
-                + "uid=\(file.uid),gid=\(file.gid),mode=0\(mode) "
+            let fields =
+                "source=\(newName),target=\(file.name),uid=\(file.uid),gid=\(file.gid),mode=0\(mode)"
+            return "--\(kind.rawValue)-add \(fields)"
         }
-        return "docker service update --\(kind.rawValue)-rm \(name) \(additions.joined())"
-            + service.name
+        let update: QuotedCommand = "docker service update --\(kind.rawValue)-rm \(name)"
+        return .joining([update] + additions + ["\(service.name)"])
     }
 
     /// The spec of a service with the new object in the old one's place.

@@ -77,7 +77,7 @@ extension DialogBuilder {
         let isManager = node.manager != nil
         var contents = DialogContent(
             title: "Node \(node.displayName) leaves the swarm",
-            docker: "docker swarm leave\(isManager ? " --force" : "")",
+            docker: isManager ? "docker swarm leave --force" : "docker swarm leave",
             verb: "Leave"
         )
         contents.isDestructive = true

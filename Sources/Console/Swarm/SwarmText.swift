@@ -34,7 +34,7 @@ struct SwarmText {
         switch content {
         case .joinToken(let role):
             cluster.store.cluster.joinTokens.map {
-                "docker swarm join --token \($0[role]) \(address):2377"
+                ("docker swarm join --token \($0[role]) \(address):2377" as QuotedCommand).text
             }
         case .unlockKey: cluster.store.cluster.unlockKey
         default: nil

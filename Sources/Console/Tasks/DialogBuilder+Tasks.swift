@@ -8,9 +8,10 @@ extension DialogBuilder {
         guard let task = store.task(id) else { return Self.gone("task") }
         let name = cluster.placeName(of: task).string
         let node = task.nodeID.map { cluster.nodeName($0).string } ?? localized("no node")
+        let removal: QuotedCommand = "docker container rm -f \(task.name)"
         var contents = DialogContent(
             title: "Kill the container of \(name)",
-            docker: "docker container rm -f \(task.name)  (on \(node))",
+            docker: removal.commented("on \(node)"),
             verb: "Kill"
         )
         contents.action = .command(.removeContainer(id))

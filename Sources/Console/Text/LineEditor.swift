@@ -8,11 +8,12 @@ struct LineEditor: Hashable, Sendable {
     private(set) var cursor: Int
 
     /// More than anybody types; a longer paste is cut.
-    private static let lengthLimit = 4_096
+    private let lengthLimit: Int
 
     init(_ text: String = "") {
         characters = Array(text)
         cursor = characters.count
+        lengthLimit = characters.count + 4_096
     }
 
     var text: String { String(characters) }
@@ -42,7 +43,7 @@ struct LineEditor: Hashable, Sendable {
     mutating func insert(_ pasted: SafeText) { insert(Array(pasted.string)) }
 
     private mutating func insert(_ new: [Character]) {
-        let room = max(0, Self.lengthLimit - characters.count)
+        let room = max(0, lengthLimit - characters.count)
         characters.insert(contentsOf: new.prefix(room), at: cursor)
         cursor += min(new.count, room)
     }

@@ -38,6 +38,8 @@ extension KoreanTexts {
             레이블 (키=값 …)
         a label needs a key: key=value
             레이블에는 키가 필요합니다: 키=값
+        unclosed quote: put the whole label in quotes
+            따옴표가 닫히지 않았습니다: 레이블 전체를 따옴표로 묶으세요
         No label is different.
             바뀐 레이블이 없습니다.
         the whole spec in $EDITOR; the difference is shown before it is sent

@@ -36,8 +36,6 @@ extension KoreanTexts {
             %@에서 사용 중입니다
         it is the routing mesh: published ports need it
             공개된 포트에 필요한 라우팅 메시입니다
-        (on %@)
-            (%@)
         the data in it is lost for good
             저장된 데이터가 영구히 삭제됩니다
         No service refers to it.

@@ -255,8 +255,8 @@ struct TextTests {
         let labels = ["zone": "a", "note": "two words", "flag": ""]
         let text = LabelText.write(labels)
         #expect(text == "flag \"note=two words\" zone=a")
-        #expect(LabelText.read(text) == labels)
-        #expect(LabelText.read("=x") == nil)
+        #expect(LabelText.applying(text, from: "", to: [:]) == labels)
+        #expect(LabelText.applying("=x", from: "", to: [:]) == nil)
     }
 
     @Test func `the hues of neighbouring versions differ and stay`() {

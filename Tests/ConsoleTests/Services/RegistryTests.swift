@@ -82,7 +82,7 @@ struct RegistryTests {
     ) {
         var driver = driver()
         driver.command(line)
-        #expect(driver.dialog?.contents.docker == docker)
+        #expect(driver.dialog?.dockerLine == docker)
         _ = driver.text
         if driver.dialog?.hasField == true { driver.type("<enter>") } else { driver.type("<tab>") }
         driver.type("<enter>")

@@ -159,7 +159,7 @@ struct LiveTests {
         var driver = ConsoleDriver(demo.builder)
         driver.command("rotate secret shop_password new.txt")
         #expect(driver.text.contains("Rotate secret shop_password to shop_password-v2"))
-        let docker = driver.dialog?.contents.docker ?? ""
+        let docker = driver.dialog?.dockerLine ?? ""
         #expect(
             docker == "docker secret create --label com.docker.stack.namespace=shop "
                 + "shop_password-v2 new.txt; docker service update --secret-rm shop_password "

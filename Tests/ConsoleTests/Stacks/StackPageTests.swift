@@ -36,7 +36,7 @@ struct StackPageTests {
         ),
     ])
     func `deploy takes docker's flags`(line: String, docker: String) {
-        #expect(call("deploy \(line)")?.docker == docker)
+        #expect(call("deploy \(line)")?.docker.text == docker)
     }
 
     @Test(arguments: [

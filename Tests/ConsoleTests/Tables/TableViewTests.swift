@@ -287,7 +287,7 @@ struct TableViewTests {
         driver.type("x")
         #expect(!driver.text.contains("workersecret"))
         driver.type("r")
-        #expect(driver.dialog?.contents.docker.contains("--rotate") == true)
+        #expect(driver.dialog?.dockerLine.contains("--rotate") == true)
     }
 
     @Test mutating func `events have a page, the newest on top`() {
@@ -323,7 +323,7 @@ struct AliasTests {
     @Test func `an alias stands for a line, and what follows it goes along`() {
         var driver = driver([CommandAlias(name: "grow", line: "scale shop_web")])
         driver.command("grow 9")
-        #expect(driver.dialog?.contents.docker.contains("shop_web=9") == true)
+        #expect(driver.dialog?.dockerLine.contains("shop_web=9") == true)
     }
 
     @Test func `an alias may be called like what it stands for, and circles are refused`() {

@@ -4,10 +4,10 @@ package enum ShellQuoting {
         let isPlain = word.unicodeScalars.allSatisfy { scalar in
             scalar.value > 0x7F ? !scalar.properties.isWhitespace : plain.contains(scalar)
         }
-        if isPlain, !word.isEmpty { return word }
-        return "'"
-            + word.split(separator: "'", omittingEmptySubsequences: false)
-            .joined(separator: "'\\''") + "'"
+        // zsh expands a leading `=` to the path of a program.
+        if isPlain, !word.isEmpty, word.unicodeScalars.first != "=" { return word }
+        // A quote followed by a combining mark is a different Character, so compare scalars.
+        return "'" + word.unicodeScalars.map { $0 == "'" ? "'\\''" : String($0) }.joined() + "'"
     }
 
     private static let plain = Set(

@@ -1,0 +1,57 @@
+/// Labels as one line of text: `zone=a "note=two words"`.
+enum LabelText {
+    static func write(_ labels: [String: String]) -> String {
+        labels.sorted { $0.key < $1.key }.map { CommandWords.quoted(entry($0.key, $0.value)) }
+            .joined(separator: " ")
+    }
+
+    private static func entry(_ key: String, _ value: String) -> String {
+        value.isEmpty ? key : key + "=" + value
+    }
+
+    /// Applies the difference between two lines to `labels`.
+    ///
+    /// Entries that the user did not edit are never parsed. They survive whatever they contain, and
+    /// so do labels that another client changed in the meantime. Returns `nil` if a new entry has no key.
+    static func applying(
+        _ edited: String,
+        from original: String,
+        to labels: [String: String]
+    ) -> [String: String]? {
+        let (before, after) = (CommandWords.split(original), CommandWords.split(edited))
+        var result = labels
+        // A key can contain "=", so known keys take precedence over splitting at the first one.
+        let removed = before.filter { !after.contains($0) }.map { word in
+            labels.filter { entry($0.key, $0.value) == word }.keys.min() ?? parse(word).key
+        }
+        for key in removed { result[key] = nil }
+        for word in after where !before.contains(word) {
+            let (key, value) = parse(word, keys: removed)
+            guard !key.isEmpty else { return nil }
+            result[key] = value
+        }
+        return result
+    }
+
+    private static func parse(_ word: String, keys: [String] = []) -> (key: String, value: String) {
+        let scalars = word.unicodeScalars
+        let known = keys.filter { scalars.starts(with: ($0 + "=").unicodeScalars) }.max()
+        let key = known ?? String(scalars.prefix { $0 != "=" })
+        return (key, String(scalars.dropFirst(key.unicodeScalars.count + 1)))
+    }
+
+    /// The docker command that makes one set of labels another.
+    static func docker(
+        _ kind: String,
+        _ name: String,
+        _ old: [String: String],
+        to new: [String: String]
+    ) -> QuotedCommand {
+        var parts: [QuotedCommand] = ["docker \(kind) update"]
+        for key in old.keys.sorted() where new[key] == nil { parts.append("--label-rm \(key)") }
+        for (key, value) in new.sorted(by: { $0.key < $1.key }) where old[key] != value {
+            parts.append("--label-add \(key + "=" + value)")
+        }
+        return .joining(parts + ["\(name)"])
+    }
+}
