@@ -135,11 +135,22 @@ package protocol ClusterSession: Sendable {
     /// - Throws: that this is no recording.
     func seek(_ target: ReplaySeek) async throws(EngineError)
 
+    /// The gate that every write to this cluster and its nodes passes through.
+    var writeGate: WriteGate { get async }
+
+    /// Returns the session to use from now on, whose writes pass through `gate`.
+    func restricted(by gate: WriteGate) async -> any ClusterSession
+
     /// Ends the session; everything that was answered is on disk by then.
     func close() async
 }
 
 extension ClusterSession {
+    package var writeGate: WriteGate { .open }
+
+    /// The default suits sessions that cannot write, such as recordings.
+    package func restricted(by gate: WriteGate) async -> any ClusterSession { self }
+
     package func perform(
         _ command: ClusterCommand,
         options: RequestOptions

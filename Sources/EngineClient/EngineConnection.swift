@@ -1,4 +1,5 @@
 import Basics
+package import ClusterSession
 import NIOCore
 import NIOHTTP1
 import NIOPosix
@@ -7,6 +8,9 @@ import TLS
 
 /// The way to one engine: calls and streams, nothing of what they mean.
 package struct EngineConnection: Sendable {
+    /// Throws if the engine at the other end is not the expected one.
+    package typealias IdentityCheck = @Sendable (EngineConnection) async throws(EngineError) -> Void
+
     static let patience = TimeAmount.seconds(30)
     private static let quickPatience = TimeAmount.seconds(5)
     /// The longest answer that is read at all.
@@ -22,6 +26,8 @@ package struct EngineConnection: Sendable {
     private(set) var version = EngineVersion.oldest
     /// How long an ordinary call may take; a manager without a leader answers after 20 s.
     var limit = Self.patience
+    package var writeGate = WriteGate.open
+    package var identityCheck: IdentityCheck?
 
     /// Reaches the engine and agrees on an API version.
     ///
@@ -143,6 +149,8 @@ package struct EngineConnection: Sendable {
     /// Since when nobody has used it; `nil` while somebody does.
     package var idleSince: ContinuousClock.Instant? { calls.isBusy ? nil : use.idleSince }
 
+    var isConnected: Bool { calls.isConnected }
+
     /// Somebody is about to use it.
     package func keepOpen() { use.note(hasFailed: false) }
 
@@ -195,6 +203,9 @@ extension EngineConnection {
 
     /// As ``send(_:)``, for requests of which somebody must know whether they were carried out.
     func deliver(_ request: EngineRequest) async throws(DeliveryFailure) -> [UInt8] {
+        do throws(EngineError) { try await admit(request) } catch {
+            throw DeliveryFailure(error: error, leavesDoubt: false)
+        }
         do {
             let answer = try await send(request, patience: limit)
             let bytes = try await answer.bytes(atMost: Self.largestAnswer)
@@ -219,6 +230,7 @@ extension EngineConnection {
     ///
     /// - Throws: ``EngineError`` as ``send(_:)`` does.
     package func stream(_ request: EngineRequest) async throws(EngineError) -> EngineStream {
+        try await admit(request)
         do {
             // Streams may be silent for hours.
             let answer = try await send(request, patience: nil)

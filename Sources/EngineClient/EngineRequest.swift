@@ -19,6 +19,8 @@ package struct EngineRequest: Hashable, Sendable {
     package var archive: [UInt8]?
     /// For the registry of the image that it is about.
     package var credentials: RegistryCredentials?
+    /// Marks a POST that the engine always rejects, and that read-only mode therefore allows.
+    var isProbe = false
 
     package init(
         _ method: Method,

@@ -170,7 +170,11 @@ extension EngineSession {
 
     package func unlock(key: String) async throws(EngineError) {
         let body: JSONValue = ["UnlockKey": .string(key)]
-        _ = try await connection.send(EngineRequest(.post, "/swarm/unlock", body: body))
+        // A locked engine does not report its swarm, so only a known mismatch withholds the key.
+        do throws(EngineError) { try await pin.verify(connection.quick) } catch {
+            if ClusterPin.isMismatch(error) { throw error }
+        }
+        _ = try await connection.unverified.send(EngineRequest(.post, "/swarm/unlock", body: body))
         schedule = ReadSchedule(now: .now)
         nudge.yield()
     }

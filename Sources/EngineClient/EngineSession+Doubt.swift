@@ -81,7 +81,7 @@ extension EngineSession {
     /// `nil` while nobody can tell.
     private func look(for trace: ChangeTrace) async -> ChangeTrace.Finding? {
         do throws(EngineError) {
-            let bytes = try await connection.send(trace.question)
+            let bytes = try await verifiedResponse(to: trace.question)
             return (try? JSONValue(bytes: bytes)).map { trace.finding(in: $0) }
         } catch {
             return error.status == 404 ? trace.finding(in: nil) : nil

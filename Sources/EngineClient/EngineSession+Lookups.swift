@@ -15,7 +15,7 @@ extension EngineSession {
         let isPredefined = ["host", "bridge"].contains(name)
         let query = isPredefined ? [(name: "scope", value: "swarm")] : []
         do throws(EngineError) {
-            let bytes = try await connection.send(EngineRequest(.get, path, query: query))
+            let bytes = try await verifiedResponse(to: EngineRequest(.get, path, query: query))
             guard let answer = try? JSONValue(bytes: bytes) else { return nil }
             return FoundNetwork(
                 id: answer["Id"]?.text.flatMap { NetworkID($0) },
@@ -38,15 +38,15 @@ extension EngineSession {
             data: data
         )
         guard let body = try? JSONValue(encoding: request) else { return nil }
+        var probe = EngineRequest(
+            .post,
+            "/secrets/\(secret.id)/update",
+            query: [(name: "version", value: "0")],
+            body: body
+        )
+        probe.isProbe = true
         do throws(EngineError) {
-            _ = try await connection.send(
-                EngineRequest(
-                    .post,
-                    "/secrets/\(secret.id)/update",
-                    query: [(name: "version", value: "0")],
-                    body: body
-                )
-            )
+            _ = try await connection.send(probe)
             return nil
         } catch {
             if error.message.contains("only updates to Labels are allowed") { return false }

@@ -64,6 +64,7 @@ extension EngineSession {
         guard (try? await connection.negotiate()) != nil, generation == self.generation else {
             return
         }
+        connection.writeGate = self.connection.writeGate
         self.connection = connection
     }
 
@@ -104,6 +105,14 @@ extension EngineSession {
         let taken: (mirror: EngineMirror, difference: EngineMirror.Difference)
         do { taken = try await Self.taken(bytes, read, mirror) } catch { throw .unreadable(error) }
         guard generation == self.generation else { return taken.difference }
+        if read == .list(.cluster) {
+            try pin.verify(bytes, from: connection.target.address)
+        } else if taken.difference.isThere || trouble != nil {
+            // Other lists do not name their swarm, and the engine may have changed swarms.
+            let response = try await ask(.list(.cluster))
+            guard generation == self.generation else { return taken.difference }
+            try pin.verify(response, from: connection.target.address)
+        }
         mirror = taken.mirror
         var difference = taken.difference
         if read == .list(.cluster) {
@@ -136,7 +145,7 @@ extension EngineSession {
         defer { watch.cancel() }
         requestCount += 1
         if read == .list(.tasks) { fullListings += 1 }
-        return try await connection.send(read.request)
+        return try await connection.unverified.send(read.request)
     }
 
     /// The key is told only where managers are locked, and another one makes another version.
@@ -144,7 +153,7 @@ extension EngineSession {
         guard mirror.store.cluster.spec.locksManagers else { return mirror.takeUnlockKey(nil) }
         guard isNew || mirror.store.cluster.unlockKey == nil else { return }
         requestCount += 1
-        let bytes = try? await connection.send(EngineRequest(.get, "/swarm/unlockkey"))
+        let bytes = try? await verifiedResponse(to: EngineRequest(.get, "/swarm/unlockkey"))
         let key = bytes.flatMap { try? JSONValue(bytes: $0) }?["UnlockKey"]?.text
         mirror.takeUnlockKey(key?.isEmpty == false ? key : nil)
     }

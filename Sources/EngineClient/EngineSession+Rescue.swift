@@ -48,9 +48,12 @@ extension EngineSession {
     /// What is done about it, for the user.
     var searchWords: String {
         if case .socket = attached.address { return "; trying this socket again, and no other" }
-        let hosts = otherTargets.map { "\($0.address)" }
-        guard !hosts.isEmpty else { return "; trying again" }
-        return "; trying again, and " + hosts.prefix(4).joined(separator: ", ")
+        let addresses = otherTargets.map(\.address)
+        let skipped = addresses.filter(foreignAddresses.contains)
+            .map { "; skipping \($0) (different swarm)" }.joined()
+        let hosts = addresses.filter { !foreignAddresses.contains($0) }.map { "\($0)" }
+        guard !hosts.isEmpty else { return skipped + "; trying again" }
+        return skipped + "; trying again, and " + hosts.prefix(4).joined(separator: ", ")
     }
 
     private func lookElsewhere() async {
@@ -58,7 +61,7 @@ extension EngineSession {
         while !Task.isCancelled, trouble != nil {
             for target in otherTargets {
                 guard !Task.isCancelled, trouble != nil else { return }
-                guard let found = await Self.answering(target) else { continue }
+                guard let found = await answering(target) else { continue }
                 guard trouble != nil, !isClosed, !Task.isCancelled else {
                     await found.connection.close()
                     return
@@ -70,14 +73,15 @@ extension EngineSession {
         }
     }
 
-    /// A connection to a manager that knows of a leader; `nil` when there is none such there.
-    private static func answering(
+    /// Connects to `target` if it is a manager of this swarm that knows of a leader.
+    private func answering(
         _ target: EngineTarget
     ) async -> (connection: EngineConnection, standing: EngineStanding)? {
         guard let connection = try? await EngineConnection.open(target, isQuick: true) else {
             return nil
         }
         guard let standing = try? await EngineStanding(of: connection), !standing.isLocked,
+            await isOwnSwarm(connection),
             (try? await connection.send(EngineRead.list(.services).request)) != nil
         else {
             await connection.close()
@@ -86,10 +90,26 @@ extension EngineSession {
         return (connection, standing)
     }
 
+    private func isOwnSwarm(_ candidate: EngineConnection) async -> Bool {
+        let address = candidate.target.address
+        do throws(EngineError) {
+            try await pin.verify(candidate)
+            foreignAddresses.remove(address)
+            return true
+        } catch {
+            if ClusterPin.isMismatch(error), foreignAddresses.insert(address).inserted {
+                publisher.publish(current)
+            }
+            return false
+        }
+    }
+
     private func goOver(to found: EngineConnection, standing: EngineStanding) async {
         let last = connection
         generation += 1
         connection = found
+        connection.writeGate = last.writeGate
+        connection.identityCheck = last.identityCheck
         connection.give(patience * 10)
         take(standing)
         rescue = nil

@@ -15,6 +15,9 @@ package actor EngineSession: ClusterSession {
     let attached: EngineTarget
     let patience: Duration
     var connection: EngineConnection
+    let pin = ClusterPin()
+    /// Addresses of former managers that turned out to belong to a different swarm.
+    var foreignAddresses: Set<EngineAddress> = []
     /// Grows each time that another engine is gone to: answers of the last one count no more.
     var generation = 0
     var mirror = EngineMirror()
@@ -71,6 +74,9 @@ package actor EngineSession: ClusterSession {
         attached = connection.target
         self.connection = connection
         self.connection.give(patience * 10)
+        self.connection.identityCheck = { [pin] connection throws(EngineError) in
+            try await pin.verify(connection)
+        }
         lastContact = Self.wallNow
         schedule = ReadSchedule(now: .now)
         let start = ContinuousClock.now
@@ -79,7 +85,7 @@ package actor EngineSession: ClusterSession {
     }
 
     private func begin() async throws(AttachFailure) {
-        let standing = try await EngineStanding(of: connection)
+        let standing = try await EngineStanding(of: connection.unverified)
         take(standing)
         isSimulated = standing.isSimulated
         hasRealReplicas = standing.hasRealReplicas
@@ -106,6 +112,13 @@ package actor EngineSession: ClusterSession {
     }
 
     // MARK: - The session's face
+
+    package var writeGate: WriteGate { connection.writeGate }
+
+    package func restricted(by gate: WriteGate) async -> any ClusterSession {
+        connection.writeGate = gate
+        return self
+    }
 
     package func snapshot() async -> ClusterSnapshot { current }
 
@@ -159,7 +172,7 @@ package actor EngineSession: ClusterSession {
     package func swarmJSON() async -> String? { await json(at: "/swarm") }
 
     private func json(at path: String) async -> String? {
-        guard let bytes = try? await connection.send(EngineRequest(.get, path)),
+        guard let bytes = try? await verifiedResponse(to: EngineRequest(.get, path)),
             let tree = try? JSONValue(bytes: bytes)
         else { return nil }
         return try? OrderedJSON.indented(tree)

@@ -188,6 +188,7 @@ extension EngineConnection {
     ///
     /// Size and exit code are theirs to see to.
     package func upgrade(_ request: EngineRequest) async throws(EngineError) -> EngineTerminal {
+        try await admit(request)
         let (pieces, channel) = try await hijack(request)
         return EngineTerminal(pieces, channel, self, "")
     }

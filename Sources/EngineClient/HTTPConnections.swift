@@ -88,6 +88,8 @@ final class HTTPConnections: Sendable {
         }
     }
 
+    var isConnected: Bool { state.withLock { $0.open.values.contains { $0.isActive } } }
+
     /// Ends all calls, and refuses others.
     func close() async {
         let channels = state.withLock { state in

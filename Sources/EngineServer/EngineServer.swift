@@ -117,6 +117,8 @@ package actor EngineServer {
         let brief = BriefAnswers(executor: executor) { [count] request in
             count.isFew && endpoint.isBrief(request)
         }
+        // Single containers, images and exec do not go through the session's commands.
+        let gate = await session.writeGate
         let secured = try listener.address.isTCP ? tls?.context() : nil
         let bootstrap = ServerBootstrap(group: group)
             .serverChannelOption(ChannelOptions.backlog, value: 256)
@@ -130,6 +132,9 @@ package actor EngineServer {
                     try Connection.equip(channel, count, limits, brief: brief) { request in
                         if listener.isReadOnly, !request.isLook {
                             return .reply(.failure(.readOnly))
+                        }
+                        if !request.isLook, let rejection = gate.rejection {
+                            return .reply(.failure(rejection))
                         }
                         return await endpoint.answer(request)
                     }

@@ -6,8 +6,15 @@ import SwarmWorld
 /// A session with a cluster of this process.
 package struct HostSession: ClusterSession {
     package let host: ClusterHost
+    package private(set) var writeGate = WriteGate.open
 
     package init(_ host: ClusterHost) { self.host = host }
+
+    package func restricted(by gate: WriteGate) async -> any ClusterSession {
+        var session = self
+        session.writeGate = gate
+        return session
+    }
 
     package func snapshot() async -> ClusterSnapshot { await host.snapshot() }
 
@@ -21,6 +28,11 @@ package struct HostSession: ClusterSession {
         _ command: ClusterCommand,
         via node: NodeID?
     ) async throws(EngineError) -> CommandOutcome {
+        switch command {
+        // Simulated HTTP requests are traffic, like a browser's visit to a published port.
+        case .request, .sendRequests: break
+        default: try writeGate.check()
+        }
         let outcome = try await host.perform(command, via: node)
         if host.hasRealReplicas { await host.replicas?.complete(command) }
         return outcome
@@ -46,7 +58,7 @@ package struct HostSession: ClusterSession {
         guard let object = await json(of: reference) else {
             throw EngineError(status: 404, message: "the object is gone")
         }
-        return try await host.perform(edit.command(for: reference, version: version, in: object))
+        return try await perform(edit.command(for: reference, version: version, in: object))
     }
 
     package func resolve(_ query: NameQuery) async throws(EngineError) -> NameAnswer {
@@ -65,7 +77,8 @@ package struct HostSession: ClusterSession {
     package func step(_ step: ClockStep) async throws(EngineError) { try await host.step(step) }
 
     package func branch(at moment: Moment) async throws(EngineError) -> String? {
-        try await host.branch(at: moment)
+        try writeGate.check()
+        return try await host.branch(at: moment)
     }
 
     package func close() async { await host.close() }

@@ -1,3 +1,4 @@
+import ClusterSession
 import EngineClient
 import FoundationEssentials
 import NIOCore
@@ -63,7 +64,11 @@ struct ContainerPort: Sendable {
         if isHere, let address, await LocalPort.answers(address, port) {
             return found(.end(.address(address, port: port)), address, true)
         }
-        let looked = try await engine.output(of: RelayProgram.search(port), in: container)
+        // A relay is a command in the container, which read-only mode does not allow.
+        let rejection = engine.writeGate.rejection
+        let looked =
+            rejection == nil
+            ? try await engine.output(of: RelayProgram.search(port), in: container) : ""
         let words = looked.split(whereSeparator: \.isWhitespace).map(String.init)
         if let program = words.lazy.compactMap({ RelayProgram(rawValue: $0) }).first {
             let end = ContainerEnd.command(program.command(to: port), container: container)
@@ -75,6 +80,7 @@ struct ContainerPort: Sendable {
         if isHere, let address {
             return found(.end(.address(address, port: port)), address)
         }
+        if let rejection { throw rejection }
         let programs = "socat, perl, python3, nc or bash"
         throw EngineError(
             status: 501,

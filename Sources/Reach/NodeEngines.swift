@@ -145,6 +145,17 @@ extension NodeEngines {
     /// - Returns: the way, to be asked for anew at each use.
     /// - Throws: ``UnreachedNode``: each way that was tried, with the reason.
     func link(to id: NodeID, isFresh: Bool = false) async throws(UnreachedNode) -> NodeLink {
+        var link = try await findLink(to: id, isFresh: isFresh)
+        link.connection.writeGate = await session.writeGate
+        // Node IDs are unique to a swarm, and can be verified while it has no leader.
+        link.connection.identityCheck = { connection throws(EngineError) in
+            guard let reason = try await connection.mismatch(with: id) else { return }
+            throw EngineError(status: 0, message: "\(connection.target.address): \(reason)")
+        }
+        return link
+    }
+
+    private func findLink(to id: NodeID, isFresh: Bool) async throws(UnreachedNode) -> NodeLink {
         guard let node = await session.snapshot().store.node(id) else {
             throw UnreachedNode([FailedWay(address: "", reason: "node \(id) not found")])
         }

@@ -6,11 +6,21 @@ import SwarmModel
 
 /// A node's engine that answers, and how it was reached.
 struct NodeLink: Sendable {
-    let connection: EngineConnection
+    var connection: EngineConnection
     /// Ways that were tried before, in vain.
     var tried: [FailedWay] = []
     /// Whether the connection is the session's, which closes it itself.
     var isShared = false
+}
+
+extension EngineConnection {
+    /// Returns why this engine is not the given node's, or `nil` if it is.
+    func mismatch(with node: NodeID) async throws(EngineError) -> String? {
+        let found = try await EngineFacts(of: self).node
+        // A simulated machine was asked for by its name; a real one has to be in the swarm.
+        if found == node || found == nil && target.machine != nil { return nil }
+        return found != nil ? "another node answers there" : "its engine is locked or in no swarm"
+    }
 }
 
 /// What an engine says of itself when it is asked.

@@ -112,11 +112,10 @@ struct WaySearch: Sendable {
         }
         let reason: String
         do throws(EngineError) {
-            let found = try await EngineFacts(of: connection).node
-            // A simulated machine was asked for by its name; a real one has to be in the swarm.
-            if found == node.id || found == nil && target.machine != nil { return connection }
-            let isOther = found != nil
-            reason = isOther ? "another node answers there" : "its engine is locked or in no swarm"
+            guard let mismatch = try await connection.mismatch(with: node.id) else {
+                return connection
+            }
+            reason = mismatch
         } catch {
             await connection.close()
             throw FailedWay(address: "\(target.address)", reason: error.message)

@@ -73,15 +73,25 @@ final class FakeEngine: Sendable {
     }
 
     func listen() async throws {
-        let channel = try await ServerBootstrap(group: group)
+        let channel =
+            try await bootstrap
+            .bind(unixDomainSocketPath: socket, cleanupExistingSocketFile: true).get()
+        listener.withLock { $0 = channel }
+    }
+
+    /// Also listens on TCP until ``stop()``, and returns the port.
+    func listen(on host: String, port: Int = 0) async throws -> Int {
+        try await bootstrap.bind(host: host, port: port).get().localAddress?.port ?? port
+    }
+
+    private var bootstrap: ServerBootstrap {
+        ServerBootstrap(group: group)
             .serverChannelOption(.backlog, value: 256)
             .childChannelInitializer { [self] channel in
                 channel.eventLoop.makeCompletedFuture {
                     try channel.pipeline.syncOperations.addHandler(FakeConnection(engine: self))
                 }
             }
-            .bind(unixDomainSocketPath: socket, cleanupExistingSocketFile: true).get()
-        listener.withLock { $0 = channel }
     }
 
     /// Takes no more connections, and ends those there are.

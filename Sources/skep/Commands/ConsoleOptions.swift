@@ -39,8 +39,7 @@ struct ViewOptions: ParsableArguments {
     )
     var theme: String?
 
-    @Flag(name: .customLong("read-only"), help: "Refuse every action that changes the cluster.")
-    var isReadOnly = false
+    @OptionGroup var readOnly: ReadOnlyOption
 
     @Flag(name: .customLong("plain"), help: "No screen: write what happens line by line.")
     var isPlain = false

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterSession
+import DockerCommands
 import EngineAPI
 import EngineServer
 import Hosting
@@ -29,6 +30,7 @@ struct ServeCommand: AsyncParsableCommand {
     var fresh = false
 
     @OptionGroup var cluster: ClusterOptions
+    @OptionGroup var readOnly: ReadOnlyOption
 
     private static let settlingTime = Duration.seconds(5)
 
@@ -57,7 +59,7 @@ struct ServeCommand: AsyncParsableCommand {
             }
             for note in host.notes { print(note) }
             let served = try await Serving.start(
-                session,
+                await readOnly.restrict(session),
                 at: [address],
                 options: serving,
                 fresh: isEmpty && fresh ? names : []
@@ -136,14 +138,18 @@ struct Serving {
 
     /// The same for who looks at the console.
     var notes: [String] {
-        addresses.map { "serving the Engine API: export DOCKER_HOST=\($0)" }
+        addresses.map { "serving the Engine API: \(Self.export($0))" }
+    }
+
+    private static func export(_ address: ListenAddress) -> String {
+        "export DOCKER_HOST=" + ShellQuoting.quoted(address.description)
     }
 
     /// Says where docker's commands find the cluster.
     func announce() {
         if let first = addresses.first {
             print("Serving the Engine API of a simulated cluster. In another shell:")
-            print("  export DOCKER_HOST=\(first)")
+            print("  \(Self.export(first))")
             if isSecured, addresses.contains(where: { "\($0)".hasPrefix("tcp://") }) {
                 print(
                     "  export DOCKER_TLS_VERIFY=1 DOCKER_CERT_PATH=...  (ca.pem, cert.pem, key.pem)"

@@ -39,7 +39,8 @@ struct PullWork: Sendable {
     ///
     /// - Throws: that the work was called off, or that nothing is to be changed there.
     func pull(_ order: PullOrder) async throws -> PullRun {
-        try UserConfig.refuseIfReadOnly(await session.snapshot().source.name)
+        // Report one error instead of one for each node.
+        try await session.writeGate.check()
         let engines = NodeEngines.ofUser(session)
         let run = Mutex(PullRun(order))
         let image = ImageWords.short(order.image)

@@ -24,15 +24,6 @@ struct UserConfig {
         return read(path)
     }
 
-    /// Refuses a cluster in which the user wants nothing changed.
-    ///
-    /// - Throws: that it is read-only.
-    static func refuseIfReadOnly(_ cluster: String) throws(Failure) {
-        if load().configuration.settings(for: cluster).isReadOnly == true {
-            throw Failure("\(cluster) is read-only: config.yml says so")
-        }
-    }
-
     /// Reads one file.
     static func read(_ path: String) -> UserConfig {
         guard let data = FileManager.default.contents(atPath: path) else {

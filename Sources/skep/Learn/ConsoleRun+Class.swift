@@ -30,7 +30,7 @@ extension ConsoleRun {
         do {
             while let learner = try await choice(on: &board, of: folder) {
                 var run = self
-                run.options.view.isReadOnly = true
+                run.options.view.readOnly.isSet = true
                 do {
                     let session = try await EngineChoice(folder.socket(of: learner)).attach()
                     try await run.open([session])

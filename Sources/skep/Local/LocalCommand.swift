@@ -1,4 +1,5 @@
 import ArgumentParser
+import ClusterSession
 import Hosting
 
 /// `skep local`: the console on a cluster of this machine whose replicas run for real.
@@ -81,6 +82,7 @@ struct LocalDownCommand: AsyncParsableCommand {
             engine: replicas.engine
         )
         guard local.folder.holdsCluster else { return print("there is no such cluster") }
+        try options.view.readOnly.gate(for: LocalCluster.name).check()
         try await local.remove()
         print("removed the cluster, its replicas and their volumes")
     }

@@ -45,9 +45,8 @@ struct PruneCommand: AsyncParsableCommand {
     func run() async throws {
         let progress = output.progress
         try await ScriptRun(target: target, progress: progress).run { session in
-            if !isDryRun {
-                try UserConfig.refuseIfReadOnly(await session.snapshot().source.name)
-            }
+            // Fail before the user is asked to confirm.
+            if !isDryRun { try await session.writeGate.check() }
             let work = PruneWork(session: session, progress: progress)
             let (found, silent) = try await work.plan(volumes: volumes)
             var plan = found

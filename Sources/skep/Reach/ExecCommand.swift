@@ -89,7 +89,6 @@ struct ExecCommand: AsyncParsableCommand {
         try await ScriptRun(target: target, progress: ProgressLine(), onlyReads: true).run {
             session in
             let snapshot = await session.snapshot()
-            try UserConfig.refuseIfReadOnly(snapshot.source.name)
             let wish = try wish(in: snapshot.store)
             let task = try TaskChoice(name, in: snapshot, at: .current).task
             let engines = NodeEngines.ofUser(session)

@@ -86,7 +86,7 @@ struct ReplayCommand: AsyncParsableCommand {
                 sessions.append(session)
             }
             var options = try options.console
-            options.view.isReadOnly = true
+            options.view.readOnly.isSet = true
             try await ConsoleRun(options: options).open(sessions, notes: flaws)
         } catch {
             throw error is ExitCode ? error : Failure(error)

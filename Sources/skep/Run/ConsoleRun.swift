@@ -157,7 +157,7 @@ struct ConsoleRun {
         let own = user.configuration
         let here = own.settings(for: context)
         var settings = ConsoleSettings(
-            readOnly: options.view.isReadOnly || here.isReadOnly == true,
+            readOnly: options.view.readOnly.isSet || here.isReadOnly == true,
             themeNames: ThemeLibrary.ofThisProgram.names,
             themeName: options.view.theme ?? here.theme ?? "dark",
             startScreen: options.view.address.map { "at \($0)" } ?? own.start ?? "deck",
@@ -278,6 +278,7 @@ struct ConsoleRun {
         stage: LessonStage? = nil,
         end: @escaping @Sendable () async -> Void = {}
     ) async -> ConsoleStart {
+        let session = await options.view.readOnly.restrict(session)
         let context = (await session.snapshot()).source.name
         // What was changed since the program began holds for what is opened now.
         let newest = UserConfig.load()
@@ -413,7 +414,7 @@ extension ConsoleRun {
             try ServeAddress.parse($0, isSecured: options.serving.tlsverify)
         }
         return try await Serving.start(
-            session,
+            await options.view.readOnly.restrict(session),
             at: address.map { [$0] } ?? [],
             options: options.serving,
             fresh: fresh,

@@ -29,6 +29,7 @@ struct TargetOptions: ParsableArguments {
     var context: String?
 
     @OptionGroup var cluster: ClusterOptions
+    @OptionGroup var readOnly: ReadOnlyOption
 
     func validate() throws {
         if host != nil, context != nil {
@@ -49,11 +50,13 @@ struct TargetOptions: ParsableArguments {
     ///
     /// - Throws: why it cannot be had, in words for the user.
     func open() async throws -> any ClusterSession {
-        guard cluster.stateFolder == nil else { return try await openFolder() }
+        guard cluster.stateFolder == nil else {
+            return await readOnly.restrict(try await openFolder())
+        }
         let choice: EngineChoice =
             if let host { .host(host) } else if let context { .context(context) } else { .usual }
         do throws(AttachFailure) {
-            return try await choice.attach()
+            return await readOnly.restrict(try await choice.attach())
         } catch {
             throw Failure(error)
         }

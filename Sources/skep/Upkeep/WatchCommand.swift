@@ -100,6 +100,12 @@ struct WatchCommand: AsyncParsableCommand {
         try await run.run { session in
             let cluster = await session.snapshot().store.cluster.id.description
             let state = left.flatMap { $0.cluster == cluster ? $0 : nil }
+            if let left, state == nil {
+                progress.warn(
+                    "skep: \(place) now belongs to swarm \(cluster), not \(left.cluster). "
+                        + "Alerts for the previous swarm are discarded."
+                )
+            }
             var watch = WatchWork(notices: notices(state ?? WatchState(cluster: cluster)))
             progress.note("watching \(place)")
             try await watch.run(session)

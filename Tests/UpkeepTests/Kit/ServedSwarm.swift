@@ -12,11 +12,13 @@ final class ServedSwarm: Sendable {
         .deletingLastPathComponent().appending(path: "skep").path
 
     /// Serves a new cluster of so many nodes; answers once it does.
-    init(nodes: Int, managers: Int) async throws {
+    init(nodes: Int, managers: Int, flags: [String] = []) async throws {
         folder = try ScratchFolder("upkeep")
         environment = [
             "HOME": folder.path, "PATH": "/usr/local/bin:/usr/bin:/bin",
             "XDG_STATE_HOME": folder.path + "/state",
+            // A misplaced --host must not send a test to this machine's own engine.
+            "DOCKER_HOST": "unix://\(folder.path)/s",
         ]
         let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
         defer { close(nothing) }
@@ -26,7 +28,7 @@ final class ServedSwarm: Sendable {
                 Self.binary, "serve", "--nodes", "\(nodes)", "--managers", "\(managers)", "--seed",
                 "7",
                 "--state", folder.path + "/cluster", "--listen", "unix://\(socket)",
-            ],
+            ] + flags,
             environment: environment,
             streams: .init(input: nothing, output: nothing, errors: nothing)
         )
@@ -46,6 +48,17 @@ final class ServedSwarm: Sendable {
             environment: environment,
             streams: .init(input: nothing, output: nothing, errors: nothing)
         )
+    }
+
+    var address: String { "unix://\(folder.path)/s" }
+
+    /// Replaces the user's `config.yml`.
+    func configure(_ text: String) throws {
+        try FileManager.default.createDirectory(
+            atPath: folder.path + "/.config/skep",
+            withIntermediateDirectories: true
+        )
+        _ = try write(text, to: ".config/skep/config.yml")
     }
 
     /// Writes a file beside the cluster; answers where it is.

@@ -1,0 +1,61 @@
+import SwarmModel
+import Synchronization
+
+/// The ID of the swarm that a session first saw, which every later engine must report too.
+final class ClusterPin: Sendable {
+    private static let mismatchPrefix = "wrong swarm: "
+
+    /// `nil` until the first response, because a locked engine does not report its swarm.
+    private let id = Mutex<String?>(nil)
+
+    /// Throws if the engine belongs to a different swarm or does not respond.
+    func verify(_ connection: EngineConnection) async throws(EngineError) {
+        let response = try await connection.unverified.send(EngineRead.list(.cluster).request)
+        try verify(response, from: connection.target.address)
+    }
+
+    /// - Parameters:
+    ///   - response: the body of `GET /swarm`.
+    ///   - address: the engine that sent it.
+    /// - Throws: an error with status 0, so that callers treat the engine as unreachable.
+    func verify(_ response: [UInt8], from address: EngineAddress) throws(EngineError) {
+        guard let found = (try? JSONValue(bytes: response))?["ID"]?.text, !found.isEmpty else {
+            throw .unreadable(MissingID())
+        }
+        let expected = id.withLock { id in
+            if id == nil { id = found }
+            return id ?? found
+        }
+        guard found != expected else { return }
+        throw EngineError(
+            status: 0,
+            message: Self.mismatchPrefix
+                + "\(address) now belongs to swarm \(found), not \(expected) "
+                + "(restart skep to use that swarm)"
+        )
+    }
+
+    static func isMismatch(_ error: EngineError) -> Bool { error.message.hasPrefix(mismatchPrefix) }
+
+    private struct MissingID: Error, CustomStringConvertible {
+        let description = "it contains no swarm ID"
+    }
+}
+
+extension EngineSession {
+    /// Sends a read, and returns the response only if it came from this session's swarm.
+    ///
+    /// An error is verified too, because another swarm's "not found" is just as misleading.
+    func verifiedResponse(to request: EngineRequest) async throws(EngineError) -> [UInt8] {
+        let connection = connection
+        let response: [UInt8]
+        do throws(EngineError) {
+            response = try await connection.send(request)
+        } catch {
+            if error.status == 404 { try await pin.verify(connection) }
+            throw error
+        }
+        try await pin.verify(connection)
+        return response
+    }
+}
