@@ -113,8 +113,10 @@ let package = Package(
         part("ImageCatalogFile", ["Agents", "SwarmModel", "Basics", "YAMLText"]),
         part("Compose", ["SwarmModel", "Basics", "YAMLText"]),
 
+        part("Operations", core + ["ClusterSession", hashTrees]),
+
         // 2. The cluster's rim.
-        part("StackDeployment", core + ["Compose", "ClusterSession"]),
+        part("StackDeployment", core + ["Compose", "ClusterSession", "Operations"]),
         part("DockerCommands", core + ["ClusterSession", "GoTemplate"]),
         part("Lessons", core + ["ClusterSession", "Overlay"]),
         .target(name: "CReplicaShim"),
@@ -171,11 +173,11 @@ let package = Package(
         part(
             "Console",
             core + [
-                "Localization", "Cells", "ClusterSession", "DockerCommands", "Lessons", hashTrees,
+                "Localization", "Cells", "ClusterSession", "DockerCommands", "Lessons",
+                "Operations", hashTrees,
             ],
             settings: small
         ),
-        part("Rollouts", core + ["Console", "ClusterSession"]),
         part("Upkeep", core + ["Console", "ClusterSession"]),
         part(
             "ConfigFile",
@@ -229,7 +231,7 @@ let package = Package(
         .executableTarget(
             name: "skep",
             dependencies: core + [
-                "CBuild", "CMemory", "CStreams", "Rollouts", "Upkeep", "Reach", "Classroom",
+                "CBuild", "CMemory", "CStreams", "Operations", "Upkeep", "Reach", "Classroom",
                 "ConfigFile", "ConsoleLoop", "Console", "Localization", "Curses", "Theming",
                 "Cells",
                 "RecordingFiles", "Recording", "Asciicasts", "StackDeployment", "DockerCommands",
@@ -244,7 +246,10 @@ let package = Package(
         // 5. Tools for who changes it.
         .target(
             name: "ClusterFuzzer",
-            dependencies: core + ["SwarmWorld", "Agents", "Compose", "StackDeployment"],
+            dependencies: core + [
+                "SwarmWorld", "Agents", "Compose", "StackDeployment", "ClusterSession",
+                "Operations", "MirrorKit",
+            ],
             path: "Tools/ClusterFuzzer",
             swiftSettings: house
         ),
@@ -384,7 +389,7 @@ let package = Package(
                 "Lessons", "DockerCommands", "Localization", "Cells", "ClusterSession",
                 "SwarmWorld", "Agents",
                 "ImageCatalogFile",
-                "Forecasting", "MirrorKit", "ProgramKit",
+                "Forecasting", "MirrorKit", "ProgramKit", "Operations",
             ],
             exclude: ["Screens"]
         ),
@@ -392,7 +397,7 @@ let package = Package(
             "Upkeep",
             core + [
                 "Console", "ClusterSession", "SwarmWorld", "Agents", "ImageCatalogFile",
-                "Forecasting", "EngineClient", "ProgramKit", "skep",
+                "Forecasting", "EngineClient", "ProgramKit", "skep", "Operations",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -414,8 +419,11 @@ let package = Package(
         ),
         tests("Asciicasts", ["Theming", "Cells", "Basics", "JourneyKit", "TerminalKit"]),
         tests(
-            "Rollouts",
-            core + ["ClusterSession", "Hosting", "ImageCatalogFile", "Agents"]
+            "Operations",
+            core + [
+                "ClusterSession", "Console", "Hosting", "ImageCatalogFile", "Agents", "SwarmWorld",
+                "MirrorKit",
+            ]
         ),
         tests(
             "Reach",

@@ -177,6 +177,10 @@ package struct ForecastRequest: Hashable, Sendable {
     package var commands: [ClusterCommand]
     /// How far to look ahead at most.
     package var horizon: Duration
+    /// Whether skep records releases before these commands.
+    ///
+    /// Docker command lines do not.
+    package var recordsReleases = true
 
     /// As far as one looks where nothing comes to rest.
     package static let usualHorizon = Duration.seconds(1_800)

@@ -3,6 +3,7 @@ import Cells
 package import ClusterSession
 package import Console
 import DockerCommands
+import StackDeployment
 package import SwarmModel
 
 /// What the console needs of the machine it runs on, besides a cluster and a terminal.
@@ -220,7 +221,7 @@ struct EffectRunner {
 
         case .forecast(let request, let id):
             lookAhead(as: id) { [session] () async throws(EngineError) in
-                try await session.forecast(request)
+                try await session.forecastRecorded(request)
             }
         case .rehearse(let rehearsal, let id):
             lookAhead(as: id) { [session, environment] () async throws(EngineError) in
@@ -268,7 +269,7 @@ struct EffectRunner {
             beside(&group) { $0.inbox.post(.outcome(id, await $0.perform(command))) }
         case .send(let command, let options, let id):
             answer(id, in: &group) { session throws(EngineError) in
-                try await session.perform(command, options: options)
+                try await session.performRecorded(command, options: options)
             }
         case .createFromFile(let kind, let name, let path, let id):
             beside(&group) {
@@ -276,7 +277,7 @@ struct EffectRunner {
             }
         case .changeSpec(let reference, let version, let edit, let id):
             answer(id, in: &group) { session throws(EngineError) in
-                try await session.changeSpec(of: reference, version: version, by: edit)
+                try await session.changeSpecRecorded(of: reference, version: version, by: edit)
             }
         case .unlock(let key, let id):
             answer(id, in: &group) { session throws(EngineError) in
@@ -439,7 +440,7 @@ struct EffectRunner {
     }
 
     private func perform(_ command: ClusterCommand) async -> Result<CommandOutcome, EngineError> {
-        await result { () async throws(EngineError) in try await session.perform(command) }
+        await result { () async throws(EngineError) in try await session.performRecorded(command) }
     }
 
     private func result<Value>(

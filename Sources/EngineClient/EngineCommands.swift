@@ -74,7 +74,7 @@ enum EngineCommand: Sendable {
         case .attachNetwork, .detachNetwork, .removeTask, .removeVolume, .removeContainer,
             .stopContainer, .signalContainer, .changeFiles, .createVolume, .addNode, .joinSwarm,
             .leaveSwarm, .unlockSwarm, .forceNewCluster, .fault, .sendRequests, .request,
-            .reportReplica, .reportRuntime:
+            .reportReplica, .reportRuntime, .setRegistryAuth:
             self = .impossible(Self.simulationOnly)
         }
     }

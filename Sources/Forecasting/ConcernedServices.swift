@@ -30,7 +30,7 @@ struct ConcernedServices {
             .createSecret, .updateSecret, .removeSecret, .createConfig, .updateConfig,
             .removeConfig, .removeVolume, .reportRuntime, .updateCluster, .rotateJoinToken,
             .rotateUnlockKey,
-            .createVolume, .sendRequests, .request:
+            .createVolume, .sendRequests, .request, .setRegistryAuth:
             break
         }
     }

@@ -14,7 +14,7 @@ extension ClusterSession {
         let (answers, feed) = AsyncStream.makeStream(of: Result<CommandOutcome, EngineError>.self)
         let asking = Task {
             do throws(EngineError) {
-                feed.yield(.success(try await perform(command, options: options)))
+                feed.yield(.success(try await performRecorded(command, options: options)))
             } catch {
                 feed.yield(.failure(error))
             }

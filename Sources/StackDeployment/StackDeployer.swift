@@ -1,6 +1,7 @@
 package import Basics
 package import ClusterSession
 package import Compose
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -66,6 +67,9 @@ package struct StackDeployer: Sendable {
         let objects = steps.leftOvers + steps.networks + steps.secrets + steps.configs
         // Services refer to what was made before them.
         let later = steps.services(resolver: nil)
+        if (objects + later).contains(where: { $0.command != nil }) {
+            await StackHistory.storeOutcomes(of: request.name.text, in: session)
+        }
         for (index, step) in objects.enumerated() {
             let rest = objects[index...] + later
             try await run.carryOut(step, before: rest.dropFirst(), isStopped, report)
@@ -122,6 +126,9 @@ private struct StackRun {
         do {
             let outcome = try await perform(command)
             for warning in outcome.warnings { report(.warning(warning)) }
+            if case .updateService(_, _, let spec) = command, spec.marker?.kind == .supervise {
+                report(.warning(Self.supervisionWarning(spec.name)))
+            }
             record(step, outcome)
         } catch {
             if error == .calledOff {
@@ -131,6 +138,11 @@ private struct StackRun {
             let isService = step.item.kind == .service
             throw afterwards(isService ? request.located(refusal, of: step.item.name) : refusal)
         }
+    }
+
+    private static func supervisionWarning(_ service: String) -> String {
+        "\(service): its last update had not finished, so Swarm's automatic rollback is off for this one. "
+            + "skep rolls back instead while --wait, skep wait or a console is running."
     }
 
     /// Sends a command; once more where the swarm has written something at this very moment.

@@ -1,5 +1,6 @@
-import Basics
+package import Basics
 package import ClusterSession
+import Operations
 package import SwarmModel
 package import SwarmStore
 
@@ -20,6 +21,53 @@ package struct StackHistory: Sendable {
 
     package func record(_ number: Int) -> StackRecord? { records.first { $0.number == number } }
 
+    /// The records, with each missing outcome derived from the releases of its services.
+    package func evaluated(in store: Store, now: Moment) -> [StackRecord] {
+        var histories: [String: ReleaseHistory] = [:]
+        for service in store.services where service.stack == stack {
+            histories[service.name] = ReleaseHistory(of: service, in: store, now: now)
+        }
+        return records.map { record in
+            guard record.outcome == .unknown else { return record }
+            var record = record
+            let outcomes = (record.services ?? []).compactMap {
+                histories[$0.name]?.outcome(of: $0)
+            }
+            let worstFirst: [ReleaseOutcome] = [.failed, .incomplete, .inProgress, .succeeded]
+            record.outcome = worstFirst.first(where: outcomes.contains) ?? .unknown
+            // Services that an old deployment did not change say nothing about it.
+            if record.outcome == .succeeded, outcomes.contains(.unknown),
+                record.number != records.last?.number
+            {
+                record.outcome = .unknown
+            }
+            return record
+        }
+    }
+
+    /// The deployment that an undo restores: the newest good one that differs from the last one.
+    package func previousGood(in store: Store, now: Moment) -> StackRecord? {
+        evaluated(in: store, now: now).previousGood { $0.services != records.last?.services }
+    }
+
+    /// Stores the outcomes that are final, before another deployment replaces their evidence.
+    package static func storeOutcomes(of stack: String, in session: any ClusterSession) async {
+        let snapshot = await session.snapshot()
+        let store = snapshot.store
+        for record in StackHistory(of: stack, in: store).evaluated(in: store, now: snapshot.now)
+        where [.succeeded, .failed, .incomplete].contains(record.outcome) {
+            guard let config = store.config(named: StackRecord.name(record.number, of: stack)),
+                config.spec.labels[StackRecord.outcomeLabel] == nil
+            else { continue }
+            var labels = config.spec.labels
+            labels[StackRecord.outcomeLabel] = record.outcome.rawValue
+            // Without the label, the outcome is derived again the next time.
+            _ = try? await session.performUnlessCalledOff(
+                .updateConfig(config.id, version: config.meta.version, labels: labels)
+            )
+        }
+    }
+
     /// What somebody has changed in a service since the last deployment, by field.
     ///
     /// `nil` where no deployment tells: it may have been Swarm itself that took the last one back.
@@ -31,7 +79,7 @@ package struct StackHistory: Sendable {
         guard let spec = records.last?.services?.first(where: { $0.name == service.name }) else {
             return nil
         }
-        return Set(SpecDifference.between(spec, service.spec, network: networks).map(\.field))
+        return Set(SpecDifference.between(spec, service.userSpec, network: networks).map(\.field))
     }
 
     /// Notes a deployment, with the stack's services as they are now, and forgets the oldest ones.
@@ -52,7 +100,7 @@ package struct StackHistory: Sendable {
         let history = StackHistory(of: stack, in: store)
         var record = record
         let services = StackContents(of: stack, in: store).services
-        record.services = services.map(\.spec)
+        record.services = services.map(\.userSpec)
         if record.changes.isEmpty, history.records.last?.services == record.services { return nil }
         for id in services.flatMap({ $0.spec.task.networks.map(\.target) }) {
             record.networks["\(id)"] = store.network(id)?.name

@@ -1,13 +1,16 @@
 package import Basics
+package import Operations
 package import SwarmModel
 
 /// One deployment of a stack, as the swarm keeps it in a config beside the stack's own.
 ///
 /// Any operator finds it there, and `docker stack rm` removes it with the rest. It holds the services'
 /// specs, which name secrets and never hold one.
-package struct StackRecord: Hashable, Sendable {
+package struct StackRecord: HistoryEntry, Hashable, Sendable {
     /// The label that tells records from the stack's own configs; its value is the number.
     package static let label = "skep.deploy"
+    /// Written when the next deployment starts, because only labels of a config can change.
+    static let outcomeLabel = "skep.deploy.outcome"
     /// The newest form that this program writes and reads.
     private static let version = 1
     /// A config may have twice as much, and managers keep all in memory.
@@ -27,6 +30,10 @@ package struct StackRecord: Hashable, Sendable {
     package var changes: [String]
     /// All services of the stack afterwards; `nil` = they were too much to keep, or are of a later form.
     package var services: [ServiceSpec]?
+    /// As stored.
+    ///
+    /// ``StackHistory/evaluated(in:now:)`` fills in the missing ones.
+    package var outcome = ReleaseOutcome.unknown
     /// What the networks are called that the specs name by id.
     var networks: [String: String] = [:]
 
@@ -48,7 +55,18 @@ package struct StackRecord: Hashable, Sendable {
         self.services = services
     }
 
-    package static func isRecord(_ config: Config) -> Bool { config.spec.labels[label] != nil }
+    /// Whether skep created the config for its history of a stack or a service.
+    package static func isRecord(_ config: Config) -> Bool {
+        config.spec.labels[label] != nil || config.spec.labels[ReleaseRecord.label] != nil
+    }
+
+    /// The message of a deployment that restores this one.
+    package var undoMessage: String { Self.undoPrefix + "\(number)" }
+    private static let undoPrefix = "back to deploy "
+
+    package var restores: Int? {
+        message.hasPrefix(Self.undoPrefix) ? Int(message.dropFirst(Self.undoPrefix.count)) : nil
+    }
 }
 
 // MARK: - As a config
@@ -70,6 +88,7 @@ extension StackRecord {
             changes: texts("Changes"),
             services: nil
         )
+        outcome = config.spec.labels[Self.outcomeLabel].flatMap(ReleaseOutcome.init) ?? .unknown
         guard json["Version"]?.integer == Int64(Self.version), let specs = json["Services"] else {
             return
         }

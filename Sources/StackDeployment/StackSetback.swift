@@ -1,4 +1,5 @@
 import Basics
+import Operations
 import SwarmModel
 package import SwarmStore
 
@@ -40,8 +41,8 @@ extension StackPlan {
             let number = history.records.last?.number ?? 0
             return Dictionary(mine.map { ($0, .sinceDeploy(number)) }) { first, _ in first }
         }
-        guard let previous = service.previousSpec else { return [:] }
-        let last = SpecDifference.between(previous, service.spec, network: name)
+        guard let previous = service.previousSpec?.withoutMarker else { return [:] }
+        let last = SpecDifference.between(previous, service.userSpec, network: name)
         let back = fields.filter { field in
             last.contains { $0.field == field.field && $0.old == field.new && $0.new == field.old }
         }

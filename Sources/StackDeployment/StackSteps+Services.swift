@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Compose
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -90,12 +91,10 @@ extension StackSteps {
             )
             return step(refused("create", spec, conflict))
         }
-        let update = ClusterCommand.updateService(
-            stored.id,
-            version: stored.meta.version,
-            spec: spec
-        )
-        let differences = SpecDifference.between(stored.spec, spec) { id in
+        let update = stored.updating(to: protected(spec, replacing: stored, in: store))
+        // Deploying the same file again must not end a supervised update.
+        let current = stored.spec.marker?.kind == .supervise ? stored.userSpec : stored.spec
+        let differences = SpecDifference.between(current, spec) { id in
             self.store.network(id)?.name ?? plannedName(of: id)
         }
         if differences.isEmpty {
@@ -115,6 +114,20 @@ extension StackSteps {
             update,
             undo: .updateService(stored.id, version: 0, spec: stored.spec)
         )
+    }
+
+    /// If the new release fails, Swarm must not return to one that is being undone or is unproven.
+    private func protected(_ spec: ServiceSpec, replacing stored: Service, in store: Store)
+        -> ServiceSpec
+    {
+        guard spec.update?.failureAction == .rollback else { return spec }
+        if request.record != nil, !spec.isSameRelease(as: stored.userSpec) {
+            return spec.markedAsRollback
+        }
+        guard stored.updateStatus?.state == .updating || UpdatePause.isPaused(stored) else {
+            return spec
+        }
+        return UpdatePause.supervised(spec, of: stored, in: store, now: stored.meta.updatedAt)
     }
 
     private func refused(

@@ -73,4 +73,31 @@ package enum Flaw: String, Hashable, CaseIterable, Sendable {
     case votesForOlderLogs = "votes-for-older-logs"
     /// A raft peer takes entries whatever stands before them.
     case appendsWithoutCheck = "appends-without-check"
+
+    // Bugs in skep's own operations.
+
+    /// A rollback returns to Swarm's previous spec, whatever it contains.
+    case rollsBackToPreviousSpec = "rolls-back-to-previous-spec"
+    /// A rollback does not skip failed releases.
+    case rollsBackToFailedRelease = "rolls-back-to-failed-release"
+    /// Swarm's automatic rollback stays enabled after a pause overwrote the previous spec.
+    case keepsAutomaticRollback = "keeps-automatic-rollback"
+    /// Resuming an update resets its update config to the default.
+    case resumeResetsUpdateConfig = "resume-resets-update-config"
+    /// A marker that `docker service rollback` restored is not cleaned up.
+    case missesLeftoverMarkers = "misses-leftover-markers"
+    /// A service with writable data is moved start-first.
+    case movesDataStartFirst = "moves-data-start-first"
+    /// A move also removes the user's own constraint against the node.
+    case removesUserConstraint = "removes-user-constraint"
+    /// A rebalance moves a task by scaling up and down.
+    case rebalancesByScaling = "rebalances-by-scaling"
+    /// A rebalance does not pause the source node.
+    case leavesSourceNodeActive = "leaves-source-node-active"
+    /// A move does not notice that Swarm is replacing tasks on other nodes.
+    case ignoresReplacedTasks = "ignores-replaced-tasks"
+    /// Maintenance lets a service with local data start on another node.
+    case abandonsLocalData = "abandons-local-data"
+    /// Maintenance does not check the quorum again before it runs the command.
+    case skipsQuorumCheck = "skips-quorum-check"
 }

@@ -145,7 +145,7 @@ extension World {
             .removeNode, .createNetwork, .removeNetwork, .attachNetwork, .detachNetwork,
             .removeTask, .createSecret, .updateSecret, .removeSecret, .createConfig, .updateConfig,
             .removeConfig, .removeVolume, .updateCluster, .rotateJoinToken, .rotateUnlockKey,
-            .createVolume, .addNode, .joinSwarm:
+            .createVolume, .addNode, .joinSwarm, .setRegistryAuth:
             false
         }
     }

@@ -36,6 +36,7 @@ extension World {
             try updateService(id, version: version, spec: spec)
         case .rollbackService(let id, let version): try rollbackService(id, version: version)
         case .removeService(let id): try removeService(id)
+        case .setRegistryAuth(let id, let checksum): try setRegistryAuth(of: id, checksum: checksum)
         case .updateNode(let id, let version, let spec):
             try updateNode(id, version: version, spec: spec)
         case .removeNode(let id, let force): try removeNode(id, force: force)

@@ -81,6 +81,21 @@ extension World {
         return CommandOutcome()
     }
 
+    /// - Source: UPD-3.
+    mutating func setRegistryAuth(
+        of id: ServiceID,
+        checksum: UInt16
+    ) throws(EngineError) -> CommandOutcome {
+        var service = try existing(id)
+        guard service.registryAuth?.checksum != checksum else { return CommandOutcome() }
+        service.registryAuth = RegistryAuthRevision(
+            checksum: checksum,
+            specVersion: service.specVersion ?? 0
+        )
+        store.put(service)
+        return CommandOutcome()
+    }
+
     /// - Source: VAL-43.
     mutating func removeService(_ id: ServiceID) throws(EngineError) -> CommandOutcome {
         _ = try existing(id)

@@ -11,6 +11,11 @@ import Testing
         #expect(told.instants > 20)
     }
 
+    @Test(arguments: 1...4 as ClosedRange<UInt64>)
+    func `operations keep their invariants`(seed: UInt64) {
+        #expect(ScenarioRun(operationsSeed: seed, steps: 30).violation?.line == nil)
+    }
+
     @Test func `the same seed tells the same story, and another one another`() {
         var worlds: [[UInt8]?] = []
         for seed in [3, 3, 4] as [UInt64] {

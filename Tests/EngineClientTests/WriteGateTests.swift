@@ -22,7 +22,7 @@ struct WriteGateTests {
             .removeConfig, .removeVolume, .updateCluster, .rotateJoinToken, .rotateUnlockKey,
             .removeContainer, .stopContainer, .signalContainer, .changeFiles, .createVolume,
             .reportReplica, .reportRuntime, .addNode, .joinSwarm, .leaveSwarm, .unlockSwarm,
-            .forceNewCluster, .fault:
+            .forceNewCluster, .fault, .setRegistryAuth:
             true
         }
     }
@@ -53,6 +53,7 @@ struct WriteGateTests {
             .changeFiles(task, changes: []), .reportRuntime(isSilent: true), .addNode(newNode),
             .joinSwarm(newNode, token: "", via: nil), .leaveSwarm(node.id, force: true),
             .unlockSwarm(node.id, key: ""), .forceNewCluster(node.id), .fault(.powerOff(node.id)),
+            .setRegistryAuth(service.id, checksum: 1),
         ]
     }
 

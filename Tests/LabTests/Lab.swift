@@ -65,6 +65,13 @@ final class Lab: Sendable {
         return "\(told.code) \(told.errors)"
     }
 
+    /// Runs a subcommand of skep against the first manager.
+    func skep(_ arguments: [String]) -> (code: Int32, output: String, errors: String) {
+        let own = ["DOCKER_HOST": socket("m1"), "XDG_STATE_HOME": folder + "/state"]
+        let environment = Self.environment(folder: folder).merging(own) { $1 }
+        return Self.run(Console.binary, arguments, within: environment)
+    }
+
     /// Whether there is an `sshd` to reach a node by.
     static let hasSSHD = FileManager.default.isExecutableFile(
         atPath: ProcessInfo.processInfo.environment["LAB_SSHD"] ?? "/usr/sbin/sshd"

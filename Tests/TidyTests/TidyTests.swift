@@ -52,12 +52,15 @@ import Testing
             // What a runtime is to do comes of what the containers are to be.
             "Agents": ports.union(["GoTemplate", "ContainerShell", "Replicas"]),
             "SwarmWorld": world.union(["ContainerShell"]),
-            "ClusterFuzzer": core.union(["SwarmWorld", "Agents", "Compose", "StackDeployment"]),
+            "ClusterFuzzer": ports.union([
+                "SwarmWorld", "Agents", "Compose", "StackDeployment", "Operations", "MirrorKit",
+            ]),
+            "Operations": ports.union(["HashTreeCollections"]),
             // Runs Worlds ahead, and makes them of what is known of other clusters.
             "Forecasting": ports.union(["SwarmWorld", "Scheduling", "Agents"]),
             "ImageCatalogFile": model.union(["Agents", "YAMLText"]),
             "Compose": model.union(["YAMLText"]),
-            "StackDeployment": ports.union(["Compose"]),
+            "StackDeployment": ports.union(["Compose", "Operations"]),
             "DockerCommands": ports.union(["GoTemplate"]),
             // Names and pages are decided as the containers see them.
             "Lessons": ports.union(["Overlay"]),
@@ -102,14 +105,12 @@ import Testing
             // Synchronization: texts without words are collected by tests that run side by side.
             "Localization": ["Synchronization"],
             "Console": ports.union([
-                "Cells", "Localization", "HashTreeCollections",
+                "Cells", "Localization", "HashTreeCollections", "Operations",
                 // Docker lines at the prompt, and their completion.
                 "DockerCommands",
                 // The goals that a learner is about to reach.
                 "Lessons",
             ]),
-            // Decides when a rollout is over; the console knows how an update goes on.
-            "Rollouts": ports.union(["Console"]),
             // Decides from what the console finds and has words for.
             "Upkeep": ports.union(["Console"]),
             // The nearest word is the themes' own; the text knows the lines; addresses are engines'.
@@ -157,7 +158,7 @@ import Testing
         "Allocation", "Orchestration", "Overlay", "Agents", "SwarmWorld", "Forecasting",
         "ClusterFuzzer",
         "EngineAPI", "Cells",
-        "Localization", "Console", "Upkeep", "Rollouts", "Asciicasts", "Recording", "GoTemplate",
+        "Localization", "Console", "Upkeep", "Operations", "Asciicasts", "Recording", "GoTemplate",
         "ContainerShell", "Machines", "Lessons", "LessonFile",
     ]
 

@@ -46,7 +46,9 @@ struct CommandFormTests {
 
         // Without its only manager the swarm could decide nothing.
         let drain = try await swarm.skep("drain", "node1", "--safe")
-        #expect(drain.code == 1 && drain.errors.contains("--accept quorum drains it all the same"))
+        #expect(
+            drain.code == 1 && drain.errors.contains("--accept quorum:node1 drains it all the same")
+        )
         #expect(try await swarm.skep("drain", "node1", "--parallel", "2").code == 64)
         #expect(try await swarm.skep("status", "--quiet").output == "node3\n")
         #expect(try await swarm.skep("activate", "node3").code == 0)
@@ -192,7 +194,7 @@ struct CommandFormTests {
             "--",
             "/no/program"
         )
-        #expect(first.code == 1 && first.errors.contains("--accept quorum goes on all the same"))
+        #expect(first.code == 1 && first.errors.contains("--accept quorum:node1 continues anyway"))
         let second = try await swarm.skep("maintenance", "--resume", "--accept", "quorum")
         #expect(second.code == 1 && second.errors.contains("/no/program cannot be started"))
         #expect(second.errors.contains("the command failed for node1, which stays drained"))

@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import Console
 import Forecasting
+import Operations
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -30,6 +31,10 @@ struct DrainRiskTests {
                 ),
                 DrainRisk(.data, "db: its volume data stays behind on node1"),
                 DrainRisk(
+                    .downtime,
+                    "db: will be down until its replacement starts, because it writes to data"
+                ),
+                DrainRisk(
                     .quorum,
                     "node1 is a manager, and without it the quorum is lost: 1 of 2 would be left, "
                         + "2 are needed"
@@ -46,7 +51,7 @@ struct DrainRiskTests {
             mount.volumeDriver = DriverSpec(options: ["type": "nfs", "device": ":/srv"])
             $0.task.container.mounts = [mount]
         }
-        #expect(try swarm.risks(of: "node2") == [])
+        #expect(try swarm.risks(of: "node2").map(\.kind) == [.downtime])
     }
 
     @Test func `room that only a look ahead finds to be missing`() throws {
@@ -99,17 +104,17 @@ struct DrainRiskTests {
         )
         #expect(
             DrainRisk.found(by: forecast, beside: []) == [
-                DrainRisk(.service, "web: its own update is held")
+                DrainRisk(.service, "web: its update is paused by an operator")
             ]
         )
         // One that goes on is waited for.
-        var drain = NodeDrain(try swarm.node("node2"), parallelism: 1, in: swarm.world.store)
+        var drain = SafeDrain(try swarm.node("node2"), parallelism: 1, in: swarm.world.store)
         let resume = ServiceChange(.resume, of: service.id, in: swarm.snapshot)
         try swarm.perform(try #require(resume.command))
         swarm.run(.seconds(1))
-        try swarm.set(.pause, of: "node2")
+        try step(&drain, &swarm)
         #expect(drain.step(swarm.world.store, now: swarm.world.now) == [])
-        #expect(drain.words == "waiting for the update of web")
+        #expect(drain.summary == "waiting for the update of web")
     }
 
     @Test func `what is left half done can be taken back by another program`() throws {
@@ -117,20 +122,20 @@ struct DrainRiskTests {
         try swarm.create("web", replicas: 4)
         let specs = swarm.world.store.services.map(\.spec)
         let node = try swarm.node("node2")
-        var drain = NodeDrain(node, parallelism: 1, in: swarm.world.store)
+        var drain = SafeDrain(node, parallelism: 1, in: swarm.world.store)
         // It ends in the middle of a service.
         while drain.moved == 0 { try step(&drain, &swarm) }
-        #expect(NodeDrain.isHalfDone(try swarm.node("node2"), in: swarm.world.store))
-        var other = NodeDrain(try swarm.node("node2"), parallelism: 1, in: swarm.world.store)
+        #expect(!MarkerCleanup(of: try swarm.node("node2"), in: swarm.world.store).isEmpty)
+        var other = SafeDrain(try swarm.node("node2"), parallelism: 1, in: swarm.world.store)
         other.cancel()
         for _ in 0..<120 where !other.isOver { try step(&other, &swarm) }
-        #expect(other.standing == .restored)
+        #expect(other.phase == .canceled)
         #expect(swarm.world.store.services.map(\.spec) == specs)
         #expect(try swarm.node("node2").spec == node.spec)
-        #expect(!NodeDrain.isHalfDone(try swarm.node("node2"), in: swarm.world.store))
+        #expect(MarkerCleanup(of: try swarm.node("node2"), in: swarm.world.store).isEmpty)
     }
 
-    private func step(_ drain: inout NodeDrain, _ swarm: inout TestSwarm) throws {
+    private func step(_ drain: inout SafeDrain, _ swarm: inout TestSwarm) throws {
         for command in drain.step(swarm.world.store, now: swarm.world.now) {
             try swarm.perform(command)
             drain.receive(.success(CommandOutcome()), now: swarm.world.now)

@@ -1,8 +1,9 @@
 import Basics
 import SwarmModel
+import SwarmWorld
 import Testing
 
-@testable import Upkeep
+@testable import Operations
 
 /// How far a maintenance is, and how it goes on after an interruption.
 struct MaintenancePlanTests {
@@ -21,9 +22,13 @@ struct MaintenancePlanTests {
     }
 
     @Test func `the command has each node's name wherever it wants it`() throws {
-        let plan = try plan()
-        let stop = try #require(plan.current)
-        #expect(plan.words(for: stop) == ["ssh", "node2", "sudo reboot # node2"])
+        let swarm = try TestSwarm()
+        let line = try NodeCommandLine(
+            plan().command,
+            for: swarm.node("node2"),
+            in: swarm.world.store
+        )
+        #expect(line.arguments == ["ssh", "node2", "sudo reboot # node2"])
     }
 
     @Test func `nodes are done one after the other`() throws {

@@ -18,6 +18,7 @@ struct ReadOnlyTests {
         "rollout resume": [["paused_web"]],
         "drain": [["node2"]],
         "activate": [["node4"]],
+        "cleanup": [[]],
         "promote": [["node3"]],
         "demote": [["node5"]],
         "rebalance": [["shop_web"]],
@@ -106,7 +107,6 @@ struct ReadOnlyTests {
     }
 
     @Test(
-        .disabled("A safe drain retries a rejected write instead of failing."),
         arguments: [["drain", "node2", "--safe"], ["maintenance", "node2", "--", "true"]]
     )
     func `a safe drain fails at once in read-only mode`(words: [String]) async throws {

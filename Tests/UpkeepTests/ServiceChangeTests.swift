@@ -1,7 +1,9 @@
 import ClusterSession
 import Console
+import Operations
 import SwarmModel
 import SwarmStore
+import SwarmWorld
 import Testing
 
 /// Changes of services by commands, which have no box that warns first.
@@ -12,7 +14,7 @@ struct ServiceChangeTests {
         return ServiceChange(.rollback, of: web.id, in: snapshot)
     }
 
-    @Test func `a rollback after a safe drain is refused: it would only bring the drain back`()
+    @Test func `a rollback after a safe drain restores the release before it`()
         throws
     {
         var swarm = try TestSwarm()
@@ -25,7 +27,8 @@ struct ServiceChangeTests {
         swarm.run(.seconds(30))
         try swarm.update("web") { $0.labels["skep.safe-drain"] = nil }
         let late = try rollback(in: swarm)
-        #expect(late.command == nil)
-        #expect(late.refusal?.hasPrefix("its last update was a safe drain's") == true)
+        try swarm.perform(try #require(late.command))
+        let spec = try #require(swarm.world.store.service(named: "web")).userSpec
+        #expect(spec.task.container.image == "plain:1.0" && spec.labels == [:])
     }
 }

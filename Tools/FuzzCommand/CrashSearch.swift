@@ -8,6 +8,7 @@ struct CrashSearch {
     let flaw: String?
     let isStormy: Bool
     let isShrinking: Bool
+    let only: ScenarioFamily?
 
     /// Tells the stories of all seeds; after one that trapped, goes on with the next.
     ///
@@ -19,6 +20,7 @@ struct CrashSearch {
             var arguments = ["--worker", "--steps", "\(steps)"]
             arguments += ["--seeds", "\(range.lowerBound)..\(range.upperBound)"]
             if let machines { arguments += ["--nodes", "\(machines)"] }
+            if let only { arguments += ["--only", only.rawValue] }
             if isStormy { arguments.append("--storms") }
             if !isShrinking { arguments.append("--no-shrink") }
             let end = try Self.run(arguments, flaw)
@@ -28,7 +30,9 @@ struct CrashSearch {
                 continue
             }
             print("seed \(seed): the program trapped")
-            if isShrinking { try show(Scenario(seed: seed, steps: steps, isStormy: isStormy)) }
+            if isShrinking {
+                try show((only ?? .swarm).scenario(seed: seed, steps: steps, isStormy: isStormy))
+            }
             rest = seed < range.upperBound ? seed + 1...range.upperBound : nil
         }
         return isClean

@@ -21,12 +21,10 @@ struct FlawTable {
 
     private func row(for flaw: Flaw) -> String {
         for seed in seeds {
-            let told = ScenarioRun(
-                seed: seed,
-                steps: steps,
-                flaw: flaw,
-                isStormy: flaw.isOfManagers
-            )
+            let told =
+                Flaw.ofOperations.contains(flaw)
+                ? ScenarioRun(operationsSeed: seed, steps: steps, flaw: flaw)
+                : ScenarioRun(seed: seed, steps: steps, flaw: flaw, isStormy: flaw.isOfManagers)
             guard let violation = told.violation else { continue }
             let count = seed - seeds.lowerBound + 1
             return "| `\(flaw.rawValue)` | `\(violation.rule.rawValue)` | \(count) |"

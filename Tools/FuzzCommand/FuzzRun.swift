@@ -1,3 +1,4 @@
+import ArgumentParser
 import Basics
 import ClusterFuzzer
 import Foundation
@@ -9,6 +10,7 @@ struct FuzzRun {
     let flaw: Flaw?
     let isStormy: Bool
     let isShrinking: Bool
+    let only: ScenarioFamily?
 
     /// Tells the stories of all seeds; if `machines` is given, only those of so many machines.
     ///
@@ -22,10 +24,10 @@ struct FuzzRun {
         for seed in seeds {
             if let machines, Scenario(seed: seed, steps: 0).nodes.count != machines { continue }
             TrapReport.begin(seed)
-            let told = ScenarioRun(seed: seed, steps: steps, flaw: flaw, isStormy: isStormy)
-            virtual += told.virtualTime / .seconds(1)
-            instants += told.instants
-            if let violation = told.violation {
+            for told in runs(of: seed) {
+                virtual += told.virtualTime / .seconds(1)
+                instants += told.instants
+                guard let violation = told.violation else { continue }
                 failing.append(seed)
                 print("seed \(seed): \(violation.line)")
                 if isShrinking { try show(told.scenario, violation) }
@@ -46,6 +48,15 @@ struct FuzzRun {
             print("failing seeds: " + failing.map { "\($0)" }.joined(separator: " "))
         }
         return failing.isEmpty
+    }
+
+    private func runs(of seed: UInt64) -> [ScenarioRun] {
+        (only.map { [$0] } ?? ScenarioFamily.allCases).map {
+            switch $0 {
+            case .swarm: ScenarioRun(seed: seed, steps: steps, flaw: flaw, isStormy: isStormy)
+            case .operations: ScenarioRun(operationsSeed: seed, steps: steps, flaw: flaw)
+            }
+        }
     }
 
     /// Tells one story.
@@ -75,6 +86,18 @@ struct FuzzRun {
         print("a short story that breaks the rule too; --script FILE tells it again:")
         print(try ScriptFile.text(of: short))
         if let again = ScenarioRun(short, flaw: flaw).violation { print(again.line) }
+    }
+}
+
+/// Each seed has one scenario of each family.
+enum ScenarioFamily: String, CaseIterable, ExpressibleByArgument {
+    case swarm, operations
+
+    func scenario(seed: UInt64, steps: Int, isStormy: Bool) -> Scenario {
+        switch self {
+        case .swarm: Scenario(seed: seed, steps: steps, isStormy: isStormy)
+        case .operations: Scenario(operationsSeed: seed, steps: steps)
+        }
     }
 }
 

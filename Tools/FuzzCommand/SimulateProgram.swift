@@ -19,6 +19,9 @@ struct SimulateProgram: ParsableCommand {
     var steps = 40
     @Option(help: "Only stories that begin with so many machines.")
     var nodes: Int?
+    @Option(help: "Run only the scenarios of Swarm itself, or only those of skep's operations.")
+    var only: ScenarioFamily?
+
     @Option(help: "A story from a file instead of a seed.")
     var script: String?
     @Flag(help: "Print all that happens.")
@@ -48,21 +51,32 @@ struct SimulateProgram: ParsableCommand {
         if flaws {
             return try FlawTable(steps: steps, seeds: try range(), only: planted).print()
         }
-        let hunt = FuzzRun(steps: steps, flaw: planted, isStormy: storms, isShrinking: !noShrink)
+        let hunt = FuzzRun(
+            steps: steps,
+            flaw: planted,
+            isStormy: storms,
+            isShrinking: !noShrink,
+            only: only
+        )
         let isClean: Bool
         let trap = CrashSearch(
             steps: steps,
             machines: nodes,
             flaw: flaw,
             isStormy: storms,
-            isShrinking: !noShrink
+            isShrinking: !noShrink,
+            only: only
         )
         if let script {
             let scenario = try ScriptFile.read(script)
             isClean = try hunt.run(scenario, isTracing: trace)
         } else if let seed {
-            let story = Scenario(seed: seed, steps: steps, isStormy: storms)
-            isClean = try hunt.run(story, isTracing: trace)
+            isClean = try (only.map { [$0] } ?? ScenarioFamily.allCases).allSatisfy {
+                try hunt.run(
+                    $0.scenario(seed: seed, steps: steps, isStormy: storms),
+                    isTracing: trace
+                )
+            }
         } else if worker {
             isClean = try hunt.run(try range(), machines: nodes)
         } else {

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -188,12 +189,21 @@ extension ClusterEventBuilder {
             // What `docker stack deploy` notes for itself is no news.
             let fields = cluster.differences(from: before.spec, to: after.spec)
                 .filter { !$0.field.hasPrefix("deploy.labels com.docker.") }
+                .filter {
+                    !$0.field.hasPrefix("deploy.labels skep.") || $0.field.hasSuffix("overlap")
+                }
             let first = fields.prefix(3).map(\.words).joined(separator: ", ")
             let rest: LocalizedText = fields.count > 3 ? " and \(fields.count - 3) more" : ""
             if !fields.isEmpty {
                 let attributes = Self.attributes(before, after)
                 add("\(name): \(first)\(rest)", about: subject, .accent, attributes)
             }
+        }
+        if after.spec.isPausedByOperator, after.updateStatus?.state.isPaused != true {
+            if !before.spec.isPausedByOperator {
+                add("\(name): update PAUSED", about: subject, .warn, ["name": name])
+            }
+            return
         }
         guard let status = after.updateStatus, status.state != before.updateStatus?.state else {
             return

@@ -44,6 +44,8 @@ struct OperationLog: Sendable {
 
     var inFlight: Int { operations.count { $0.state == .pending } }
 
+    var lastID: OperationID { OperationID(number: nextNumber - 1) }
+
     mutating func takeID() -> OperationID {
         defer { nextNumber += 1 }
         return OperationID(number: nextNumber)

@@ -94,7 +94,7 @@ extension ConsoleModel {
     }
 
     mutating func quit(isMeant: Bool = false) -> [ConsoleEffect] {
-        let count = operations.inFlight
+        let count = operations.inFlight + (background.isActive ? 1 : 0)
         if count > 0, !isMeant, !asksToQuit {
             asksToQuit = true
             let words = Amount.count(count, "operation")

@@ -24,6 +24,7 @@ extension ConsoleModel {
         guard !differences.isEmpty || !before.looksLike(next) else { return [] }
         events.add(ClusterEventBuilder.events(of: differences, in: next))
         rollouts.record(differences, in: next)
+        background.supervise(differences.services.compactMap(\.after))
         if frozen == nil {
             forEachTable { $0.record(differences, in: next) }
             if before.snapshot.singleContainers != next.snapshot.singleContainers {
@@ -43,6 +44,7 @@ extension ConsoleModel {
         let first = ClusterState(snapshot, receivedAt: now)
         cluster = first
         rollouts.begin(in: first)
+        background.supervise(first.store.services)
         forEachTable { $0.isStale = true }
         guard !hasStarted else { return [] }
         hasStarted = true

@@ -1,6 +1,7 @@
 package import Basics
 import Cells
 import ClusterSession
+import Operations
 import SwarmModel
 
 extension ConsoleModel {
@@ -53,6 +54,7 @@ extension ConsoleModel {
         if logs.values.contains(where: \.isScanning) { times.append(now) }
         if let tick = nextTick { times.append(tick) }
         if let change = nextDeckLogChange { times.append(change) }
+        if background.isActive { times.append(now + .seconds(1)) }
         times += [nextDrainStep, nextRebalanceStep, nextCheck, nextUsageCall].compactMap(\.self)
         if let dialog = nextLateDialog { times.append(dialog) }
         times += [nextLessonStep, nextForecast].compactMap(\.self)

@@ -2,6 +2,7 @@ import Basics
 package import Cells
 import ClusterSession
 import Localization
+import Operations
 import SwarmModel
 
 /// Everything the console knows: what the cluster is like, which screens are open, and what the
@@ -50,7 +51,8 @@ package struct ConsoleModel: Sendable {
     /// The last rebalance, the key or line that began it, and the answer that it waits for.
     var rebalance: Rebalance?
     var rebalanceOrigin = SafeText()
-    var rebalanceOperation: OperationID?
+    var rebalanceOperations: Set<OperationID> = []
+    var background = BackgroundOperations()
     /// What was last found in the whole swarm.
     var checks = CheckMemory()
     /// Images, volumes and disks of the nodes.
@@ -120,7 +122,9 @@ package struct ConsoleModel: Sendable {
         var effects = handle(message)
         if memory != before { effects.append(.remember(memory)) }
         openLateDialog()
-        if message.mayMoveDrains { effects += stepDrains() + stepRebalance() }
+        if message.mayMoveDrains {
+            effects += stepDrains() + stepRebalance() + stepBackgroundOperations()
+        }
         if message.isSnapshot || lesson?.refusal != refusal { effects += followLesson() }
         effects += continueLesson()
         effects += settleDocker()

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -111,7 +112,7 @@ extension SwarmCheck {
         ground.nodes.compactMap { node in
             let since = ground.now - node.meta.updatedAt
             guard node.spec.availability != .active, node.status.state == .ready,
-                !DrainMark.marks(node), node.meta.updatedAt > .zero, since >= maintenance
+                node.marker == nil, node.meta.updatedAt > .zero, since >= maintenance
             else { return nil }
             let word = node.spec.availability.rawValue
             return ground.subject(node, "availability \(word) for \(Age.text(since))")

@@ -69,8 +69,12 @@ extension CheckFinding {
 }
 
 extension ClusterFinding.Kind {
-    fileprivate var isAboutNode: Bool { [.node, .availability, .drain].contains(self) }
-    fileprivate var isAboutService: Bool { [.replicas, .rollout, .rebalance].contains(self) }
+    fileprivate var isAboutNode: Bool {
+        [.node, .availability, .drain, .maintenance].contains(self)
+    }
+    fileprivate var isAboutService: Bool {
+        [.replicas, .rollout, .rebalance, .marker].contains(self)
+    }
 
     fileprivate var wayOut: LocalizedText {
         switch self {
@@ -81,8 +85,8 @@ extension ClusterFinding.Kind {
         case .managers: "bring the others back, or promote a node: docker node promote NODE"
         case .node: "look at the machine; one that never comes back goes with docker node rm NODE"
         case .replicas: "docker service ps --no-trunc SERVICE has the errors of its tasks"
-        case .rollout: "docker service rollback SERVICE, or an update with what is missing"
-        case .availability, .drain, .rebalance, .caution: ""
+        case .rollout: "run skep rollout undo SERVICE, or deploy a fixed release"
+        case .availability, .drain, .rebalance, .marker, .maintenance, .caution: ""
         }
     }
 }

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Operations
 import SwarmModel
 
 /// A change that the user is asked about: what to do to which object.
@@ -28,7 +29,12 @@ indirect enum Change: Hashable, Sendable {
     case serviceLabels(ServiceID)
     case forceUpdate(ServiceID)
     case resumeUpdate(ServiceID)
-    case rollback(ServiceID)
+    /// To the release with this number, or to the previous good release.
+    case rollback(ServiceID, to: Int? = nil)
+    /// To Swarm's previous spec, as `docker service rollback` does.
+    case swarmRollback(ServiceID)
+    /// Removes the markers of one node's moves, or all leftover markers.
+    case cleanup(NodeID?)
     case removeService(ServiceID)
     /// A change of a service with flags of `docker service update`.
     case flagged(Change, [ServiceFlag])
@@ -62,9 +68,9 @@ indirect enum Change: Hashable, Sendable {
             .leave(let id), .forceNewCluster(let id), .unlock(let id, _):
             .node(id)
         case .scale(let id), .image(let id), .environment(let id), .forceUpdate(let id),
-            .resumeUpdate(let id), .rollback(let id), .removeService(let id):
+            .resumeUpdate(let id), .rollback(let id, _), .removeService(let id):
             .service(id)
-        case .holdUpdate(let id), .serviceLabels(let id): .service(id)
+        case .holdUpdate(let id), .serviceLabels(let id), .swarmRollback(let id): .service(id)
         case .flagged(let change, _): change.subject
         case .editSpec(let reference, _): reference
         case .killContainer(let id): .task(id)
@@ -73,7 +79,7 @@ indirect enum Change: Hashable, Sendable {
         case .docker(let change): change.subject
         case .addNode, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .fault,
             .rotateToken,
-            .rotateUnlockKey, .lock, .rotateData, .branch, .rebalance, .storage:
+            .rotateUnlockKey, .lock, .rotateData, .branch, .rebalance, .storage, .cleanup:
             nil
         }
     }
@@ -87,7 +93,7 @@ indirect enum Change: Hashable, Sendable {
             .rotateUnlockKey, .lock, .scale, .image, .environment, .serviceLabels, .forceUpdate,
             .resumeUpdate, .rollback, .removeService, .flagged, .killContainer, .removeObject,
             .removeStack, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec,
-            .holdUpdate, .rotateData, .storage:
+            .holdUpdate, .rotateData, .storage, .swarmRollback, .cleanup:
             false
         }
     }
@@ -102,7 +108,7 @@ indirect enum Change: Hashable, Sendable {
             .forceUpdate,
             .resumeUpdate, .rollback, .removeService, .flagged, .removeObject, .removeStack,
             .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec, .holdUpdate,
-            .rotateData:
+            .rotateData, .swarmRollback, .cleanup:
             true
         }
     }
@@ -122,6 +128,7 @@ enum ConfirmedAction: Hashable, Sendable {
     case branch(Moment)
     case safeDrain(NodeID, parallelism: UInt64)
     case rebalance(RebalancePlan)
+    case cleanup(NodeID?)
     case docker(DockerChange)
     case storage(StorageChange)
 }

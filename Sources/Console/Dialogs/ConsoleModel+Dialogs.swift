@@ -102,6 +102,7 @@ extension ConsoleModel {
             case .safeDrain(let id, let parallelism)?:
                 beginSafeDrain(id, parallelism: parallelism, origin: dialog.origin)
             case .rebalance(let plan)?: beginRebalance(plan, origin: dialog.origin)
+            case .cleanup(let node)?: beginCleanup(of: node)
             case .storage(let change)?: begin(change, origin: dialog.origin)
             case let action?: start(action, part, dialog)
             }
@@ -146,7 +147,7 @@ extension ConsoleModel {
     mutating func start(
         _ command: ClusterCommand,
         title: String,
-        docker: String,
+        docker: QuotedCommand,
         subject: ObjectReference?,
         origin: SafeText
     ) -> ConsoleEffect {
@@ -180,7 +181,8 @@ extension ConsoleModel {
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
     ) -> [ConsoleEffect] {
-        let isTold = noteDrain(id, result) || noteRebalance(id, result)
+        let isTold =
+            noteDrain(id, result) || noteRebalance(id, result) || noteBackground(id, result)
         let areRequests = record(id, result) || isTold
         defer { refreshText() }
         if case .failure(let error) = result {
@@ -253,7 +255,7 @@ extension ConfirmedAction {
         switch self {
         case .command(let command) where options != RequestOptions(): .send(command, options, id)
         case .command(let command): .perform(command, id)
-        case .commands, .deployStack, .safeDrain, .rebalance, .docker, .storage: nil
+        case .commands, .deployStack, .safeDrain, .rebalance, .cleanup, .docker, .storage: nil
         case .removeStack(let name): .removeStack(name: name, id)
         case .takeBackStack(let operation): .takeBackStack(id, of: operation)
         case .branch(let moment): .branch(moment, id)

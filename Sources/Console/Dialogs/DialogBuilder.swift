@@ -50,6 +50,7 @@ struct DialogBuilder {
     func contents(of change: Change, input: String) -> DialogContent {
         var contents = ownContents(of: change, input: input)
         if contents.refusal == nil {
+            superviseIfUpdating(&contents)
             tellWaiting(&contents)
         } else {
             // Nothing is to be confirmed that cannot be done.
@@ -81,10 +82,12 @@ struct DialogBuilder {
         case .environment(let id): service(id) { environmentContents($0, input: input) }
         case .forceUpdate(let id): service(id) { forceContents($0) }
         case .resumeUpdate(let id): service(id) { resumeContents($0) }
-        case .holdUpdate(let id): service(id) { holdContents($0) }
+        case .holdUpdate(let id): service(id) { pauseContents($0) }
         case .editSpec(let reference, let edit): editContents(reference, edit)
         case .rotateData(let rotation): rotateDataContents(rotation)
-        case .rollback(let id): service(id) { rollbackContents($0) }
+        case .rollback(let id, let number): service(id) { rollbackContents($0, to: number) }
+        case .swarmRollback(let id): service(id) { swarmRollbackContents($0) }
+        case .cleanup(let node): cleanupContents(of: node)
         case .removeService(let id): service(id) { removeContents($0) }
         case .flagged(let change, let flags): flaggedContents(change, flags, input: input)
         case .killContainer(let id): killContents(id)

@@ -93,7 +93,7 @@ extension Change {
         case .removeVolume(let name, let node, _):
             self = .removeObject(.volume(name: name, node: node))
         case .removeContainer(let id): self = .killContainer(id)
-        case .rollbackService(let id, _): self = .rollback(id)
+        case .rollbackService(let id, _): self = .swarmRollback(id)
         case .rotateJoinToken(let role): self = .rotateToken(role)
         case .rotateUnlockKey: self = .rotateUnlockKey
         case .leaveSwarm(let id, _): self = .leave(id)

@@ -1,4 +1,5 @@
 import ClusterSession
+import Operations
 import SwarmModel
 
 /// Commands that look ahead, and those that explain.

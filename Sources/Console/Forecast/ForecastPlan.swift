@@ -1,5 +1,6 @@
 package import Basics
 package import ClusterSession
+package import Operations
 import SwarmModel
 import SwarmStore
 
@@ -25,14 +26,14 @@ package enum DryRun: Hashable, Sendable {
 
 /// How a change is looked ahead of.
 enum ForecastPlan: Hashable, Sendable {
-    case commands([ClusterCommand])
+    case commands(ForecastRequest)
     case rehearsal(DryRun)
     /// There is nothing to work out.
     case without(ForecastOmission)
 
     func effect(_ id: ForecastID) -> ConsoleEffect? {
         switch self {
-        case .commands(let commands): .forecast(ForecastRequest(commands), id)
+        case .commands(let request): .forecast(request, id)
         case .rehearsal(let rehearsal): .rehearse(rehearsal, id)
         case .without: nil
         }
@@ -65,17 +66,19 @@ extension Dialog {
         if case .safeDrain(let id, let parallelism)? = chosenAlternative?.change {
             return .rehearsal(.safeDrain(id, parallelism: parallelism))
         }
-        var commands: [ClusterCommand] = []
+        var request = ForecastRequest([])
         var reason: ForecastOmission?
         for part in parts {
             switch part.foresight(in: cluster) {
-            case .commands(let more)?: commands += more
+            case .commands(let more)?:
+                request.commands += more.commands
+                if case .docker = part.change { request.recordsReleases = false }
             case .rehearsal(let rehearsal)?: return .rehearsal(rehearsal)
             case .without(let words)?: reason = words
             case nil: break
             }
         }
-        if !commands.isEmpty { return .commands(commands) }
+        if !request.commands.isEmpty { return .commands(request) }
         return reason.map { .without($0) }
     }
 }
@@ -100,14 +103,14 @@ extension DialogItem {
             return .rehearsal(.safeDrain(id, parallelism: parallelism))
         case .rebalance(let plan)?: return .rehearsal(.rebalance(plan))
         case .docker(let change)?: return Self.foresight(change.commands)
-        case .createFromFile?, .storage?: return .without(.nothingMoves)
+        case .createFromFile?, .storage?, .cleanup?: return .without(.nothingMoves)
         case .branch?, .takeBackStack?: return .without(.isKnown)
         }
     }
 
     private static func foresight(_ commands: [ClusterCommand]) -> ForecastPlan {
         let commands = commands.filter(\.isWorthAForecast)
-        return commands.isEmpty ? .without(.nothingMoves) : .commands(commands)
+        return commands.isEmpty ? .without(.nothingMoves) : .commands(ForecastRequest(commands))
     }
 }
 
@@ -160,7 +163,7 @@ extension ClusterCommand {
             .removeTask, .createSecret, .updateSecret, .removeSecret, .createConfig, .updateConfig,
             .removeConfig, .removeVolume, .updateCluster, .rotateJoinToken, .rotateUnlockKey,
             .stopContainer, .signalContainer, .changeFiles, .createVolume, .joinSwarm,
-            .sendRequests, .request, .reportReplica, .reportRuntime:
+            .sendRequests, .request, .reportReplica, .reportRuntime, .setRegistryAuth:
             false
         }
     }

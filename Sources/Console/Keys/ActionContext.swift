@@ -1,4 +1,5 @@
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 

@@ -15,15 +15,25 @@ package struct Keymap: Sendable {
     /// Those of them that a bar may hint at.
     private let withHints: [ScreenKind: [Action]]
 
+    /// Actions whose default key was free in an earlier release.
+    ///
+    /// A user's own binding keeps that key.
+    private static let yielding = ["service.pause"]
+
     /// The keys as they come.
     package static let standard = Keymap()
 
     package init(overrides: [String: [Key]] = [:], plugins: [Plugin] = []) {
         self.overrides = overrides
         self.plugins = plugins
+        let userKeys = Set(overrides.values.joined()).union(plugins.flatMap(\.action.keys))
         let all =
-            ActionRegistry.all.map { action in overrides[action.id].map(action.rebound) ?? action }
-            + plugins.map(\.action)
+            ActionRegistry.all.map { action in
+                if let keys = overrides[action.id] { return action.rebound(to: keys) }
+                let yields =
+                    Self.yielding.contains(action.id) && !userKeys.isDisjoint(with: action.keys)
+                return yields ? action.rebound(to: []) : action
+            } + plugins.map(\.action)
         var byKey: [Key: [Action]] = [:]
         var byContext: [KeyGroup: [Int]] = [:]
         for (index, action) in all.enumerated() {

@@ -1,4 +1,5 @@
 import ClusterSession
+import Operations
 import SwarmModel
 
 /// The keys that matter on the selected row now, by how it stands.
@@ -17,9 +18,11 @@ extension ActionContext {
 
     private func steps(for service: Service) -> [String] {
         guard let cluster else { return [] }
-        if let state = service.updateStatus?.state {
-            if state.isPaused { return ["service.rollout", "service.rollback", "service.resume"] }
-            if state.isActive { return ["service.rollout", "service.rollback"] }
+        if UpdatePause.isPaused(service) {
+            return ["service.rollout", "service.rollback", "service.resume"]
+        }
+        if service.updateStatus?.state.isActive == true {
+            return ["service.rollout", "service.rollback", "service.pause"]
         }
         let health = ServiceHealth(service, in: cluster)
         if health.passedOver > 0 || health.ended.failed > 0 { return ["why", "service.force"] }

@@ -1,4 +1,5 @@
 package import Basics
+import Operations
 import SwarmModel
 package import SwarmStore
 
@@ -28,7 +29,7 @@ package struct PrunePlan: Hashable, Sendable {
             switch kind {
             case .image:
                 images.reason(toKeep: NodeHoldings.Image(id: id, tags: tags, digests: digests))
-            case .volume: PrunePlan.need(ofVolume: name, in: store)
+            case .volume: PrunePlan.need(ofVolume: name, images, in: store)
             case .container, .cache: nil
             }
         }
@@ -156,7 +157,7 @@ package struct PrunePlan: Hashable, Sendable {
             )
         }
         for volume in held.volumes where volumes.contains(volume.name) {
-            if let reason = reason(toKeep: volume.name, staying, store) {
+            if let reason = reason(toKeep: volume.name, staying, needed, store) {
                 share.spared.append(Spared(name: volume.name, reason: reason))
             } else {
                 share.items.append(
@@ -190,23 +191,26 @@ package struct PrunePlan: Hashable, Sendable {
     private static func reason(
         toKeep volume: String,
         _ staying: [NodeHoldings.Container],
+        _ needed: NeededImages,
         _ store: Store
     ) -> LocalizedText? {
         if let user = staying.first(where: { $0.volumes.contains(volume) }) {
             return "\(user.name) has it mounted"
         }
-        return need(ofVolume: volume, in: store)
+        return need(ofVolume: volume, needed, in: store)
     }
 
     /// The service that mounts a volume, or does so after a rollback; `nil` = none does.
     ///
     /// A task may come back to any node, and to its data. Nor does it matter where that lies: with
     /// the volume goes the way to it, and some drivers delete it.
-    fileprivate static func need(ofVolume name: String, in store: Store) -> LocalizedText? {
+    fileprivate static func need(ofVolume name: String, _ needed: NeededImages, in store: Store)
+        -> LocalizedText?
+    {
         if let user = store.services.first(where: { $0.spec.mounts(name) }) {
             return "service \(user.name) mounts it"
         }
-        let former = store.services.first { $0.previousSpec?.mounts(name) == true }
+        let former = needed.rollbackSpecs.first { $0.mounts(name) }
         return former.map { "service \($0.name) goes back to it with a rollback" }
     }
 }
@@ -228,11 +232,16 @@ extension ServiceSpec {
 package struct NeededImages: Sendable {
     private var reasons: [String: LocalizedText] = [:]
 
+    /// The specs that docker's rollback or skep's rollback would restore.
+    fileprivate let rollbackSpecs: [ServiceSpec]
+
     package init(_ store: Store) {
-        for service in store.services {
-            if let image = service.previousSpec?.task.container.image {
-                note(image, "service \(service.name) goes back to it with a rollback")
-            }
+        rollbackSpecs = store.services.flatMap { service in
+            let history = ReleaseHistory(of: service, in: store, now: service.meta.updatedAt)
+            return [service.previousSpec, history.previousGood?.spec].compactMap(\.self)
+        }
+        for spec in rollbackSpecs {
+            note(spec.task.container.image, "service \(spec.name) goes back to it with a rollback")
         }
         for service in store.services {
             note(service.spec.task.container.image, "service \(service.name) runs it")

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -10,6 +11,10 @@ extension DialogBuilder {
         _ availability: NodeAvailability,
         leaving: Set<NodeID>
     ) -> DialogContent {
+        // Activating the node first would let the constraint enforcer stop tasks.
+        if availability == .active, node.marker != nil {
+            return cleanupContents(of: node.id)
+        }
         let verb: LocalizedText =
             switch availability {
             case .active: "Activate"
@@ -39,11 +44,15 @@ extension DialogBuilder {
         case .pause:
             contents.say("Running tasks stay; no new ones come here (cordon).")
         case .drain:
-            DrainEstimate(node, in: cluster, leaving: leaving).describe(&contents)
+            let estimate = DrainEstimate(node, in: cluster, leaving: leaving)
+            estimate.describe(&contents)
             if leaving.count == 1 {
                 contents.alternative = .safeDrain(node.id, docker: Self.safeDrainDocker(node))
+                let names = Amount.list(estimate.stopFirst.map(\.service.name))
                 contents.say(
-                    "Safe drain is skep's own: each replacement runs before its task stops.",
+                    names.isEmpty
+                        ? "Safe drain is skep's own: each replacement runs before its task stops."
+                        : "Safe drain starts replacements first, except for \(names).",
                     .dim
                 )
             }
@@ -60,13 +69,11 @@ extension DialogBuilder {
         let reading = DrainEstimate(node, in: cluster, leaving: [node.id])
         reading.tellTasks(&contents, stopsFirst: false)
         contents.say(
-            "Each replacement runs elsewhere before its task here stops, "
-                + "\(parallelism) at a time of a service."
+            reading.stopFirst.isEmpty
+                ? "Each replacement starts before its task stops, \(parallelism) at a time per service."
+                : "For all other services, each replacement starts before its task stops."
         )
-        contents.say(
-            "The node is paused and each service's spec changed in turn, and put back.",
-            .dim
-        )
+        contents.say("skep pauses the node and changes each service's spec temporarily.", .dim)
         contents.action = .safeDrain(node.id, parallelism: parallelism)
         if node.spec.availability == .drain {
             contents.refusal = "its availability is \(NodeAvailability.drain.rawValue) already"

@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -21,6 +22,8 @@ struct DrainEstimate: Sendable {
     private(set) var staying: [Share] = []
     /// Named volumes here that tasks on this node use.
     private(set) var volumes: [String] = []
+    /// Services that even a safe drain stops before their replacements start.
+    private(set) var stopFirst: [(service: Service, data: DataUse)] = []
     let otherNodes: Int
     private let unreplaced: UnreplacedTasks
 
@@ -53,10 +56,10 @@ struct DrainEstimate: Sendable {
                 stuck.append(Share(service: service, count: count - room.count, limit: room.limit))
             }
         }
-        for mount in service.spec.task.container.mounts
-        where mount.kind == .volume && store.volume(named: mount.source, on: node.id) != nil {
-            volumes.append(mount.source)
-        }
+        guard !service.isGlobal else { return }
+        let data = DataUse(of: service, on: node.id, in: store)
+        volumes += data.localVolumes
+        if !data.allowsOverlap { stopFirst.append((service, data)) }
     }
 
     func describe(_ contents: inout DialogContent) {
@@ -93,6 +96,9 @@ struct DrainEstimate: Sendable {
             let names = Amount.list(single.map(\.service.name))
             contents.warn("interrupted, with one replica only: \(names)")
         }
+        for (service, data) in stopFirst where !stopsFirst {
+            contents.warn(Self.downtimeWords(service, data))
+        }
         if !stopping.isEmpty {
             let names = Amount.list(stopping.map(\.service.name))
             contents.say("Global tasks stop here and are not replaced: \(names)")
@@ -122,6 +128,16 @@ struct DrainEstimate: Sendable {
             "It stays a \(role) and keeps its vote: drain does not touch the quorum.",
             .manager
         )
+    }
+
+    static func downtimeWords(_ service: Service, _ data: DataUse) -> LocalizedText {
+        let mounts = Amount.list(data.localVolumes + data.sharedMounts)
+        let reason: LocalizedText =
+            service.spec.labels[DataUse.overlapLabel] == nil
+            ? "it writes to \(mounts)" : "its label \(DataUse.overlapLabel) forbids an overlap"
+        return service.spec.mode.replicas == 1
+            ? "\(service.name): will be down until its replacement starts, because \(reason)"
+            : "\(service.name): each task stops before its replacement starts, because \(reason)"
     }
 
     static func stuckWords(_ share: Share, others: Int) -> LocalizedText {

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -26,46 +27,27 @@ extension ConsoleModel {
             situation(in: cluster).standstill == nil
         else { return [] }
         let commands = next.step(cluster.store, now: cluster.now(at: now))
-        let isNews = rebalance.map { !next.looks(like: $0) } ?? true
+        let isNews =
+            rebalance?.phase != next.phase
+            || rebalance?.items.map(\.state) != next.items.map(\.state)
         rebalance = next
-        let effects = commands.map { start($0, of: next, in: cluster) }
+        let effects = commands.map { start($0, in: cluster.store) }
         if next.phase.isOver { tellEnd(of: next) }
         if isNews || !effects.isEmpty { refreshText() }
         return effects
     }
 
-    private mutating func start(
-        _ command: ClusterCommand,
-        of rebalance: Rebalance,
-        in cluster: ClusterState
-    ) -> ConsoleEffect {
-        guard case .updateService(let id, _, let spec) = command else {
-            return start(command, title: "", docker: "", subject: nil, origin: rebalanceOrigin)
-        }
-        let move = rebalance.current?.move
-        let isBegun = RebalanceMark.marks(spec)
-        let effect = start(
-            command,
-            title: isBegun
-                ? localized("Rebalance: move a task of \(spec.name)")
-                : localized("Rebalance: restore \(spec.name)"),
-            docker: Self.docker(for: spec, move?.service == id ? move : nil),
-            subject: .service(id),
-            origin: rebalanceOrigin
-        )
-        if case .perform(_, let operation) = effect { rebalanceOperation = operation }
+    private mutating func start(_ command: ClusterCommand, in store: Store) -> ConsoleEffect {
+        let title: LocalizedText =
+            switch command {
+            case .updateService(_, _, let spec) where spec.marker?.kind == .rebalance:
+                "Rebalance: move a task of \(spec.name)"
+            case .updateService(_, _, let spec): "Rebalance: restore \(spec.name)"
+            default: "Rebalance"
+            }
+        let (effect, id) = start(step: command, title: title, origin: rebalanceOrigin, in: store)
+        rebalanceOperations.insert(id)
         return effect
-    }
-
-    /// The docker command that does the same.
-    private static func docker(for spec: ServiceSpec, _ move: RebalancePlan.Move?) -> String {
-        guard let move, move.way == .departure else {
-            return "docker service scale \(spec.name)=\(spec.mode.replicas ?? 1)"
-        }
-        let constraint = "'node.id != \(move.from)' \(spec.name)"
-        return RebalanceMark.marks(spec)
-            ? "docker service update --update-order start-first --constraint-add \(constraint)"
-            : "docker service update --constraint-rm \(constraint)"
     }
 
     /// Gives it the answer that it waits for; says whether it did.
@@ -73,8 +55,7 @@ extension ConsoleModel {
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
     ) -> Bool {
-        guard rebalanceOperation == id else { return false }
-        rebalanceOperation = nil
+        guard rebalanceOperations.remove(id) != nil else { return false }
         let now = (past?.present ?? cluster)?.now(at: self.now) ?? .zero
         rebalance?.receive(result, now: now)
         return true
@@ -90,7 +71,7 @@ extension ConsoleModel {
     /// Tells of one that an earlier console has begun, and did not end.
     mutating func tellLeftRebalance(in cluster: ClusterState) {
         let left = cluster.serviceOrder.compactMap { cluster.store.service($0) }
-            .filter { RebalanceMark.marks($0.spec) }
+            .filter { $0.spec.marker?.kind == .rebalance }
         guard replay == nil, !left.isEmpty else { return }
         let names = Amount.list(left.map(\.name))
         toast("a rebalance of \(names) was left half done: rebalance puts it back", .warning)
@@ -99,8 +80,8 @@ extension ConsoleModel {
     private mutating func tellEnd(of rebalance: Rebalance) {
         refreshText()
         switch rebalance.phase {
-        case .done where !rebalance.staying.isEmpty:
-            let names = Amount.list(rebalance.staying.map(\.name).uniqued())
+        case .done where !rebalance.blocked.isEmpty:
+            let names = Amount.list(rebalance.blocked.map(\.name).uniqued())
             toast("rebalanced, but for \(names)", .warning)
         case .done:
             toast("rebalanced: \(Amount.count(rebalance.moved, "task")) moved", .success)

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -31,29 +32,29 @@ extension DialogBuilder {
             contents.say("An earlier rebalance is put back first: \(Amount.list(names))")
         }
         for refusal in plan.refusals {
-            contents.warn("\(refusal.name) stays: \(refusal.reason)")
+            contents.warn("\(refusal.name) stays: \(refusal.obstacle.text)")
         }
         if plan.isEmpty {
             contents.refusal =
-                plan.refusals.first?.reason
+                plan.refusals.first?.obstacle.text
                 ?? "nothing has to move: all is spread as Swarm would spread it anew"
             return contents
         }
-        contents.say("One after the other; each replacement runs before its task stops.", .dim)
+        if let warning = plan.downtimeWarning {
+            contents.warn(warning)
+        } else {
+            contents.say("One after the other; each replacement runs before its task stops.", .dim)
+        }
         contents.action = .rebalance(plan)
         return contents
     }
 
     /// The same as docker commands.
-    static func docker(for move: RebalancePlan.Move, in cluster: ClusterState) -> String {
-        switch move.way {
-        case .exchange:
-            let count = cluster.store.service(move.service)?.spec.mode.replicas ?? 1
-            return "docker service scale \(move.name)=\(count + 1); "
-                + "docker service scale \(move.name)=\(count)"
-        case .departure:
-            return "docker service update --update-order start-first "
-                + "--constraint-add 'node.id != \(move.from)' \(move.name)"
-        }
+    static func docker(for move: RebalancePlan.Move, in cluster: ClusterState) -> QuotedCommand {
+        let constraint = ServiceMarker.constraint(avoiding: move.from)
+        return .joining([
+            "docker node update --availability pause \(cluster.nodeName(move.from).string);",
+            "docker service update --update-delay 24h --constraint-add \(constraint) \(move.name) …",
+        ])
     }
 }

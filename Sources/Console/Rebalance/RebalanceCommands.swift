@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Operations
 import SwarmModel
 
 /// The command that levels a cluster.
@@ -27,12 +28,12 @@ enum RebalanceActions {
     static let all: [Action] = [
         Action(
             "rebalance.cancel",
-            "Give the rebalance up: put back what is under way",
+            "Cancel the rebalance and restore the current service",
             hint: "give up",
             keys: [.character("x")],
             in: [.rebalance],
             risk: .change,
-            docker: "docker service scale SERVICE=N",
+            docker: "docker service update --constraint-rm 'node.id != ID' SERVICE",
             refusal: { $0.isRebalancing ? nil : "it is over" }
         ) { $0.cancelRebalance() }
     ]

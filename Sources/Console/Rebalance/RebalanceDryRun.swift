@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -22,5 +23,5 @@ struct RebalanceDryRun: ForecastScript {
     /// As often as the console looks again.
     var pause: Duration? { .seconds(1) }
 
-    var obstacles: [String] { rebalance.staying.map { "\($0.name): \($0.reason)" } }
+    var obstacles: [String] { rebalance.blocked.map { "\($0.name): \($0.obstacle.message)" } }
 }

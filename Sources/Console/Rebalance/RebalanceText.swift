@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -12,7 +13,7 @@ struct RebalanceText {
     func lines() -> [Line] {
         var text = Description()
         text.answer(answer.words, answer.slot)
-        if let refusal = rebalance.lastRefusal, !rebalance.phase.isOver {
+        if let refusal = rebalance.lastError, !rebalance.phase.isOver {
             text.field("Tried again", refusal, .warn)
         }
         text.section("Tasks, one after the other")
@@ -29,9 +30,9 @@ struct RebalanceText {
 
     private var answer: (words: LocalizedText, slot: StyleRole) {
         let (moved, total) = (rebalance.moved, rebalance.items.count)
-        let staying = rebalance.staying.count
+        let staying = rebalance.blocked.count
         switch rebalance.phase {
-        case .moving: return ("\(moved) of \(total) moved, each replacement runs first", .progress)
+        case .moving: return ("\(moved) of \(total) moved", .progress)
         case .canceling: return ("putting back what is under way", .warn)
         case .done where staying > 0:
             return ("\(moved) of \(total) moved; what did not come to run was undone", .warn)
@@ -42,42 +43,36 @@ struct RebalanceText {
     }
 
     private func line(_ item: Rebalance.Item) -> Line {
-        let (sign, slot): (String, StyleRole) =
-            switch item.state {
-            case .waiting: ("· ", .dim)
-            case .moving: ("… ", .progress)
-            case .moved: ("✓ ", .ok)
-            case .undoing, .staying: ("✗ ", .bad)
-            }
         var line: Line = [
-            Span("  " + sign, slot), Span(item.move.name.safe.spaced(toWidth: 24) + " ", .text),
-            Span(cluster.nodeName(item.from) + " → " + cluster.nodeName(item.to), .accent),
+            item.state.symbol, Span(item.move.name.safe.spaced(toWidth: 24) + " ", .text),
+            Span(cluster.nodeName(item.move.from) + " → " + cluster.nodeName(item.to), .accent),
         ]
-        switch item.state {
-        case .undoing(let reason), .staying(let reason): line += Span("  " + reason, .warn)
-        case .waiting, .moving, .moved: break
-        }
+        if let obstacle = item.state.obstacle { line += Span("  " + obstacle.text.safe, .warn) }
         return line
     }
 
     static func line(_ refusal: RebalancePlan.Refusal) -> Line {
         [
             Span("  " + refusal.name.safe.spaced(toWidth: 26) + " ", .text),
-            Span(refusal.reason, .warn),
+            Span(refusal.obstacle.text, .warn),
         ]
     }
 
     private static var notes: [LocalizedText] {
         [
-            "Swarm moves nothing back by itself. Where a service has two tasks more on one node than "
-                + "on another, skep adds a replica and takes one away: Swarm takes it from the fullest "
-                + "node. A task that is alone on its node leaves by a constraint for a while.",
-            "The spec before it, to which a rollback returns, is then one with such a change.",
+            "Swarm does not rebalance automatically. For each move, skep pauses the source node and adds "
+                + "a temporary constraint until one task is replaced. Slot numbers do not change."
         ]
     }
 }
 
 extension RebalancePlan {
+    var downtimeWarning: LocalizedText? {
+        moves.first(where: \.stopsFirst).map {
+            "\($0.name): each task stops before its replacement starts"
+        }
+    }
+
     /// What it comes to, in one sentence.
     var answer: LocalizedText {
         if moves.isEmpty {

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Operations
 import SwarmModel
 
 /// How far a rollout is: everything the rollout screen says, for one moment.
@@ -56,7 +57,7 @@ struct RolloutProgress: Sendable {
     }
     var isActive: Bool { tracker.state?.isActive == true }
     /// Whether it stands still by its own knobs.
-    var isHeld: Bool { isActive && remaining > 0 && UpdateHold.isHeld(tracker.service.spec) }
+    var isHeld: Bool { tracker.service.spec.isPausedByOperator }
     /// Slots that still need their first running new task.
     var remaining: Int { total - up }
 
@@ -159,4 +160,9 @@ struct RolloutProgress: Sendable {
             return stage == .working || stage == .blocked || stage == .failed
         }
     }
+}
+
+extension ClusterState {
+    /// Up to when it is known that nothing has happened: silence of a lost engine says nothing.
+    func known(upTo now: Moment) -> Moment { snapshot.lostContact == nil ? now : snapshot.now }
 }

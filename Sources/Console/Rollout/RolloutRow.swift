@@ -1,4 +1,5 @@
 import Basics
+import Operations
 import SwarmModel
 
 /// One line of the rollout screen.

@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Operations
 import SwarmModel
 
 /// The head of the rollout screen, in words.
@@ -31,7 +32,9 @@ struct RolloutSummary {
     /// What is going on.
     private var verdict: Line {
         let isScaledOnly = tracker.count(.blocked) > 0 && tracker.count(.untouched) == 0
-        if tracker.state == nil, tracker.service.previousSpec == nil || isScaledOnly {
+        if tracker.state == nil, !reading.isHeld,
+            tracker.service.previousSpec == nil || isScaledOnly
+        {
             return Line("no update so far", .dim)
         }
         let kind: LocalizedText =
@@ -42,7 +45,7 @@ struct RolloutSummary {
             }
         let (word, slot): (LocalizedText, StyleRole) =
             switch tracker.state {
-            case .updating where reading.isHeld: ("HELD", .warn)
+            case _ where reading.isHeld && tracker.state?.isPaused != true: ("PAUSED", .warn)
             case _ where reading.standstill == .blocked: ("STANDS", .bad)
             case _ where reading.standstill != nil: ("STANDS", .warn)
             case .updating: ("under way", .progress)
@@ -93,13 +96,13 @@ struct RolloutSummary {
         var line = Line()
         if let obstacle = reading.obstacle { return Line(obstacle, .bad) }
         if let words = reading.standstillWords { return Line(words, .warn) }
-        if let end = tracker.completesAt {
+        if reading.isHeld {
+            line += Span("resume or roll back", .text)
+        } else if let end = tracker.completesAt {
             let left = Age.tenths(max(.zero, end - reading.now))
             line += Span("complete in \(left) s if nothing fails", .ok)
         } else if let estimate = reading.estimate {
             line += Span("about \(Age.clock(estimate)) left", .text)
-        } else if reading.isHeld {
-            line += Span("resume goes on with it", .text)
         }
         let (failures, isLeast) = reading.failures
         let least: LocalizedText = isLeast ? "at least " : ""
@@ -123,7 +126,7 @@ struct RolloutSummary {
         }
         let slot: StyleRole = failures == 0 ? .dim : (failures >= limit ? .bad : .warn)
         let action: LocalizedText =
-            reading.config.failureAction == .rollback && tracker.kind == .update
+            tracker.service.userSpec.update?.failureAction == .rollback && tracker.kind == .update
             ? "roll back" : "pause"
         // None allowed is what "the first" says already.
         line += Span(
@@ -157,8 +160,15 @@ struct RolloutSummary {
     }
 
     private var said: Line {
-        Line(message, tracker.state?.isPaused == true ? .bad : .dim)
+        // Swarm reports an update that an operator has paused as in progress.
+        if reading.isHeld, tracker.state == .updating { return Line() }
+        return Line(message, tracker.state?.isPaused == true ? .bad : .dim)
     }
 
-    private var configuration: Line { Line(reading.config.words, .dim) }
+    private var configuration: Line {
+        Line(
+            (reading.isHeld ? tracker.service.userSpec.update ?? .standard : reading.config).words,
+            .dim
+        )
+    }
 }

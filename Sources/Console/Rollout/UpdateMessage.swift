@@ -1,13 +1,7 @@
-package import Basics
-package import SwarmModel
+import Basics
+import Operations
+import SwarmModel
 import SwarmStore
-
-extension UpdateStatus {
-    /// The task whose end stopped the update: Swarm's message ends with its id.
-    package var culprit: TaskID? {
-        message.split(separator: " ").last.flatMap { TaskID(String($0)) }
-    }
-}
 
 extension ClusterState {
     /// What became of a service's update, with the task that Swarm names by its id as people know

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -25,7 +26,7 @@ extension ConsoleModel {
     mutating func tellLeftDrains(in cluster: ClusterState) {
         guard replay == nil else { return }
         let left = cluster.nodeOrder.compactMap { cluster.store.node($0) }
-            .filter { DrainMark.marks($0) }
+            .filter { $0.marker?.kind == .drain }
         guard let first = left.first else { return }
         let names = Amount.list(left.map(\.displayName))
         toast(
@@ -70,7 +71,7 @@ extension ConsoleModel {
             let commands = drain.step(cluster.store, now: now)
             drains[id] = drain
             isNews = isNews || !drain.looks(like: before)
-            for command in commands { effects.append(start(command, of: drain, id)) }
+            for command in commands { effects.append(start(command, of: drain, in: cluster.store)) }
             if drain.phase.isOver { tellEnd(of: drain) }
         }
         if !effects.isEmpty || isNews { refreshText() }
@@ -80,43 +81,24 @@ extension ConsoleModel {
     private mutating func start(
         _ command: ClusterCommand,
         of drain: SafeDrain,
-        _ id: NodeID
+        in store: Store
     ) -> ConsoleEffect {
-        let (title, docker, subject) = words(for: command, of: drain)
-        let effect = start(
-            command,
-            title: localized("Safe drain of \(drain.name): \(title)"),
-            docker: docker,
-            subject: subject,
-            origin: drainOrigins[id] ?? ""
+        let step: LocalizedText =
+            switch command {
+            case .updateNode(_, _, let spec): LocalizedText(named: spec.availability.rawValue)
+            case .updateService(_, _, let spec) where spec.marker?.kind == .drain:
+                "move \(spec.name)"
+            case .updateService(_, _, let spec): "restore \(spec.name)"
+            default: ""
+            }
+        let (effect, id) = start(
+            step: command,
+            title: "Safe drain of \(drain.name): \(step)",
+            origin: drainOrigins[drain.node] ?? "",
+            in: store
         )
-        if case .perform(_, let operation) = effect { drainOperations[operation] = id }
+        drainOperations[id] = drain.node
         return effect
-    }
-
-    private func words(
-        for command: ClusterCommand,
-        of drain: SafeDrain
-    ) -> (title: LocalizedText, docker: String, subject: ObjectReference?) {
-        switch command {
-        case .updateNode(let id, _, let spec):
-            let word = spec.availability.rawValue
-            return (
-                LocalizedText(named: word),
-                "docker node update --availability \(word) \(drain.name)",
-                .node(id)
-            )
-        case .updateService(let id, _, let spec):
-            let isMove = drain.mark.marks(spec)
-            let constraint = "'node.id != \(drain.node)'"
-            let docker =
-                isMove
-                ? "docker service update --update-order start-first --update-parallelism "
-                    + "\(drain.mark.parallelism) --constraint-add \(constraint) \(spec.name)"
-                : "docker service update --constraint-rm \(constraint) \(spec.name)"
-            return (isMove ? "move \(spec.name)" : "restore \(spec.name)", docker, .service(id))
-        default: return ("", "", nil)
-        }
     }
 
     /// Gives an answer to the drain that waits for it; says whether one did.
@@ -146,8 +128,8 @@ extension ConsoleModel {
         switch drain.phase {
         case .done where drain.isLost:
             toast("node \(drain.name) was lost before it was empty", .warning)
-        case .done where !drain.stragglers.isEmpty:
-            let names = Amount.list(drain.stragglers.map(\.name))
+        case .done where !drain.blocked.isEmpty:
+            let names = Amount.list(drain.blocked.map(\.name))
             toast("node \(drain.name) is drained; not moved before: \(names)", .warning)
         case .done: toast("node \(drain.name) is drained, safely", .success)
         case .canceled: toast("safe drain of \(drain.name) given up", .warning)
@@ -170,5 +152,16 @@ extension ConsoleMessage {
         case .snapshot, .outcome, .time: true
         default: false
         }
+    }
+}
+
+extension SafeDrain {
+    /// Whether its page has nothing new to show.
+    fileprivate func looks(like before: SafeDrain) -> Bool {
+        phase == before.phase && moved == before.moved && healthy == before.healthy
+            && moves.elementsEqual(before.moves) {
+                $0.state == $1.state && $0.waitsForUpdate == $1.waitsForUpdate
+                    && $0.replacedOtherTasks == $1.replacedOtherTasks
+            }
     }
 }

@@ -1,4 +1,5 @@
 import Cells
+import Operations
 
 /// Keys of a safe drain's page.
 enum DrainActions {

@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -14,14 +15,14 @@ struct DrainText {
         text.section("Safe drain of node \(drain.name)")
         text.line(counter("Moved away", drain.moved))
         text.line(counter("Healthy elsewhere", drain.healthy))
-        if let refusal = drain.lastRefusal, !drain.phase.isOver {
+        if let refusal = drain.lastError, !drain.phase.isOver {
             text.field("Tried again", refusal, .warn)
         }
-        text.section("Services, one after the other")
-        if drain.items.isEmpty { text.line(Line("  none has to move", .dim)) }
-        for item in drain.items {
+        text.section("Services")
+        if drain.moves.isEmpty { text.line(Line("  none has to move", .dim)) }
+        for item in drain.moves {
             text.line(line(item))
-            guard case .straggling(let reason) = item.state else { continue }
+            guard let reason = item.obstacle?.text ?? item.replacementWarning else { continue }
             for row in reason.safe.wrapped(toWidth: max(20, width - 8)) {
                 text.line(Line("      " + row, .warn))
             }
@@ -41,14 +42,14 @@ struct DrainText {
     private var state: (words: LocalizedText, slot: StyleRole) {
         switch drain.phase {
         case .pausing: ("pausing the node", .progress)
-        case .moving: ("moving its tasks, each replacement runs first", .progress)
+        case .moving: ("moving its tasks to other nodes", .progress)
         case .held:
             ("held: some could not move; r tries again, D drains anyway, x gives up", .warn)
         case .draining: ("draining what is left", .progress)
         case .canceling: ("putting everything back", .warn)
         case .done where drain.isLost:
             ("the node is not ready: what ran there is replaced as after a loss", .warn)
-        case .done where !drain.stragglers.isEmpty:
+        case .done where !drain.blocked.isEmpty:
             ("the node is drained; what could not move was stopped", .warn)
         case .done: ("the node is drained", .ok)
         case .canceled: ("given up: specs and node are as they were, what has moved stays", .warn)
@@ -67,32 +68,25 @@ struct DrainText {
         ]
     }
 
-    private func line(_ item: SafeDrain.Item) -> Line {
-        let (sign, slot): (String, StyleRole) =
-            switch item.state {
-            case .waiting: ("· ", .dim)
-            case .moving: ("… ", .progress)
-            case .moved: ("✓ ", .ok)
-            case .straggling: ("✗ ", .bad)
-            }
+    private func line(_ item: TaskMove) -> Line {
         var line: Line = [
-            Span("  " + sign, slot), Span(item.name.safe.spaced(toWidth: 24), .text),
+            item.state.symbol, Span(item.name.safe.spaced(toWidth: 24), .text),
             Span(
                 "\(item.count - item.left) of \(item.count) moved, \(item.healthy) healthy",
                 .text
             ),
         ]
-        if case .straggling = item.state { line += Span("  cannot move:", .bad) }
+        if !item.allowsOverlap { line += Span("  stop-first", .warn) }
+        if item.obstacle != nil { line += Span("  cannot move:", .bad) }
         if item.waitsForUpdate { line += Span("  waits for its own update", .dim) }
         return line
     }
 
     private var notes: [LocalizedText] {
         [
-            "Swarm has no such drain: skep pauses the node and changes each service's spec in turn "
-                + "(a constraint against the node, start-first, \(drain.mark.parallelism) at a time), "
-                + "and puts the spec back when its tasks have moved.",
-            "The spec before it, to which a rollback returns, is then the one with that constraint.",
+            "skep pauses the node, adds a temporary constraint to each service, and replaces "
+                + "\(drain.parallelism) of its tasks at a time. Each replacement starts first, "
+                + "except for services that write data."
         ]
     }
 }

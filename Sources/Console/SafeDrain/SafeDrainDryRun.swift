@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -38,7 +39,7 @@ struct SafeDrainDryRun: ForecastScript {
 
     var obstacles: [String] {
         guard let drain else { return [] }
-        var words = drain.stragglers.map { "\($0.name): \($0.reason)" }
+        var words = drain.obstacles
         if case .failed(let reason) = drain.phase { words.append(reason.words.english) }
         return words
     }

@@ -11,6 +11,7 @@ package struct ServiceChange: Sendable {
         case hold
         case resume
         case rollback
+        case rollbackTo(release: Int)
     }
 
     /// `nil` when there is nothing to do.
@@ -19,6 +20,8 @@ package struct ServiceChange: Sendable {
     package let refusal: String?
     /// What somebody may regret.
     package let warnings: [String]
+    /// What the change does, as the dialog shows it.
+    package let details: [String]
 
     package init(_ kind: Kind, of id: ServiceID, in snapshot: ClusterSnapshot) {
         let received = snapshot.wallTime(of: snapshot.now)
@@ -29,19 +32,8 @@ package struct ServiceChange: Sendable {
             case .hold: (.holdUpdate(id), "")
             case .resume: (.resumeUpdate(id), "")
             case .rollback: (.rollback(id), "")
+            case .rollbackTo(let release): (.rollback(id, to: release), "")
             }
-        if kind == .rollback, let service = snapshot.store.service(id),
-            DrainMark.isPrevious(of: service)
-        {
-            // A box can be left at its warning; a script would take it for done.
-            let way = service.stack.map { "`skep rollout undo \($0)` takes back a deployment" }
-            refusal =
-                "its last update was a safe drain's or a rebalance's, and Swarm keeps none before it: "
-                + (way ?? "update it to what it was")
-            command = nil
-            warnings = []
-            return
-        }
         let contents = DialogBuilder(cluster: cluster, changes: [change])
             .contents(of: change, input: input)
         refusal = (contents.refusal ?? contents.fieldError).map(\.english)
@@ -49,6 +41,7 @@ package struct ServiceChange: Sendable {
         warnings = contents.dangers.map { line in
             line.spans.map(\.text.string).joined().replacing(#/^▲ /#, with: "")
         }
+        details = contents.lines.map { $0.spans.map(\.text.string).joined() }
         if refusal == nil, case .command(let command) = contents.action {
             self.command = command
         } else {

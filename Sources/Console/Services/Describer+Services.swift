@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -38,12 +39,17 @@ extension Describer {
         }
         text.field("Update config", (service.spec.update ?? .standard).words)
         text.field("Rollback config", (service.spec.rollback ?? .standard).words)
-        guard let previous = service.previousSpec else {
-            text.field("Previous spec", "none: there is nothing to roll back to", .dim)
+        let history = ReleaseHistory(of: service, in: store, now: now)
+        let releases = history.releases.reversed().map { release in
+            let image = ImageWords.short(release.spec.task.container.image)
+            return "\(release.number)  \(image)  \(release.outcome.rawValue)"
+        }
+        if releases.count > 1 { text.list("Releases", releases) }
+        guard let rollback = try? Rollback(of: service, in: store, now: now) else {
+            text.field("Rollback", "there is no earlier good release", .dim)
             return
         }
-        let changes = cluster.differences(from: service.spec, to: previous)
-        if changes.isEmpty { text.field("Previous spec", "the same as now", .dim) }
+        let changes = cluster.differences(from: service.userSpec, to: rollback.spec)
         for (index, change) in changes.enumerated() {
             text.field(index == 0 ? "A rollback sets" : "", change.words)
         }

@@ -1,5 +1,6 @@
 import Cells
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -138,60 +139,6 @@ extension DialogBuilder {
         return contents
     }
 
-    func resumeContents(_ service: Service) -> DialogContent {
-        if UpdateHold.isHeld(service.spec) { return releaseContents(service) }
-        var contents = DialogContent(
-            title: "Resume the update of service \(service.name)",
-            docker: "docker service update \(service.name)",
-            verb: "Resume"
-        )
-        contents.action = .command(
-            .updateService(service.id, version: service.meta.version, spec: service.spec)
-        )
-        guard let status = service.updateStatus, status.state.isPaused else {
-            contents.refusal = "no update of it is paused"
-            return contents
-        }
-        contents.lines.append(Line(cluster.updateWords(of: service), .bad))
-        contents.say(
-            "The same spec is sent again: the update goes on with the slots that are left."
-        )
-        contents.warn("the previous spec is overwritten: a rollback then goes to this spec")
-        return contents
-    }
-
-    func rollbackContents(_ service: Service) -> DialogContent {
-        var contents = DialogContent(
-            title: "Roll back service \(service.name)",
-            docker: "docker service rollback \(service.name)",
-            verb: "Roll back"
-        )
-        contents.action = .command(.rollbackService(service.id, version: service.meta.version))
-        guard let previous = service.previousSpec else {
-            contents.refusal =
-                "no previous spec: it was never updated, or was rolled back automatically"
-            return contents
-        }
-        let changes = cluster.differences(from: service.spec, to: previous)
-        contents.say(changes.isEmpty ? "The previous spec is the same." : "It returns to:")
-        for change in changes { contents.lines.append(Self.line(of: change)) }
-        if DrainMark.isPrevious(of: service) {
-            contents.warn(
-                "that spec is a safe drain's own, or a rebalance's: going back to it undoes nothing"
-            )
-        }
-        tellRollout(service, config: previous.rollback ?? .standard, &contents)
-        contents.say("One previous spec is kept: a second rollback goes forward again.", .dim)
-        return contents
-    }
-
-    private static func line(of change: SpecDifference) -> Line {
-        [
-            Span("  \(change.field) ", .dim), Span(change.oldWords, .removed), Span(" → ", .dim),
-            Span(change.newWords, .added),
-        ]
-    }
-
     func removeContents(_ service: Service) -> DialogContent {
         var contents = DialogContent(
             title: "Remove service \(service.name)",
@@ -216,9 +163,10 @@ extension DialogBuilder {
     }
 
     /// How the tasks will be replaced.
-    private func tellRollout(
+    func tellRollout(
         _ service: Service,
         config: UpdateConfig,
+        isRollback: Bool = false,
         _ contents: inout DialogContent
     ) {
         if service.spec.mode.isJob { return tellNextRun(of: service, &contents) }
@@ -231,12 +179,17 @@ extension DialogBuilder {
                 "all tasks stop before their successors run: the service is down meanwhile"
             )
         }
-        tellUpdate(service, &contents)
+        tellUpdate(service, isRollback: isRollback, &contents)
     }
 
-    private func tellUpdate(_ service: Service, _ contents: inout DialogContent) {
-        let isRollback =
-            if case .command(.rollbackService) = contents.action { true } else { false }
+    private func tellUpdate(
+        _ service: Service,
+        isRollback: Bool = false,
+        _ contents: inout DialogContent
+    ) {
+        if service.spec.isPausedByOperator, !isRollback {
+            return contents.warn("The update stays paused, but Swarm replaces one more task.")
+        }
         switch service.updateStatus?.state {
         case .updating where isRollback, .paused where isRollback:
             contents.say("The update that has not ended is given up.")

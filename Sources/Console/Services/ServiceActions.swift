@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Operations
 import SwarmModel
 
 /// Keys of services.
@@ -76,11 +77,20 @@ enum ServiceActions {
         ) { .forceUpdate($0) },
         changeOfMarked(
             "service.rollback",
-            "Roll back to the previous spec",
+            "Roll back to the previous good release",
             "rollback",
             .control("l"),
             "docker service rollback SERVICE"
         ) { .rollback($0) },
+        change(
+            "service.pause",
+            "Pause the update",
+            "pause",
+            .character("p"),
+            "docker service update --update-delay 720h SERVICE",
+            refusal: { $0.service.flatMap(DialogBuilder.rejection(ofPausing:)) },
+            { .holdUpdate($0) }
+        ),
         change(
             "service.resume",
             "Resume a paused update",
@@ -89,8 +99,7 @@ enum ServiceActions {
             "docker service update SERVICE",
             refusal: {
                 guard let service = $0.service else { return nil }
-                return service.updateStatus?.state.isPaused == true
-                    || UpdateHold.isHeld(service.spec) ? nil : "no update of it is paused"
+                return UpdatePause.isPaused(service) ? nil : "no update of it is paused"
             },
             { .resumeUpdate($0) }
         ),

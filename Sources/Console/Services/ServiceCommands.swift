@@ -65,11 +65,24 @@ enum ServiceCommands {
             aliases: ["restart"],
             flags: auth
         ) { .forceUpdate($0) },
-        onService(
-            "rollback",
-            "back to the previous spec",
-            "docker service rollback SERVICE"
-        ) { .rollback($0) },
+        Command(
+            "rollback SERVICE [RELEASE]",
+            "roll back to the previous good release, or to the release with that number",
+            docker: "docker service rollback SERVICE",
+            arguments: [.service, .text],
+            counts: 1...2
+        ) { model, call throws(CommandRefusal) in
+            let service = try model.resolver().service(call.word(0))
+            let number = Int(call.word(1))
+            if call.words.count > 1, number == nil {
+                throw CommandRefusal("\(call.word(1)) is not a release number")
+            }
+            return try model.ask(.rollback(service.id, to: number), call: call)
+        },
+        Command("cleanup", "remove leftover temporary changes from services and nodes") {
+            model,
+            call throws(CommandRefusal) in try model.ask(.cleanup(nil), call: call)
+        },
         onService(
             "resume",
             "go on with a paused update",
@@ -111,7 +124,8 @@ enum ServiceCommands {
         },
         Command(
             "hold SERVICE",
-            "stop an update after the slots at work; resume goes on",
+            "pause an update; resume continues it",
+            aliases: ["pause-update"],
             docker: "docker service update --update-delay 720h SERVICE",
             arguments: [.service],
             flags: ServiceCommands.auth,

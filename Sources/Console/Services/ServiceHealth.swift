@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -98,7 +99,12 @@ struct ServiceHealth: Sendable {
         let tail = rollout.map { " \($0.up)/\($0.count)" } ?? ""
         let standstill = rollout?.standstill
         let role: StyleRole = standstill == .blocked ? .bad : .warn
+        if service.spec.isPausedByOperator, service.updateStatus?.state.isPaused != true {
+            return ("PAUSED" + tail, .warn)
+        }
         switch service.updateStatus?.state {
+        case .updating where service.spec.marker?.kind == .rollback && standstill == nil:
+            return ("rolling back" + tail, .warn)
         case .updating where standstill != nil: return ("update stands" + tail, role)
         case .rollbackStarted where standstill != nil: return ("rollback stands" + tail, role)
         case .updating: return ("updating" + tail, .progress)

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// Whole specs that were edited, and updates that are held.
+// Whole specs that were edited.
 extension DialogBuilder {
     func editContents(_ reference: ObjectReference, _ edit: SpecEdit) -> DialogContent {
         let kind = ClusterState.kindWord(of: reference)
@@ -38,48 +38,6 @@ extension DialogBuilder {
             }
         }
         contents.action = .changeSpec(reference, version: version, edit)
-        return contents
-    }
-
-    func holdContents(_ service: Service) -> DialogContent {
-        var contents = DialogContent(
-            title: "Hold the update of service \(service.name)",
-            docker: "docker service update --update-delay 720h \(service.name)",
-            verb: "Hold"
-        )
-        var spec = service.spec
-        var config = spec.update ?? .standard
-        config.delay = UpdateHold.delay
-        config.parallelism = 1
-        spec.update = config
-        contents.action = .command(
-            .updateService(service.id, version: service.meta.version, spec: spec)
-        )
-        if UpdateHold.isHeld(service.spec) {
-            contents.refusal = "it is held already"
-        } else if service.updateStatus?.state != .updating {
-            contents.refusal = "no update of it is under way"
-        }
-        contents.say("Slots at work are finished, one more is begun, and then it waits 30 days.")
-        contents.say("resume \(service.name) goes on, as fast as before.")
-        contents.warn("the previous spec is overwritten: a rollback then goes to this one")
-        return contents
-    }
-
-    /// Goes on with an update that was held: the knobs become what they were.
-    func releaseContents(_ service: Service) -> DialogContent {
-        var contents = DialogContent(
-            title: "Resume the update of service \(service.name)",
-            docker: "docker service update --update-delay DELAY \(service.name)",
-            verb: "Resume"
-        )
-        var spec = service.spec
-        let before = service.previousSpec?.update
-        spec.update = before.map { $0.delay < UpdateHold.delay ? $0 : .standard } ?? nil
-        contents.action = .command(
-            .updateService(service.id, version: service.meta.version, spec: spec)
-        )
-        contents.say("The update goes on: \((spec.update ?? .standard).words)")
         return contents
     }
 }

@@ -121,6 +121,7 @@ extension ConsoleModel {
         if !differences.isEmpty {
             events.add(ClusterEventBuilder.events(of: differences, in: next))
             rollouts.record(differences, in: next)
+            background.supervise(differences.services.compactMap(\.after))
         }
         return true
     }
@@ -137,6 +138,8 @@ extension ConsoleModel {
         if case .dialog = layer { layer = nil }
         leaveDrains()
         leaveRebalance()
+        background = BackgroundOperations()
+        background.supervise(first.store.services)
         forEachTable { $0.isStale = true }
         arrive()
     }

@@ -19,6 +19,10 @@ package struct ClusterFinding: Hashable, Sendable {
         case drain
         /// A rebalance of a service was left half done.
         case rebalance
+        /// A service has a temporary change that needs attention.
+        case marker
+        /// A maintenance run is in progress or was interrupted.
+        case maintenance
         /// What to be wary of with the engine attached to.
         case caution
     }
@@ -40,7 +44,9 @@ package struct ClusterFinding: Hashable, Sendable {
     }
 
     package let kind: Kind
-    package let severity: Severity
+    package private(set) var severity: Severity
+    /// Whether an active maintenance run causes it on purpose.
+    package private(set) var isPlanned = false
     /// The object's id; empty for what is about the cluster as a whole.
     package var id = ""
     /// What people call the object.
@@ -67,6 +73,8 @@ package struct ClusterFinding: Hashable, Sendable {
         text = words
         self.reason = reason.withoutKeys
     }
+
+    mutating func markAsPlanned() { (isPlanned, severity) = (true, .note) }
 
     /// A finding in words that somebody else has chosen.
     @_disfavoredOverload

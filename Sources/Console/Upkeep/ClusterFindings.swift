@@ -1,6 +1,7 @@
 package import Basics
 import Cells
 package import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -38,9 +39,12 @@ package struct ClusterFindings: Sendable {
             let glance = rollouts.glance(at: service, in: cluster, now: snapshot.now)
             let standing = glance?.standstill == nil ? nil : rollouts.tracker(of: id)
             readRollout(of: service, standing: standing)
-            readMark(of: service)
+            if let finding = ClusterFinding.aboutMarker(of: service, in: cluster.store) {
+                all.append(finding)
+            }
             readReplicas(of: service, glance)
         }
+        all.addMaintenance(in: cluster.store, now: snapshot.now)
         all = all.enumerated()
             .sorted { ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset) }
             .map(\.element)
@@ -127,10 +131,11 @@ extension ClusterFindings {
 
     private mutating func read(_ node: Node) {
         let name = node.displayName
-        let isDraining = DrainMark.marks(node)
+        let isDraining = node.marker?.kind == .drain
         if isDraining {
+            let word = QuotedCommand.quoted(name)
             let reason =
-                "skep drain --safe \(name) takes it up, skep activate \(name) takes it back"
+                "skep drain --safe \(word) continues it, skep activate \(word) cancels it"
             add(
                 .drain,
                 .warning,
@@ -151,6 +156,9 @@ extension ClusterFindings {
             add(.node, isMissed ? .warning : .note, node, word, message)
         case (.ready, _) where node.manager?.reachability == .unreachable:
             add(.node, .failure, node, "unreachable as a manager")
+        case (.ready, .pause) where node.marker?.kind == .rebalance:
+            let fix = "skep rebalance finishes it, skep cleanup cancels it"
+            add(.drain, .warning, node, "is paused for a rebalance", fix)
         case (.ready, .pause) where !isDraining:
             add(.availability, .note, node, "paused: it takes no new tasks")
         case (.ready, .drain): add(.availability, .note, node, "drained: it takes no tasks")
@@ -201,6 +209,11 @@ extension ClusterFindings {
     }
 
     private mutating func readRollout(of service: Service, standing tracker: RolloutTracker?) {
+        if service.spec.isPausedByOperator, service.updateStatus?.state.isPaused != true {
+            let fix =
+                "skep rollout resume \(service.name) continues it, skep rollout undo \(service.name) rolls it back"
+            return add(.rollout, .note, service, "its update is PAUSED", fix)
+        }
         guard let status = service.updateStatus else { return }
         var message = cluster.updateWords(of: service)
         // The task that the update stopped at may be forgotten, but others failed as it did.
@@ -230,17 +243,6 @@ extension ClusterFindings {
             add(.rollout, .note, service, "its last update was rolled back", "")
         case .completed: break
         }
-    }
-
-    private mutating func readMark(of service: Service) {
-        guard RebalanceMark.marks(service.spec) else { return }
-        add(
-            .rebalance,
-            .warning,
-            service,
-            "is being rebalanced, or that was left half done",
-            "skep rebalance puts it back"
-        )
     }
 
     private mutating func readReplicas(of service: Service, _ glance: RolloutGlance?) {

@@ -1,10 +1,11 @@
 package import Basics
 package import ClusterSession
+import Operations
 package import SwarmModel
 package import SwarmStore
 
 /// A rebalance for programs without a screen: its plan, and how far it has come.
-package struct ClusterRebalance: GradualWork {
+package struct ClusterRebalance: ClusterOperation {
     /// A task that goes to another node.
     package struct Move: Hashable, Sendable {
         package let service: String
@@ -44,41 +45,42 @@ package struct ClusterRebalance: GradualWork {
 
     package var moves: [Move] {
         rebalance.items.map {
-            Move(service: $0.move.name, from: name(of: $0.from), to: name(of: $0.to))
+            Move(service: $0.move.name, from: name(of: $0.move.from), to: name(of: $0.to))
         }
     }
 
     /// Services that would have to move, and may not.
     package var refusals: [Stay] {
-        rebalance.plan.refusals.map { Stay(service: $0.name, reason: $0.reason.english) }
+        rebalance.plan.refusals.map { Stay(service: $0.name, reason: $0.obstacle.message) }
     }
 
     /// Whether nothing is to be done, not even to put back what an earlier one has left.
     package var isEmpty: Bool { rebalance.plan.isEmpty }
     /// Whether it puts back first what an earlier one has left half done; such services may move after it.
-    package var takesBack: Bool { !rebalance.plan.leftovers.isEmpty }
+    package var takesBack: Bool { rebalance.plan.hasLeftovers }
     /// `3 tasks have to move, no fewer`.
     package var answer: String { rebalance.plan.answer.english }
+    /// Set if the user named a service whose tasks must stop before they move.
+    package var downtimeWarning: String? { rebalance.plan.downtimeWarning?.english }
     /// What plays it on a copy of the cluster.
     package var script: any ForecastScript { RebalanceDryRun(rebalance.plan) }
 
     // MARK: - Progress
 
-    package let name = "rebalance"
     package var isOver: Bool { rebalance.phase.isOver }
-    package var refusal: String? { rebalance.lastRefusal }
+    package var lastError: String? { rebalance.lastError }
     package var moved: Int { rebalance.moved }
 
     /// What was to move, did not come to run elsewhere, and was put back.
     package var undone: [Stay] {
-        rebalance.staying.map { Stay(service: $0.name, reason: $0.reason) }
+        rebalance.blocked.map { Stay(service: $0.name, reason: $0.obstacle.message) }
     }
 
     /// `1 of 3 tasks moved; web: node1 → node3`.
     package var words: String {
         let count = "\(rebalance.moved) of \(Amount.count(rebalance.items.count, "task")) moved"
         guard let item = rebalance.current else { return count }
-        return "\(count); \(item.move.name): \(name(of: item.from)) → \(name(of: item.to))"
+        return "\(count); \(item.move.name): \(name(of: item.move.from)) → \(name(of: item.to))"
     }
 
     package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {

@@ -1,29 +1,30 @@
 package import Basics
 package import ClusterSession
+package import Operations
 package import SwarmModel
 import SwarmStore
 
 /// What would suffer if a node were drained and then switched off.
 package struct DrainRisk: Hashable, Sendable {
-    package enum Kind: String, Hashable, Sendable, CaseIterable {
-        /// The other nodes have no room.
-        case capacity
-        /// No other node meets what a service asks for.
-        case constraint
-        /// A volume stays behind.
-        case data
-        /// The managers could not decide any more without this one.
-        case quorum
-        /// A service cannot be moved for a reason of its own: its update is paused, say.
-        case service
-    }
-
-    package let kind: Kind
+    package let kind: RiskKind
     package let words: String
 
-    package init(_ kind: Kind, _ words: String) {
+    package init(_ kind: RiskKind, _ words: String) {
         self.kind = kind
         self.words = words
+    }
+
+    /// The service that the message starts with.
+    ///
+    /// A service name contains no colon or space.
+    package var service: String? {
+        words.prefixMatch(of: #/([^\s:]+): /#).map { String($0.1) }
+    }
+
+    /// The options that accept exactly these risks.
+    package static func acceptFlags(for risks: [DrainRisk], node: String) -> String {
+        risks.map { RiskAcceptance($0.kind, name: $0.service ?? node).description }.uniqued()
+            .map { "--accept " + QuotedCommand.quoted($0) }.joined(separator: " ")
     }
 
     /// Reads them off a cluster as it is; what only a look ahead finds is not among them.
@@ -41,12 +42,15 @@ package struct DrainRisk: Hashable, Sendable {
             )
         }
         for service in (estimate.moving + estimate.stuck).map(\.service).uniqued() {
-            let volumes = localVolumes(of: service, on: node.id, in: cluster.store)
+            let volumes = DataUse(of: service, on: node.id, in: cluster.store).localVolumes
             guard !volumes.isEmpty else { continue }
             let names = Amount.list(volumes)
             let words = volumes.count == 1 ? "volume \(names) stays" : "volumes \(names) stay"
             let place = node.displayName
             risks.append(DrainRisk(.data, "\(service.name): its \(words) behind on \(place)"))
+        }
+        risks += estimate.stopFirst.map {
+            DrainRisk(.downtime, DrainEstimate.downtimeWords($0.service, $0.data).english)
         }
         if node.manager != nil {
             let managers = snapshot.managers
@@ -71,38 +75,10 @@ package struct DrainRisk: Hashable, Sendable {
             forecast.refusals.uniqued().map { "the cluster refuses: \($0)" } + forecast.obstacles
         return words.filter { words in
             let name = words.prefix { $0 != ":" } + ":"
-            return !known.contains { $0.kind != .data && $0.words.hasPrefix(name) }
-        }.map { DrainRisk(kind(of: $0), $0) }
-    }
-
-    /// What the words of Swarm's scheduler, or of a service's own trouble, are about.
-    package static func kind(of obstacle: String) -> Kind {
-        let isCrowded =
-            ["insufficient resources", "max replicas", "host-mode port"].contains {
-                obstacle.contains($0)
+            return !known.contains {
+                ![.data, .downtime].contains($0.kind) && $0.words.hasPrefix(name)
             }
-        if isCrowded { return .capacity }
-        return obstacle.contains("constraints") ? .constraint : .service
-    }
-
-    /// Named volumes whose data is on the node's own disk.
-    ///
-    /// An engine lists the volumes of its own node only: of the others, a service's spec tells.
-    static func localVolumes(
-        of service: Service,
-        on node: NodeID,
-        in store: Store
-    ) -> [String] {
-        service.spec.task.container.mounts.filter { mount in
-            guard mount.kind == .volume, !mount.source.isEmpty else { return false }
-            let known = store.volume(named: mount.source, on: node)
-            let driver = known?.driver ?? mount.volumeDriver?.name ?? ""
-            let asked = mount.volumeDriver?.options ?? [:]
-            let options = known.map { $0.options.isEmpty ? asked : $0.options } ?? asked
-            // The local driver mounts what another machine keeps, if it is told to.
-            let isRemote = ["nfs", "nfs4", "cifs"].contains(options["type"] ?? "")
-            return (driver.isEmpty || driver == "local") && !isRemote
-        }.map(\.source).uniqued()
+        }.map { DrainRisk(RiskKind(message: $0), $0) }
     }
 }
 

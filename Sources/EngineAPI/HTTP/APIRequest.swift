@@ -11,6 +11,8 @@ package struct APIRequest: Hashable, Sendable {
     package var accepted: [String]
     /// The machine whose engine is to answer, instead of the one that the address is for.
     package var machine: String?
+    /// The checksum of the `X-Registry-Auth` header, if the client sent one.
+    package var registryAuthChecksum: UInt16?
 
     package init(
         method: String,
@@ -18,7 +20,8 @@ package struct APIRequest: Hashable, Sendable {
         body: [UInt8] = [],
         wantsUpgrade: Bool = false,
         accepted: [String] = [],
-        machine: String? = nil
+        machine: String? = nil,
+        registryAuthChecksum: UInt16? = nil
     ) {
         self.method = method
         self.target = target
@@ -26,6 +29,7 @@ package struct APIRequest: Hashable, Sendable {
         self.wantsUpgrade = wantsUpgrade
         self.accepted = accepted
         self.machine = machine
+        self.registryAuthChecksum = registryAuthChecksum
     }
 
     /// The body as JSON.

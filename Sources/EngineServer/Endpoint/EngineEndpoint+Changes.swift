@@ -1,3 +1,4 @@
+import Basics
 import ClusterSession
 import EngineAPI
 import Machines
@@ -19,9 +20,15 @@ extension EngineEndpoint {
         let query = request.target.query
         switch call {
         case .createService:
-            return try await created(try view.createService(request), view)
+            let outcome = try await perform(try view.createService(request), view)
+            await recordRegistryAuth(of: request, outcome.createdID.flatMap { ServiceID($0) }, view)
+            return try Self.created(outcome)
         case .updateService(let name):
-            let outcome = try await perform(try view.updateService(name, request), view)
+            let command = try view.updateService(name, request)
+            let outcome = try await perform(command, view)
+            if case .updateService(let id, _, _) = command {
+                await recordRegistryAuth(of: request, id, view)
+            }
             let warnings: JSONValue = outcome.warnings.isEmpty ? nil : JSONValue(outcome.warnings)
             return try .json(["Warnings": warnings] as JSONValue)
         case .removeService(let name):
@@ -83,11 +90,24 @@ extension EngineEndpoint {
         return .empty(status)
     }
 
+    /// The service change has succeeded at this point, so an error here is not returned.
+    private func recordRegistryAuth(
+        of request: APIRequest,
+        _ service: ServiceID?,
+        _ view: EngineView
+    ) async {
+        guard let service, let checksum = request.registryAuthChecksum else { return }
+        _ = try? await perform(.setRegistryAuth(service, checksum: checksum), view)
+    }
+
     private func created(
         _ command: ClusterCommand,
         _ view: EngineView
     ) async throws(EngineError) -> APIReply {
-        let outcome = try await perform(command, view)
+        try Self.created(try await perform(command, view))
+    }
+
+    private static func created(_ outcome: CommandOutcome) throws(EngineError) -> APIReply {
         if outcome.warnings.isEmpty { return .created(outcome.createdID ?? "") }
         var body: JSONValue = ["ID": .string(outcome.createdID ?? "")]
         body = body.adding("Warnings", JSONValue(outcome.warnings))

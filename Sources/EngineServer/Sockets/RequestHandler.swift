@@ -165,7 +165,9 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
                 body: body,
                 wantsUpgrade: head.headers.contains(name: "Upgrade"),
                 accepted: head.headers["Accept"],
-                machine: head.headers.first(name: "Skep-Node")
+                machine: head.headers.first(name: "Skep-Node"),
+                registryAuthChecksum: head.headers.first(name: "X-Registry-Auth")
+                    .map(RegistryAuthRevision.checksum)
             )
         } catch {
             return send(.reply(.failure(error)), to: head, wantsUpgrade: false, context)

@@ -146,7 +146,23 @@ extension KoreanTexts {
             머신을 확인합니다. 돌아오지 않을 노드는 docker node rm NODE로 제거합니다
         docker service ps --no-trunc SERVICE has the errors of its tasks
             docker service ps --no-trunc SERVICE에 태스크의 오류가 있습니다
-        docker service rollback SERVICE, or an update with what is missing
-            docker service rollback SERVICE, 또는 부족한 것을 채운 업데이트
+        run skep rollout undo SERVICE, or deploy a fixed release
+            skep rollout undo SERVICE를 실행하거나 수정한 릴리스를 배포하세요
+        has a leftover temporary change by skep (%@)
+            skep의 임시 변경이 남아 있음 (%@)
+        is pinned to %@ by a maintenance run that did not finish
+            끝나지 않은 유지보수 때문에 %@에 고정되어 있음
+        is rolling back with a temporary update config
+            임시 업데이트 설정으로 롤백 중
+        is updating with Swarm's automatic rollback turned off
+            Swarm의 자동 롤백이 꺼진 채 업데이트 중
+        maintenance is in progress
+            유지보수 진행 중
+        maintenance was interrupted
+            유지보수가 중단됨
+        is paused for a rebalance
+            리밸런스를 위해 일시 중지됨
+        its update is PAUSED
+            업데이트가 일시 중지됨
         """#
 }

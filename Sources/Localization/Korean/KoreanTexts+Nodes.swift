@@ -130,10 +130,6 @@ extension KoreanTexts {
             %@: %@ 이동 불가, %@
         %@: %@ to stop there
             %@: %@ 중지 중
-        Each replacement runs elsewhere before its task here stops, %@ at a time of a service.
-            대체 태스크가 다른 노드에서 실행된 뒤 기존 태스크를 중지합니다(서비스마다 한 번에 %@개).
-        The node is paused and each service's spec changed in turn, and put back.
-            노드를 일시 중지하고 서비스 스펙을 차례로 바꾼 뒤 되돌립니다.
         the other nodes have too little CPU or memory left
             다른 노드에 남은 CPU나 메모리 부족
         port %@ is taken on the other nodes

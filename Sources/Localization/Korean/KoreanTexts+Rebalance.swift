@@ -6,7 +6,7 @@ extension KoreanTexts {
             리밸런스
         move the fewest tasks that level the nodes, each replacement first; shows one begun
             노드가 고르도록 최소한의 태스크만 이동, 대체 태스크 먼저, 진행 중이면 보여 줌
-        Give the rebalance up: put back what is under way
+        Cancel the rebalance and restore the current service
             리밸런스 중단: 진행 중인 것 되돌리기
         There are more: another rebalance goes on.
             더 있습니다. 다시 리밸런스하면 이어집니다.
@@ -32,8 +32,6 @@ extension KoreanTexts {
             글로벌 서비스는 노드마다 태스크가 있습니다
         a job is not run twice
             잡은 두 번 실행하지 않습니다
-        an earlier rebalance left it half done
-            이전 리밸런스가 도중에 끝났습니다
         its volume %@ would stay behind
             볼륨 %@{이} 원래 노드에 남습니다
         it is called at port %@ of the node that it runs on
@@ -48,8 +46,6 @@ extension KoreanTexts {
             태스크 (차례로 진행)
         Would have to move, and stay
             이동해야 하지만 그대로 두는 서비스
-        %@ of %@ moved, each replacement runs first
-            %@/%@개 이동, 대체 태스크 먼저 실행
         putting back what is under way
             진행 중인 것을 되돌리는 중
         %@ of %@ moved; what did not come to run was undone
@@ -58,10 +54,6 @@ extension KoreanTexts {
             필요한 이동을 모두 마쳤습니다: %@
         given up: what has moved stays
             중단함: 이미 이동한 것은 그대로입니다
-        Swarm moves nothing back by itself. Where a service has two tasks more on one node than on another, skep adds a replica and takes one away: Swarm takes it from the fullest node. A task that is alone on its node leaves by a constraint for a while.
-            Swarm은 스스로 되돌려 배치하지 않습니다. 서비스의 태스크가 한 노드에 둘 이상 더 많으면 skep은 레플리카를 하나 늘렸다가 줄입니다. Swarm은 가장 많은 노드에서 뺍니다. 노드에 하나뿐인 태스크는 잠시 제약을 걸어 옮깁니다.
-        The spec before it, to which a rollback returns, is then one with such a change.
-            롤백으로 돌아갈 이전 스펙은 이런 변경이 담긴 스펙이 됩니다.
         Rebalance: move a task of %@
             리밸런스: %@의 태스크 이동
         Rebalance: restore %@
@@ -74,5 +66,11 @@ extension KoreanTexts {
             리밸런스 완료: %@ 이동
         rebalance given up
             리밸런스를 중단했습니다
+        %@ of %@ moved
+            %@/%@개 이동
+        %@: each task stops before its replacement starts
+            %@: 각 태스크를 중지한 뒤 대체 태스크를 시작합니다
+        Swarm does not rebalance automatically. For each move, skep pauses the source node and adds a temporary constraint until one task is replaced. Slot numbers do not change.
+            Swarm은 스스로 리밸런스하지 않습니다. skep은 이동할 때마다 원본 노드를 일시 중지하고 태스크 하나가 교체될 때까지 임시 제약 조건을 추가합니다. 슬롯 번호는 바뀌지 않습니다.
         """#
 }

@@ -84,10 +84,6 @@ extension KoreanTexts {
             준비
         watch
             관찰
-        HELD
-            보류
-        resume goes on with it
-            resume으로 계속
         STANDS
             정체
         at least
@@ -132,5 +128,85 @@ extension KoreanTexts {
             스웜이 스스로 포기한 %@의 새 태스크를 기다립니다
         given up before it ran
             실행되기 전에 포기됨
+        %@: update PAUSED
+            %@: 업데이트 일시 중지됨
+        All temporary changes are removed.
+            임시 변경을 모두 제거했습니다.
+        Clean up
+            정리
+        Remove temporary changes
+            임시 변경 제거
+        Restore the update config of %@
+            %@의 업데이트 설정 복원
+        Service %@ gets its own constraints and update config back.
+            서비스 %@의 제약 조건과 업데이트 설정을 원래대로 복원합니다.
+        The availability of node %@ returns to %@.
+            노드 %@의 가용성을 %@{으로} 되돌립니다.
+        The update of %@ failed. Rolling back to %@.
+            %@ 업데이트가 실패했습니다. 롤백 대상: %@
+        there are no leftover temporary changes
+            남아 있는 임시 변경이 없습니다
+        It has only one release. This reverts its last change of settings:
+            릴리스가 하나뿐입니다. 마지막 설정 변경을 되돌립니다:
+        It returns to %@:
+            롤백 대상은 %@입니다:
+        New tasks have failed and the failure action is rollback, so skep rolls back to %@.
+            새 태스크가 실패했고 실패 동작이 rollback이므로 skep이 롤백합니다. 대상: %@
+        Pause the update of service %@
+            서비스 %@ 업데이트 일시 중지
+        Release %@ did not succeed when it was deployed.
+            릴리스 %@{은} 배포 당시 성공하지 못했습니다.
+        Skipped because it did not succeed: %@
+            성공하지 못해 건너뜀: %@
+        Swarm finishes the tasks in progress and replaces one more. Then it waits.
+            Swarm은 진행 중인 태스크를 마치고 하나를 더 교체한 뒤 대기합니다.
+        Swarm's automatic rollback is off until this update ends. skep rolls back instead, but only while a console, skep wait or skep rollout resume is running.
+            이 업데이트가 끝날 때까지 Swarm의 자동 롤백이 꺼집니다. 콘솔, skep wait 또는 skep rollout resume이 실행 중일 때만 skep이 대신 롤백합니다.
+        That spec contains a temporary change by skep.
+            그 스펙에는 skep의 임시 변경이 들어 있습니다.
+        The update continues: %@
+            업데이트를 계속합니다: %@
+        This is not the previous good release. The command rollback %@ returns to %@.
+            이전 정상 릴리스가 아닙니다. rollback %@ 명령의 롤백 대상은 %@입니다.
+        You can resume the update or roll it back at any time.
+            언제든지 업데이트를 재개하거나 롤백할 수 있습니다.
+        a rollback cannot be paused
+            롤백은 일시 중지할 수 없습니다
+        it already has the spec of release %@
+            이미 릴리스 %@의 스펙입니다
+        it has no earlier good release; to choose release %@ anyway, run skep rollout undo %@ --to %@
+            이전 정상 릴리스가 없습니다. 그래도 릴리스 %@{을} 선택하려면 skep rollout undo %@ --to %@ 명령을 실행하세요
+        it has no earlier release to roll back to
+            롤백할 이전 릴리스가 없습니다
+        it has no update in progress
+            진행 중인 업데이트가 없습니다
+        its history has no release %@, only %@
+            이력에 릴리스 %@{이} 없습니다. 있는 릴리스: %@
+        its update is already paused
+            업데이트가 이미 일시 중지되어 있습니다
+        release %@ (%@)
+            릴리스 %@ (%@)
+        resume or roll back
+            재개하거나 롤백하세요
+        Releases
+            릴리스
+        Rollback
+            롤백
+        there is no earlier good release
+            이전 정상 릴리스가 없습니다
+        The update stays paused, but Swarm replaces one more task.
+            업데이트는 일시 중지 상태로 남지만 Swarm이 태스크를 하나 더 교체합니다.
+        Pause the update
+            업데이트 일시 중지
+        Roll back to the previous good release
+            이전 정상 릴리스로 롤백
+        %@ is not a release number
+            %@{은} 릴리스 번호가 아닙니다
+        pause an update; resume continues it
+            업데이트 일시 중지, resume으로 재개
+        remove leftover temporary changes from services and nodes
+            서비스와 노드에 남은 임시 변경 제거
+        roll back to the previous good release, or to the release with that number
+            이전 정상 릴리스 또는 지정한 번호의 릴리스로 롤백
         """#
 }

@@ -16,8 +16,6 @@ extension KoreanTexts {
             다른 노드에서 정상
         Tried again
             다시 시도
-        Services, one after the other
-            서비스 (차례로 진행)
         none has to move
             이동할 것 없음
         stop with the drain, not replaced: %@
@@ -26,8 +24,6 @@ extension KoreanTexts {
             끝나기를 기다리는 작업(job): %@
         pausing the node
             노드 일시 중지 중
-        moving its tasks, each replacement runs first
-            태스크 이동 중, 대체 태스크 먼저 실행
         held: some could not move; r tries again, D drains anyway, x gives up
             보류: 일부 이동 불가 · r 다시 시도 · D 그래도 드레인 · x 중단
         draining what is left
@@ -52,22 +48,12 @@ extension KoreanTexts {
             %@의 안전 드레인이 끝나지 않았습니다. 이어서 하려면 safe-drain %@
         cannot move:
             이동 불가:
-        Swarm has no such drain: skep pauses the node and changes each service's spec in turn (a constraint against the node, start-first, %@ at a time), and puts the spec back when its tasks have moved.
-            스웜에는 이런 드레인이 없습니다. skep이 노드를 일시 중지하고 서비스 스펙을 차례로 바꾼 뒤(노드를 피하는 제약 조건, start-first, 한 번에 %@개), 태스크가 이동하면 스펙을 되돌립니다.
-        The spec before it, to which a rollback returns, is then the one with that constraint.
-            이후 롤백하면 그 제약 조건이 있는 스펙으로 돌아갑니다.
         the node is gone
             노드가 사라졌습니다
         its networks give its replacement no address
             네트워크에 대체 태스크가 쓸 주소가 없습니다
         waits for its own update
             서비스의 업데이트가 끝나기를 기다리는 중
-        its own update is held
-            서비스의 업데이트가 보류되어 있습니다
-        its own update is paused
-            서비스의 업데이트가 멈춰 있습니다
-        its replacement failed:
-            대체 태스크 실패:
         Safe drain of %@: %@
             %@ 안전 드레인: %@
         move %@
@@ -88,9 +74,55 @@ extension KoreanTexts {
             %2$@개 중 %1$@개 이동, %3$@개 정상
         Moved away
             이동 완료
-        its own update stands
-            서비스의 업데이트가 막혀 있습니다
         a new task of it was lost with its node
             새 태스크가 노드와 함께 유실되었습니다
+        Each replacement starts before its task stops, %@ at a time per service.
+            대체 태스크를 먼저 시작한 뒤 기존 태스크를 중지합니다. 서비스마다 한 번에 %@개입니다.
+        For all other services, each replacement starts before its task stops.
+            나머지 서비스는 대체 태스크를 먼저 시작한 뒤 기존 태스크를 중지합니다.
+        Safe drain starts replacements first, except for %@.
+            안전 드레인은 대체 태스크를 먼저 시작합니다. 예외: %@
+        skep pauses the node and changes each service's spec temporarily.
+            skep이 노드를 일시 중지하고 각 서비스의 스펙을 임시로 변경합니다.
+        %@: each task stops before its replacement starts, because %@
+            %@: 각 태스크를 중지한 뒤 대체 태스크를 시작합니다. 이유: %@
+        %@: will be down until its replacement starts, because %@
+            %@: 대체 태스크가 시작될 때까지 중단됩니다. 이유: %@
+        it writes to %@
+            %@에 데이터를 씁니다
+        its label %@ forbids an overlap
+            레이블 %@{이} 동시 실행을 금지합니다
+        moving its tasks to other nodes
+            태스크를 다른 노드로 이동 중
+        skep pauses the node, adds a temporary constraint to each service, and replaces %@ of its tasks at a time. Each replacement starts first, except for services that write data.
+            skep이 노드를 일시 중지하고 각 서비스에 임시 제약 조건을 추가한 뒤 태스크를 한 번에 %@개씩 교체합니다. 데이터를 쓰는 서비스를 제외하면 대체 태스크를 먼저 시작합니다.
+        %@: Swarm also replaced tasks on other nodes, probably because the registry credentials changed
+            %@: Swarm이 다른 노드의 태스크도 교체했습니다. 레지스트리 자격 증명이 바뀐 것으로 보입니다
+        Swarm began to replace its tasks on other nodes, probably because its registry credentials changed
+            Swarm이 다른 노드의 태스크까지 교체하기 시작했습니다. 레지스트리 자격 증명이 바뀐 것으로 보입니다
+        another skep operation has a marker on it; see skep status
+            다른 skep 작업의 임시 변경이 있습니다. skep status를 확인하세요
+        it changed after the rebalance was planned
+            리밸런스를 계획한 뒤에 변경되었습니다
+        its host-mode port %@ is in use on the other nodes
+            다른 노드에서 호스트 모드 포트 %@{을} 사용 중입니다
+        its replacement failed: %@
+            대체 태스크 실패: %@
+        its tasks must stop before they move; rebalance it by name to allow that
+            이동하려면 태스크를 먼저 중지해야 합니다. 허용하려면 서비스 이름을 지정해 리밸런스하세요
+        its update is paused after a failure
+            실패로 인해 업데이트가 일시 중지되었습니다
+        its update is paused by an operator
+            운영자가 업데이트를 일시 중지했습니다
+        its update is stalled
+            업데이트가 진행되지 않습니다
+        no other node meets its constraints
+            제약 조건을 만족하는 다른 노드가 없습니다
+        the other nodes have insufficient resources
+            다른 노드의 리소스가 부족합니다
+        the other nodes have reached its max replicas per node
+            다른 노드가 노드당 최대 레플리카 수에 도달했습니다
+        the service or its node was removed
+            서비스 또는 노드가 제거되었습니다
         """#
 }

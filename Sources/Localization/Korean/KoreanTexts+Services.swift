@@ -14,8 +14,6 @@ extension KoreanTexts {
             환경 변수
         Force update: replace every task
             강제 업데이트: 모든 태스크 교체
-        Roll back to the previous spec
-            이전 스펙으로 롤백
         Resume a paused update
             멈춘 업데이트 재개
         no update of it is paused
@@ -74,10 +72,6 @@ extension KoreanTexts {
             작업(job)에는 롤아웃이 없습니다. enter로 태스크를 봅니다
         Every task is replaced, and placed anew; nothing else changes.
             모든 태스크를 교체하고 다시 배치합니다. 다른 것은 바뀌지 않습니다.
-        The same spec is sent again: the update goes on with the slots that are left.
-            같은 스펙을 다시 보내 남은 슬롯부터 업데이트를 계속합니다.
-        the previous spec is overwritten: a rollback then goes to this spec
-            이전 스펙을 덮어쓰므로 이후의 롤백은 지금 스펙으로 돌아갑니다
         Roll back service %@
             서비스 %@ 롤백
         Roll back
@@ -88,8 +82,6 @@ extension KoreanTexts {
             이전 스펙이 지금과 같습니다.
         It returns to:
             롤백할 내용:
-        that spec is a safe drain's own, or a rebalance's: going back to it undoes nothing
-            그 스펙은 안전 드레인이나 리밸런스가 남긴 것으로, 되돌려도 취소되는 변경이 없습니다
         One previous spec is kept: a second rollback goes forward again.
             이전 스펙은 하나만 보관하므로, 한 번 더 롤백하면 지금 스펙으로 돌아옵니다.
         Remove service %@
@@ -120,8 +112,6 @@ extension KoreanTexts {
             환경 변수 설정, 제거는 KEY-
         replace every task (force)
             모든 태스크 교체 (강제 업데이트)
-        back to the previous spec
-            이전 스펙으로 롤백
         go on with a paused update
             멈춘 업데이트 재개
         end a task's container
@@ -140,12 +130,6 @@ extension KoreanTexts {
             업데이트 설정
         Rollback config
             롤백 설정
-        Previous spec
-            이전 스펙
-        none: there is nothing to roll back to
-            없음 (롤백할 수 없음)
-        the same as now
-            지금과 같음
         A rollback sets
             롤백할 내용
         Restart

@@ -16,22 +16,6 @@ extension KoreanTexts {
             작성한 내용이 JSON이 아닙니다: %@
         Tasks are replaced if their part of it changed.
             태스크에 관한 설정이 바뀌면 태스크를 교체합니다.
-        Hold the update of service %@
-            서비스 %@의 업데이트 보류
-        Hold
-            보류
-        it is held already
-            이미 보류 중입니다
-        no update of it is under way
-            진행 중인 업데이트가 없습니다
-        Slots at work are finished, one more is begun, and then it waits 30 days.
-            작업 중인 슬롯을 마치고 하나를 더 시작한 뒤 30일 동안 대기합니다.
-        resume %@ goes on, as fast as before.
-            resume %@{을} 실행하면 이전과 같은 속도로 계속합니다.
-        the previous spec is overwritten: a rollback then goes to this one
-            이전 스펙을 덮어쓰므로 이후의 롤백은 지금 스펙으로 돌아갑니다
-        The update goes on: %@
-            업데이트가 계속 진행됩니다: %@
         The text is too long to be compared line by line.
             텍스트가 너무 길어 줄 단위로 비교할 수 없습니다.
         labels (key=value …)
@@ -48,8 +32,6 @@ extension KoreanTexts {
             사용법: edit service NAME, edit node NAME
         a command in a task's container; a shell if none is named
             태스크의 컨테이너에서 명령 실행, 명령이 없으면 셸
-        stop an update after the slots at work; resume goes on
-            작업 중인 슬롯까지만 업데이트하고 보류, resume으로 재개
         %@ is for services
             %@{은} 서비스에만 쓸 수 있습니다
         all at once

@@ -26,6 +26,10 @@ package struct Service: Hashable, Codable, Sendable {
     package var endpoint: Endpoint?
     package var updateStatus: UpdateStatus?
     package var jobStatus: JobStatus?
+    /// Known only in a simulated cluster.
+    ///
+    /// The Engine API does not return registry credentials.
+    package var registryAuth: RegistryAuthRevision?
 
     package init(id: ServiceID, spec: ServiceSpec, specVersion: UInt64? = 0) {
         self.id = id

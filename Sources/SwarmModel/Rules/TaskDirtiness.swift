@@ -2,8 +2,8 @@ import Basics
 
 /// Whether tasks are still what their service wants.
 ///
-/// As swarmkit's `IsTaskDirty` has it. Managers never see registry credentials here (UPD-3): new ones
-/// alone replace nothing that runs.
+/// As swarmkit's `IsTaskDirty` has it. New registry credentials alone replace no running task, but
+/// combined with a placement change they replace all tasks (UPD-3).
 ///
 /// - Source: UPD-1 to UPD-6.
 package struct TaskDirtiness: Sendable {
@@ -27,10 +27,17 @@ package struct TaskDirtiness: Sendable {
         switch effect(on: task.spec) {
         case .replaced: return true
         case .misplaced:
-            guard let node = node() else { return true }
+            guard let node = node(), !hasOldCredentials(task) else { return true }
             return !constraints.allMatch(node)
         case .none: return hasOtherEndpoint(task)
         }
+    }
+
+    private func hasOldCredentials(_ task: SwarmTask) -> Bool {
+        guard let auth = service.value.registryAuth, let version = task.specVersion else {
+            return false
+        }
+        return version < auth.specVersion
     }
 
     /// Whether the endpoint spec is another one than when the task was made.

@@ -51,6 +51,8 @@ package indirect enum ClusterCommand: Hashable, Codable, Sendable {
     case createVolume(NewVolume)
     /// What became of a replica that runs for real.
     case reportReplica(ReplicaReport)
+    /// Records which registry credentials came with the current spec of a service.
+    case setRegistryAuth(ServiceID, checksum: UInt16)
     /// The engine that runs all nodes' replicas has fallen silent, or answers again.
     case reportRuntime(isSilent: Bool)
 
@@ -76,7 +78,8 @@ package indirect enum ClusterCommand: Hashable, Codable, Sendable {
     package var isSimulationOnly: Bool {
         switch self {
         case .addNode, .joinSwarm, .leaveSwarm, .unlockSwarm, .forceNewCluster, .fault,
-            .sendRequests, .request, .changeFiles, .reportReplica, .reportRuntime:
+            .sendRequests, .request, .changeFiles, .reportReplica, .reportRuntime,
+            .setRegistryAuth:
             true
         default: false
         }

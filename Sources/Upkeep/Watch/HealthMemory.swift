@@ -148,7 +148,8 @@ extension HealthMemory.Trouble {
         case .node: "ready again"
         case .replicas: "all replicas run again"
         case .rollout: "its update goes on, or is through"
-        case .managers, .availability, .drain, .rebalance, .caution, nil: "well again"
+        case .maintenance: "maintenance was resumed or forgotten"
+        case .managers, .availability, .drain, .rebalance, .marker, .caution, nil: "well again"
         }
     }
 
@@ -161,17 +162,19 @@ extension HealthMemory.Trouble {
 
 extension ClusterFinding {
     /// Whether it says only how a trouble has ended: that an update was rolled back.
-    fileprivate var isAftermath: Bool { kind == .rollout && severity == .note }
+    fileprivate var isAftermath: Bool {
+        (kind == .rollout || kind == .maintenance) && severity == .note
+    }
 
     /// Whether it is told if it begins; what has begun is followed to its end whatever it becomes.
     fileprivate var isWorthTelling: Bool {
         switch kind {
         case .contact: true
         // A service that is short in an update is short as well, if that lasts.
-        case .replicas: true
+        case .replicas: !isPlanned
         case .quorum, .node: severity == .failure
-        case .rollout: severity >= .warning
-        case .managers, .availability, .drain, .rebalance, .caution: false
+        case .rollout, .maintenance: severity >= .warning
+        case .managers, .availability, .drain, .rebalance, .marker, .caution: false
         }
     }
 }

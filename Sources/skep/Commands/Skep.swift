@@ -27,6 +27,7 @@ struct Skep: AsyncParsableCommand {
             DrainCommand.self,
             RebalanceCommand.self,
             ActivateCommand.self,
+            CleanupCommand.self,
             PromoteCommand.self,
             DemoteCommand.self,
             MaintenanceCommand.self,

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Rollouts
+import Operations
 import StackDeployment
 import SwarmModel
 

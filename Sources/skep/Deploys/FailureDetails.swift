@@ -1,7 +1,7 @@
 import Basics
 import ClusterSession
 import EngineClient
-import Rollouts
+import Operations
 import SwarmModel
 
 /// What a failed task leaves behind: its own error, its last log lines, what its health check said.

@@ -2,7 +2,7 @@ import ArgumentParser
 import Basics
 import ClusterSession
 import Console
-import Rollouts
+import Operations
 import StackDeployment
 import SwarmModel
 import SwarmStore
@@ -11,7 +11,7 @@ import SwarmStore
 struct RolloutCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rollout",
-        abstract: "See, hold, resume and undo updates and deployments.",
+        abstract: "Show, pause, resume and undo updates and deployments.",
         subcommands: [
             RolloutStatusCommand.self, RolloutPauseCommand.self, RolloutResumeCommand.self,
             RolloutUndoCommand.self, RolloutHistoryCommand.self,
@@ -54,17 +54,27 @@ struct RolloutStatusCommand: AsyncParsableCommand {
 struct RolloutPauseCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pause",
-        abstract: "Stop updates after the tasks at work.",
+        abstract: "Pause updates that are in progress.",
         discussion: """
-            Swarm knows no such request: the update gets a delay of 30 days, as the console's `hold` \
-            gives it, and `skep rollout resume` takes it back.
+            Swarm has no pause request, so skep sets an update delay of 30 days. Swarm finishes the \
+            tasks in progress and replaces one more. The original update config is kept in a label.
+
+                skep rollout pause web
             """
     )
 
     @OptionGroup var options: RolloutChangeOptions
 
     func run() async throws {
-        try await options.run(.hold, "is held") { $0.updateStatus?.state == .updating }
+        let progress = options.output.progress
+        try await ScriptRun(target: options.target, progress: progress).run { session in
+            let work = ServiceWork(session: session, progress: progress)
+            for service in try await options.services(in: session, where: UpdatePause.canPause) {
+                try await work.change(service, .hold)
+                progress.note("\(service.name) is paused")
+            }
+            return .done
+        }
     }
 }
 
@@ -72,14 +82,38 @@ struct RolloutPauseCommand: AsyncParsableCommand {
 struct RolloutResumeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resume",
-        abstract: "Go on with updates that are held, or that a failure has paused."
+        abstract: "Resume updates that an operator or a failure has paused.",
+        discussion: """
+            If the failure action is rollback, this command waits for the update and rolls it back \
+            when it fails. Swarm cannot do that after a pause.
+
+                skep rollout resume web
+            """
     )
 
     @OptionGroup var options: RolloutChangeOptions
+    @OptionGroup var waiting: WaitOptions
 
     func run() async throws {
-        try await options.run(.resume, "goes on") { service in
-            service.updateStatus?.state.isPaused == true || service.updateStatus?.state == .updating
+        let progress = options.output.progress
+        try await waiting.run(on: options.target, progress) { session in
+            let work = ServiceWork(session: session, progress: progress)
+            let services = try await options.services(in: session, where: UpdatePause.isPaused)
+            for service in services { try await work.change(service, .resume) }
+            let watch = try await work.watch(services)
+            let store = await session.snapshot().store
+            let rolledBack = services.filter {
+                store.service($0.id)?.userSpec.isSameRelease(as: $0.userSpec) == false
+            }
+            for service in services where !rolledBack.contains(service) {
+                progress.note("\(service.name) is resumed")
+            }
+            let wait = RolloutWait(session: session, progress: progress, timeout: waiting.timeout)
+            var end = CommandEnd.done
+            if await wait.needsSupervision(watch) {
+                end = try options.output.finish(try await wait.wait(for: watch), after: progress)
+            }
+            return rolledBack.isEmpty ? end : .failed
         }
     }
 }
@@ -92,44 +126,43 @@ struct RolloutChangeOptions: ParsableArguments {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    /// Changes the services that it is about; of a stack only those.
-    func run(
-        _ kind: ServiceChange.Kind,
-        _ words: String,
-        where isConcerned: @escaping @Sendable (Service) -> Bool
-    ) async throws {
-        let progress = output.progress
-        try await ScriptRun(target: target, progress: progress).run { session in
-            let store = await session.snapshot().store
-            let all = try ServiceSelection.services(names, in: store)
-            let concerned = all.filter { isConcerned($0) }
-            let work = ServiceWork(session: session, progress: progress)
-            // A service that stands alone is refused in the console's words.
-            for service in concerned.isEmpty ? Array(all.prefix(1)) : concerned {
-                try await work.change(service, kind)
-                progress.note("\(service.name) \(words)")
-            }
-            return .done
-        }
+    /// The services that the command applies to.
+    ///
+    /// If there is none, the first one gets the error.
+    func services(
+        in session: any ClusterSession,
+        where applies: (Service) -> Bool
+    ) async throws -> [Service] {
+        let all = try ServiceSelection.services(names, in: await session.snapshot().store)
+        return all.contains(where: applies) ? all.filter(applies) : Array(all.prefix(1))
     }
 }
 
-/// `skep rollout undo NAME`: back to the spec before, or to an earlier deployment.
+/// `skep rollout undo NAME`: returns a service or a stack to its previous good release.
 struct RolloutUndoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "undo",
-        abstract: "Take a service's last update back, or a whole stack to an earlier deployment.",
+        abstract: "Roll a service or a stack back to its previous good release.",
         discussion: """
-            Of a service Swarm keeps one spec, the one before. Of a stack the swarm keeps the last \
-            deployments by `skep deploy`: images, numbers of replicas and all else that services are told; \
-            services that came later are removed. What volumes hold stays as it is.
+            Failed releases are skipped, and a second undo goes further back. For a stack, undo \
+            restores all service specs and removes services that were added later. It does not \
+            change the contents of volumes. If the rollback needs a temporary update config, the \
+            command waits even without --wait, so that it can restore the original config.
+
+                skep rollout undo web --wait
+                skep rollout undo shop --to 3
             """
     )
 
     @Argument(help: ArgumentHelp("A service or stack.", valueName: "service|stack"))
     var name: String
 
-    @Option(help: ArgumentHelp("The stack's deployment to go back to.", valueName: "deploy"))
+    @Option(
+        help: ArgumentHelp(
+            "A number from skep rollout history (default: the previous good one).",
+            valueName: "number"
+        )
+    )
     var to: Int?
 
     @Flag(help: "Wait until all tasks are as they were.")
@@ -142,15 +175,21 @@ struct RolloutUndoCommand: AsyncParsableCommand {
     func run() async throws {
         let progress = output.progress
         try await waiting.run(on: target, progress) { session in
-            let store = await session.snapshot().store
+            let snapshot = await session.snapshot()
+            let store = snapshot.store
+            let history = StackHistory(of: name, in: store)
             let wait = RolloutWait(session: session, progress: progress, timeout: waiting.timeout)
-            if to == nil, let service = try? ServiceSelection.one(name, in: store) {
+            if to == nil || history.records.isEmpty,
+                let service = try? ServiceSelection.one(name, in: store)
+            {
                 let work = ServiceWork(session: session, progress: progress)
-                try await work.change(service, .rollback)
+                let change = to.map { ServiceChange.Kind.rollbackTo(release: $0) } ?? .rollback
+                try await work.change(service, change, announces: true)
                 let watch = try await work.watch([service])
-                return try await output.finish(watch, waits: self.wait, wait)
+                let mustWait = await wait.needsSupervision(watch)
+                return try await output.finish(watch, waits: self.wait || mustWait, wait)
             }
-            let record = try record(in: StackHistory(of: name, in: store))
+            let record = try record(in: history, snapshot)
             let request: StackRequest
             do { request = try StackRequest(restoring: record, as: name) } catch {
                 throw Failure(error)
@@ -159,13 +198,15 @@ struct RolloutUndoCommand: AsyncParsableCommand {
             progress.note("stack \(name) goes back to deploy \(record.number) of \(time)")
             let outcome = try await StackWork(session: session, progress: progress).deploy(
                 request,
-                message: "back to deploy \(record.number)"
+                message: record.undoMessage
             )
-            return try await output.finish(outcome, of: name, waits: self.wait, wait)
+            let mustWait = await wait.needsSupervision(RolloutWatch(outcome.services))
+            return try await output.finish(outcome, of: name, waits: self.wait || mustWait, wait)
         }
     }
 
-    private func record(in history: StackHistory) throws -> StackRecord {
+    private func record(in history: StackHistory, _ snapshot: ClusterSnapshot) throws -> StackRecord
+    {
         guard let last = history.records.last else {
             throw Failure(
                 "no such service, and no deployment of a stack \(name) is noted: `skep deploy` notes them"
@@ -176,79 +217,15 @@ struct RolloutUndoCommand: AsyncParsableCommand {
             let known = history.records.map { "\($0.number)" }.joined(separator: ", ")
             throw Failure("deploy \(to) of \(name) is not known any more: there are \(known)")
         }
-        guard let before = history.records.dropLast().last else {
+        if let record = history.previousGood(in: snapshot.store, now: snapshot.now) {
+            return record
+        }
+        guard history.records.count > 1 else {
             throw Failure("deploy \(last.number) is the only one of \(name) that is known")
         }
-        return before
-    }
-}
-
-/// `skep rollout history NAME`.
-struct RolloutHistoryCommand: AsyncParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "history",
-        abstract: "List the deployments of a stack that the swarm remembers.",
-        discussion: """
-            The swarm keeps the last 10 that `skep deploy` has made, in configs of the stack \
-            (STACK_deploy.N); `docker stack rm` removes them with it. They hold the specs of the services, \
-            and no secret's data.
-            """
-    )
-
-    @Argument(help: ArgumentHelp("A stack.", valueName: "stack"))
-    var name: String
-
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
-
-    func run() async throws {
-        let progress = output.progress
-        try await ScriptRun(target: target, progress: progress).run { session in
-            let store = await session.snapshot().store
-            let records = StackHistory(of: name, in: store).records
-            guard !records.isEmpty || store.services.contains(where: { $0.stack == name }) else {
-                throw Failure("nothing found in stack: \(name)")
-            }
-            try output.print(HistoryAnswer(stack: name, records: records).answer, after: progress)
-            return .done
-        }
-    }
-}
-
-/// A stack's deployments for readers and for scripts; `skep.history/1`.
-struct HistoryAnswer {
-    let stack: String
-    let records: [StackRecord]
-
-    var answer: Answer {
-        var answer = Answer(
-            schema: "skep.history/1",
-            list: "Deploys",
-            titles: ["DEPLOY", "TIME", "BY", "FILES", "MESSAGE"]
+        throw Failure(
+            "stack \(name) has no earlier good deployment. "
+                + "Run skep rollout history \(name), and choose one with --to."
         )
-        answer.facts = [.init(key: "Stack", value: .string(stack))]
-        answer.rows = records.reversed().map { record in
-            let time = record.moment.toTheSecond
-            return Answer.Row(
-                name: "\(record.number)",
-                json: [
-                    "Deploy": .number("\(record.number)"), "Time": .string(time.rfc3339),
-                    "By": .string(record.author), "Files": .array(record.files.map { .string($0) }),
-                    "Message": .string(record.message),
-                    "Changes": .array(record.changes.map { .string($0) }),
-                    "Images": .object(
-                        (record.services ?? []).map {
-                            .init(key: $0.name, value: .string($0.task.container.image))
-                        }
-                    ),
-                ],
-                cells: [
-                    .init("\(record.number)"), .init(time.rfc3339), .init(record.author),
-                    .init(record.files.joined(separator: ", ")), .init(record.message),
-                ],
-                below: record.changes.map { .init("    \($0)", .dim) }
-            )
-        }
-        return answer
     }
 }

@@ -1,6 +1,6 @@
 import Basics
 import ClusterSession
-import Rollouts
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -76,11 +76,13 @@ struct RolloutResult: Sendable {
                 "Name": .string(service.name), "ID": .string("\(service.id)"),
                 "State": .string(word), "Running": .number("\(service.up)"),
                 "Wanted": .number("\(service.wanted)"), "Image": .string(image),
-                "Reason": .string(service.state.reason),
+                "Reason": .string(service.state.reason), "Paused": .bool(service.isPaused),
                 "Failures": .array((details[service.id] ?? []).map(\.json)),
             ],
             cells: [
-                .init(service.name), .init(word, color),
+                .init(service.name),
+                service.isPaused && !service.hasFailed
+                    ? .init("PAUSED", .warning) : .init(word, color),
                 .init("\(service.up)/\(service.wanted)"), .init(ImageWords.short(image)),
             ]
         )

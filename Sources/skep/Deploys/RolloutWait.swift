@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
-import Rollouts
+import Operations
+import StackDeployment
 import SwarmModel
 import SwarmStore
 
@@ -30,6 +31,16 @@ struct RolloutWait: Sendable {
             if let lost = snapshot.lostContact {
                 if !isLost { progress.note("the cluster does not answer: \(lost.reason)") }
             } else {
+                // In read-only mode, a wait only observes.
+                let mayWrite = await session.writeGate.rejection == nil
+                for command in mayWrite ? watch.supervise(snapshot) : [] {
+                    let (result, now) = try await NodeWork(session: session, progress: progress)
+                        .send(command)
+                    watch.receive(result, now: now)
+                    if case .failure(let error) = result {
+                        progress.note("retrying after an error: \(error.message)")
+                    }
+                }
                 let news = watch.look(at: snapshot).filter { !$0.isReason }.map(\.line)
                 let spent = ContinuousClock.now - start
                 progress.show("\(watch.line)  \(Self.clock(spent))", changes: news)
@@ -42,6 +53,15 @@ struct RolloutWait: Sendable {
                 return await result(of: watch, .timeout, in: snapshot)
             }
             try await Task.sleep(for: Self.interval)
+        }
+    }
+
+    /// Whether a service has a marker that only a running skep can remove.
+    func needsSupervision(_ watch: RolloutWatch) async -> Bool {
+        let store = await session.snapshot().store
+        return watch.services.contains {
+            let kind = store.service($0.id)?.spec.marker?.kind
+            return kind == .supervise || kind == .rollback
         }
     }
 

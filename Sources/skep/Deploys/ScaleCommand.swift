@@ -2,7 +2,7 @@ import ArgumentParser
 import Basics
 import ClusterSession
 import Console
-import Rollouts
+import Operations
 import SwarmModel
 
 /// `skep scale SERVICE=N…`.

@@ -1,7 +1,8 @@
 import Basics
 import ClusterSession
 import Console
-import Rollouts
+import Operations
+import StackDeployment
 import SwarmModel
 import SwarmStore
 
@@ -25,7 +26,9 @@ struct ServiceWork: Sendable {
     /// - Returns: whether there was anything to do.
     /// - Throws: the refusal.
     @discardableResult
-    func change(_ service: Service, _ kind: ServiceChange.Kind) async throws -> Bool {
+    func change(_ service: Service, _ kind: ServiceChange.Kind, announces: Bool = false)
+        async throws -> Bool
+    {
         var attempt = 1
         while true {
             let snapshot =
@@ -34,11 +37,15 @@ struct ServiceWork: Sendable {
             let change = ServiceChange(kind, of: service.id, in: snapshot)
             if let refusal = change.refusal { throw Failure("\(service.name): \(refusal)") }
             guard let command = change.command else { return false }
-            do throws(EngineError) {
-                let outcome = try await session.perform(command)
-                for warning in change.warnings + outcome.warnings {
-                    progress.warn("\(service.name): \(warning)")
+            if attempt == 1 {
+                for warning in change.warnings { progress.warn("\(service.name): \(warning)") }
+                if announces {
+                    for line in change.details { progress.note("\(service.name): \(line)") }
                 }
+            }
+            do throws(EngineError) {
+                let outcome = try await session.performRecorded(command)
+                for warning in outcome.warnings { progress.warn("\(service.name): \(warning)") }
                 return true
             } catch {
                 attempt += 1

@@ -1,9 +1,10 @@
 import Basics
 import ClusterSession
 import Compose
+import Console
 import ConsoleLoop
 import FoundationEssentials
-import Rollouts
+import Operations
 import StackDeployment
 import SwarmModel
 import SwarmStore

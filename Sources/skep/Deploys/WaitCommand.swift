@@ -1,7 +1,8 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Rollouts
+import Console
+import Operations
 import SwarmModel
 
 /// `skep wait SERVICE|STACK…`: until the last update has come to its end.

@@ -24,9 +24,10 @@ struct ChildCommand: Sendable {
 
     /// Runs it; if the task is canceled, the program is asked to end first.
     ///
+    /// - Parameter whileWaiting: called repeatedly until the program ends.
     /// - Returns: its exit code; 128 and the signal's number if a signal ended it.
     /// - Throws: ``Unstarted``; that it took too long.
-    func run() async throws -> Int32 {
+    func run(whileWaiting: () async -> Void = {}) async throws -> Int32 {
         let process = try start()
         let start = ContinuousClock.now
         var status: Int32 = 0
@@ -35,6 +36,7 @@ struct ChildCommand: Sendable {
                 await Self.end(process)
                 throw CancellationError()
             }
+            await whileWaiting()
             if let limit, ContinuousClock.now - start > limit {
                 await Self.end(process)
                 throw Failure("\(words[0]) has not ended after \(GoDuration.format(limit))")

@@ -1,9 +1,11 @@
-import ArgumentParser
+package import ArgumentParser
 import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
+import Operations
 import SwarmModel
+import SwarmStore
 
 /// `skep drain`: takes a node's tasks away, safely if wanted.
 struct DrainCommand: AsyncParsableCommand {
@@ -11,9 +13,12 @@ struct DrainCommand: AsyncParsableCommand {
         commandName: "drain",
         abstract: "Take the tasks away from a node.",
         discussion: """
-            Docker's own drain stops tasks before their replacements run. With --safe each replacement \
-            runs first, a few at a time, and nothing begins that would leave a service, its data or the \
-            managers worse off: --accept lets single risks pass.
+            Docker's own drain stops tasks before their replacements run. With --safe, each replacement \
+            starts first, except for services that write data. A safe drain does not start if it \
+            would harm a service, its data or the quorum, unless you accept that risk.
+
+                skep drain node3 --safe --dry-run
+                skep drain node3 --safe --accept data:cache
             """
     )
 
@@ -47,10 +52,11 @@ struct DrainCommand: AsyncParsableCommand {
         let progress = output.progress
         try await ScriptRun(target: target, progress: progress, timeout: timeout).run { session in
             let nodes = NodeWork(session: session, progress: progress)
-            let work = manner.work(nodes)
+            let work = try await manner.work(nodes)
             let node = try await nodes.node(called: name)
             if isDryRun { return try await tell(of: node, work, progress) }
-            guard node.spec.availability != .drain else {
+            try await session.writeGate.check()
+            guard node.spec.availability != .drain || node.marker != nil else {
                 if safe || wait { try await work.waitUntilEmpty(node) }
                 progress.note("\(node.displayName) is drained already")
                 return .done
@@ -69,30 +75,32 @@ struct DrainCommand: AsyncParsableCommand {
     /// Drains a node safely, unless something would suffer.
     static func drain(_ node: Node, _ work: DrainWork) async throws -> CommandEnd {
         let progress = work.nodes.progress
-        let refused = work.refused(try await work.risks(of: node).risks)
+        let risks = try await work.risks(of: node).risks
+        let refused = work.refused(risks, on: node)
         guard refused.isEmpty else {
             progress.warn("skep: \(node.displayName) is not drained:")
             for risk in refused { progress.warn("  \(risk.words)") }
-            let kinds = DrainRisk.Kind.allCases.filter { refused.map(\.kind).contains($0) }
-            let flags = kinds.map { "--accept \($0.rawValue)" }.joined(separator: " ")
+            let flags = DrainRisk.acceptFlags(for: refused, node: node.displayName)
             progress.warn("\(flags) drains it all the same")
             return .failed
         }
-        switch try await work.drainSafely(node) {
-        case .drained:
-            progress.note("\(node.displayName) is drained, safely")
+        for risk in risks where risk.kind == .downtime { progress.warn(risk.words) }
+        let drain = try await work.drainSafely(node)
+        for warning in drain.warnings { progress.warn(warning) }
+        switch drain.phase {
+        case .done:
+            for obstacle in drain.obstacles { progress.warn("stopped without a move: \(obstacle)") }
+            if drain.isLost { progress.warn("\(drain.name): \(drain.summary)") }
+            progress.note("\(drain.name) is drained\(drain.blocked.isEmpty ? ", safely" : "")")
             return .done
-        case .restored(let reasons):
-            progress.warn("skep: \(node.displayName) is not drained, and everything is as it was:")
-            for reason in reasons { progress.warn("  \(reason)") }
-            return .failed
-        case .stalled(let words):
-            progress.warn("skep: \(node.displayName) is not drained, and nothing moves: \(words)")
-            return .timedOut
-        case .failed(let reason):
-            progress.warn("skep: \(node.displayName): \(reason)")
-            return .failed
+        case .canceled where drain.blocked.isEmpty:
+            progress.warn("skep: another client canceled the drain of \(drain.name)")
+        case .canceled:
+            progress.warn("skep: \(drain.name) is not drained, and all specs are restored:")
+            for obstacle in drain.obstacles { progress.warn("  \(obstacle)") }
+        default: progress.warn("skep: \(drain.name): \(drain.summary)")
         }
+        return .failed
     }
 
     private func tell(
@@ -106,7 +114,7 @@ struct DrainCommand: AsyncParsableCommand {
             list: "Risks",
             titles: risks.isEmpty ? [] : ["", "RISK", "WHAT WOULD SUFFER"]
         )
-        let refused = work.refused(risks)
+        let refused = work.refused(risks, on: node)
         answer.facts = [
             .init(key: "Node", value: .string(node.displayName)),
             .init(key: "IsRefused", value: .bool(!refused.isEmpty)),
@@ -146,19 +154,31 @@ struct DrainOptions: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Let a risk pass: capacity, constraint, data, quorum or service; may be repeated.",
+            "Accept a risk: capacity, constraint, data, quorum or service. Add :NAME to limit it to one service or node. Can be repeated.",
             valueName: "risk"
         )
     )
-    var accept: [DrainRisk.Kind] = []
+    var accept: [RiskAcceptance] = []
 
     func validate() throws {
         guard parallel != 0 else { throw ValidationError("--parallel must be at least 1") }
     }
 
-    func work(_ nodes: NodeWork) -> DrainWork {
-        DrainWork(nodes: nodes, parallelism: parallel ?? 1, accepted: Set(accept))
+    /// - Throws: if `--accept` names no service and no node, which is probably a typo.
+    func work(_ nodes: NodeWork) async throws -> DrainWork {
+        let store = await nodes.session.snapshot().store
+        let names = store.services.map(\.name) + store.nodes.map(\.displayName)
+        for acceptance in accept where acceptance.name.map(names.contains) == false {
+            throw Failure("--accept \(acceptance): no service or node has that name")
+        }
+        return DrainWork(nodes: nodes, parallelism: parallel ?? 1, accepted: accept)
     }
 }
 
-extension DrainRisk.Kind: ExpressibleByArgument {}
+extension RiskAcceptance: ExpressibleByArgument {
+    package init?(argument: String) { self.init(argument) }
+
+    package static var defaultCompletionKind: CompletionKind {
+        .list(RiskKind.allCases.filter { $0 != .downtime }.map(\.rawValue))
+    }
+}

@@ -2,27 +2,17 @@ import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
+import Operations
 import SwarmModel
 import SwarmStore
 
 /// Empties nodes, as docker does or as the console does safely.
 struct DrainWork: Sendable {
-    enum Outcome: Equatable {
-        case drained
-        /// It was put back, since some services could not move; why not.
-        case restored([String])
-        /// Nothing has moved for too long; it stands as it is.
-        case stalled(String)
-        case failed(String)
-    }
-
     let nodes: NodeWork
     /// Tasks of a service that are moved at once.
     var parallelism: UInt64 = 1
     /// What may suffer.
-    var accepted: Set<DrainRisk.Kind> = []
-    /// For how long nothing may move before it is given up; `nil` = for ever.
-    var patience: Duration?
+    var accepted: [RiskAcceptance] = []
 
     // MARK: - Beforehand
 
@@ -38,78 +28,37 @@ struct DrainWork: Sendable {
         return (known + DrainRisk.found(by: forecast, beside: known), forecast)
     }
 
-    func refused(_ risks: [DrainRisk]) -> [DrainRisk] {
-        risks.filter { !accepted.contains($0.kind) }
+    func refused(_ risks: [DrainRisk], on node: Node) -> [DrainRisk] {
+        risks.filter { !accepted.accepts($0.kind, service: $0.service, node: node.displayName) }
     }
 
     // MARK: - Safely
 
-    /// Moves a node's tasks away one after the other, each replacement first; puts everything back if
-    /// some cannot move.
-    func drainSafely(_ node: Node) async throws -> Outcome {
+    /// Runs a safe drain to its end.
+    ///
+    /// It is canceled if a service cannot move.
+    func drainSafely(_ node: Node) async throws -> SafeDrain {
         let store = await nodes.session.snapshot().store
-        var drain = NodeDrain(node, parallelism: parallelism, in: store)
-        let isOver = try await nodes.follow(&drain, patience: patience) { drain in
-            guard drain.standing == .held else { return }
-            let stuck = drain.services.compactMap(\.obstacle)
-            if stuck.allSatisfy({ isAccepted($0) }) {
-                drain.drainAnyway()
-            } else {
-                drain.cancel()
-            }
+        var drain = SafeDrain(node, parallelism: parallelism, in: store)
+        try await nodes.follow(&drain, named: drain.name) { drain in
+            drain.resolveObstacles(accepting: accepted)
+            return drain.summary
         }
-        guard isOver else { return .stalled(drain.words) }
-        switch drain.standing {
-        case .drained:
-            if drain.isLost { nodes.progress.warn("\(drain.name): \(drain.words)") }
-            return .drained
-        case .restored:
-            return .restored(
-                drain.services.compactMap { service in
-                    service.obstacle.map { "\(service.name): \($0)" }
-                }
-            )
-        default: return .failed(drain.words)
-        }
-    }
-
-    private func isAccepted(_ obstacle: String) -> Bool {
-        accepted.contains(DrainRisk.kind(of: obstacle))
-    }
-
-    /// Takes back what a safe drain has left half done.
-    func restore(_ node: Node) async throws {
-        let store = await nodes.session.snapshot().store
-        var drain = NodeDrain(node, parallelism: parallelism, in: store)
-        drain.cancel()
-        try await nodes.follow(&drain)
+        return drain
     }
 
     // MARK: - As docker does
 
     /// Tells the cluster to drain a node: its tasks stop before their replacements run.
-    ///
-    /// - Returns: whether it is empty, if that is waited for.
-    @discardableResult
-    func drainPlainly(_ node: Node, waits: Bool) async throws -> Bool {
+    func drainPlainly(_ node: Node, waits: Bool) async throws {
         try await nodes.update(node.id) { $0.availability = .drain }
-        return waits ? try await waitUntilEmpty(node) : true
+        if waits { try await waitUntilEmpty(node) }
     }
 
     /// Waits until nothing runs any more on a node that was told to drain.
-    ///
-    /// - Returns: whether it is empty; `false` if no task has stopped for too long.
-    @discardableResult
-    func waitUntilEmpty(_ node: Node) async throws -> Bool {
+    func waitUntilEmpty(_ node: Node) async throws {
         var isDraining = false
-        var left = 0
-        var isStalled = false
-        var standstill = Standstill(patience)
         _ = try await nodes.wait { snapshot in
-            if standstill.isTooLong(at: "\(left)") {
-                isStalled = true
-                return true
-            }
             guard snapshot.lostContact == nil else { return false }
             guard let now = snapshot.store.node(node.id) else {
                 throw Failure("\(node.displayName) is gone")
@@ -122,7 +71,7 @@ struct DrainWork: Sendable {
                 return false
             }
             isDraining = true
-            left = snapshot.runningTasks(on: node.id)
+            let left = snapshot.runningTasks(on: node.id)
             let jobs = snapshot.store.tasks(on: node.id).count {
                 $0.jobIteration != nil && $0.isWanted
             }
@@ -133,6 +82,5 @@ struct DrainWork: Sendable {
             // Nobody can stop what a lost node runs.
             return left == 0 || now.status.state == .down
         }
-        return !isStalled
     }
 }

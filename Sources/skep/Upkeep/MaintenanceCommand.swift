@@ -4,6 +4,7 @@ import ClusterSession
 import Console
 import ConsoleLoop
 import FoundationEssentials
+import Operations
 import SwarmModel
 import SwarmStore
 import Upkeep
@@ -15,17 +16,18 @@ struct MaintenanceCommand: AsyncParsableCommand {
         abstract: "Drain nodes one after the other, run a command for each, and bring it back.",
         usage: """
             skep maintenance <node> ... [options] -- <command> ...
-            skep maintenance --resume [--skip-command]
+            skep maintenance --resume [--skip-command] [-- <command> ...]
             """,
         discussion: """
             For each node in turn: drain it safely, run the command (an upgrade, a reboot), wait until \
-            the node is back, let it take tasks, and wait until all services are whole. {} in the \
-            command stands for the node's name:
+            the node is back, let it take tasks, and wait until all services are whole. All nodes are \
+            checked first. In the command, {} is the node's hostname, {id} its ID and {addr} its address:
 
               skep maintenance node1 node2 node3 -- ssh {} sudo reboot
 
             A connection that breaks (exit code 255) is a reboot if the node then restarts. Whatever \
-            goes wrong stops it before the next node; --resume goes on.
+            goes wrong stops it before the next node; --resume goes on. To resume on \
+            another machine, give the command again.
             """
     )
 
@@ -50,6 +52,16 @@ struct MaintenanceCommand: AsyncParsableCommand {
     var drainsPlainly = false
 
     @OptionGroup var manner: DrainOptions
+
+    @Option(
+        name: .customLong("stop-in-place"),
+        parsing: .singleValue,
+        help: ArgumentHelp(
+            "Stop this service and start it on the same node afterwards, with its data. Can be repeated.",
+            valueName: "service"
+        )
+    )
+    var stoppedInPlace: [String] = []
 
     @Option(
         name: .customLong("node-timeout"),
@@ -89,7 +101,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
     func validate() throws {
         let (names, command) = parts
         if resume || forget {
-            guard names.isEmpty, command.isEmpty, !isDryRun else {
+            guard names.isEmpty, command.isEmpty || resume, !isDryRun else {
                 throw ValidationError("--resume and --forget are about the nodes of the last time")
             }
             return
@@ -105,59 +117,95 @@ struct MaintenanceCommand: AsyncParsableCommand {
         let progress = ProgressLine(isQuiet: quiet)
         try await ScriptRun(target: target, progress: progress).run { session in
             let nodes = NodeWork(session: session, progress: progress)
-            if isDryRun { return try await rehearse(nodes) }
-            let cluster = await session.snapshot().store.cluster.id.description
-            let record = try StateRecord<MaintenancePlan>(
+            _ = try await manner.work(nodes)
+            if isDryRun { return try await check(try await begin(nodes, besides: nil), nodes) }
+            try await session.writeGate.check()
+            let snapshot = await session.snapshot()
+            let file = try StateRecord<MaintenancePlan>(
                 folder: "maintenance",
-                name: cluster,
+                name: snapshot.store.cluster.id.description,
                 for: "a maintenance of this cluster"
             )
-            let left = try record.read(version: MaintenancePlan.currentVersion)
+            let local = try file.read(version: MaintenancePlan.currentVersion)
+            let record = MaintenanceRecord(in: snapshot.store)
+            // This process holds the file's lock, so a run that began on this machine has ended.
+            if let record, record.isActive(at: snapshot.now),
+                record.plan.startedAt != local?.startedAt
+            {
+                let timeout = GoDuration.format(MaintenanceRecord.heartbeatTimeout)
+                throw Failure(
+                    "another skep is running a maintenance: \(record.plan.remainder). "
+                        + "If that skep has crashed, try again after \(timeout)."
+                )
+            }
+            let left = MaintenancePlan.interrupted(recorded: record?.plan, local: local)
             if forget {
-                record.remove()
+                if let record { _ = try await session.perform(record.removal) }
+                file.remove()
                 progress.note(left.map { "forgotten: \($0.remainder)" } ?? "there was none")
                 return .done
             }
+            let plan = try await resume ? resumed(left, nodes) : begin(nodes, besides: left)
+            if !plan.hasStarted, try await check(plan, nodes) != .done {
+                // This lets --resume --accept RISK start the same plan.
+                try file.write(plan)
+                progress.warn("skep: maintenance did not start, and no node was changed")
+                return .failed
+            }
             var work = MaintenanceWork(
-                try resume ? self.resumed(left) : await begin(nodes, besides: left),
+                plan,
                 nodes: nodes,
-                record: record,
-                patience: patience?.duration ?? Self.usualPatience,
+                file: file,
+                timeout: patience?.duration ?? Self.usualPatience,
                 steadiness: steadiness?.duration ?? NodeReturn.usualSteadiness
             )
-            do {
-                return try await work.run()
-            } catch {
-                progress.warn("skep: \(work.plan.remainder); --resume goes on there")
-                throw error
-            }
+            return try await work.run()
         }
     }
 
-    /// Says of each node what would keep it from being drained.
-    private func rehearse(_ nodes: NodeWork) async throws -> CommandEnd {
-        let work = manner.work(nodes)
-        let plan = try await begin(nodes, besides: nil)
+    /// Checks every node before the first one is changed.
+    private func check(_ plan: MaintenancePlan, _ nodes: NodeWork) async throws -> CommandEnd {
         var end = CommandEnd.done
         for stop in plan.stops {
-            let refused = work.refused(try await work.risks(of: nodes.node(called: stop.id)).risks)
-            let words = plan.words(for: stop).joined(separator: " ")
-            nodes.progress.warn("\(stop.name): \(refused.isEmpty ? words : "is in the way:")")
-            for risk in refused { nodes.progress.warn("  \(risk.words) (\(risk.kind.rawValue))") }
-            if !refused.isEmpty { end = .failed }
+            let check = try await MaintenanceCheck(of: stop.id, plan, nodes)
+            if isDryRun, check.passes {
+                nodes.progress.warn("\(check.name): \(check.command ?? "")")
+            }
+            // The first node's warnings are printed when its turn comes, which is right away.
+            if isDryRun || !check.passes || stop != plan.stops.first {
+                check.report(to: nodes.progress)
+            }
+            if !check.passes { end = .failed }
         }
         return end
     }
 
-    private func resumed(_ left: MaintenancePlan?) throws -> MaintenancePlan {
+    /// The full names of the services in `--stop-in-place`.
+    private func stoppedServices(_ nodes: NodeWork) async throws -> [String] {
+        let store = await nodes.session.snapshot().store
+        return try stoppedInPlace.map { try ServiceSelection.one($0, in: store).name }
+    }
+
+    private func resumed(_ left: MaintenancePlan?, _ nodes: NodeWork) async throws
+        -> MaintenancePlan
+    {
         guard var plan = left else {
             throw Failure(
                 "no maintenance of this cluster was interrupted: NODE… -- COMMAND begins one"
             )
         }
+        if !parts.command.isEmpty { plan.command = parts.command }
+        guard !plan.command.isEmpty else {
+            throw Failure(
+                "this maintenance began on another machine, and the cluster does not store its command. "
+                    + "Run skep maintenance --resume -- COMMAND."
+            )
+        }
         plan.resume(isCommandDone: skipsCommand)
         // What a refusal has asked for.
-        plan.manner.accepted += manner.accept.map(\.rawValue)
+        plan.manner.accepted += manner.accept.map(\.description)
+        plan.manner.stoppedInPlace =
+            (plan.manner.stoppedInPlace ?? []) + (try await stoppedServices(nodes))
         if let parallelism { plan.manner.parallelism = parallelism }
         return plan
     }
@@ -166,7 +214,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
         _ nodes: NodeWork,
         besides left: MaintenancePlan?
     ) async throws -> MaintenancePlan {
-        if let left {
+        if let left, left.hasStarted {
             throw Failure(
                 "a maintenance of this cluster was interrupted: \(left.remainder). --resume goes on, "
                     + "--forget forgets it"
@@ -182,15 +230,15 @@ struct MaintenanceCommand: AsyncParsableCommand {
             found.append(node)
         }
         let snapshot = await nodes.session.snapshot()
-        let findings = ClusterFindings(snapshot, at: .current).all
         return MaintenancePlan(
             nodes: found,
             command: command,
             manner: .init(
                 parallelism: parallelism ?? 1,
-                accepted: manner.accept.map(\.rawValue)
+                accepted: manner.accept.map(\.description),
+                stoppedInPlace: try await stoppedServices(nodes)
             ),
-            lame: findings.filter { $0.kind == .replicas }.map(\.id),
+            lame: Maintenance.unhealthyServices(in: snapshot).map(\.id.description),
             cluster: snapshot.store.cluster.id.description,
             at: .current
         )

@@ -4,6 +4,7 @@ import ClusterSession
 import Console
 import ConsoleLoop
 import EngineClient
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -29,22 +30,16 @@ struct ActivateCommand: AsyncParsableCommand {
             var found: [Node] = []
             for name in names { found.append(try await nodes.node(called: name)) }
             for node in found {
-                try await Self.activate(node, nodes)
+                // Activating the node first would let the constraint enforcer stop tasks.
+                var cleanup = MarkerCleanup(of: node, in: await session.snapshot().store)
+                try await nodes.follow(&cleanup, named: node.displayName) { _ in
+                    "removing temporary changes"
+                }
+                try await nodes.update(node.id) { $0.availability = .active }
                 progress.note("\(node.displayName) is active")
             }
             return .done
         }
-    }
-
-    /// Ends a node's drain, also one that was left half done.
-    static func activate(
-        _ node: Node,
-        _ nodes: NodeWork,
-        as availability: NodeAvailability = .active
-    ) async throws {
-        let store = await nodes.session.snapshot().store
-        if NodeDrain.isHalfDone(node, in: store) { try await DrainWork(nodes: nodes).restore(node) }
-        try await nodes.update(node.id) { $0.availability = availability }
     }
 }
 

@@ -2,6 +2,8 @@ import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
+import Operations
+import StackDeployment
 import SwarmModel
 import SwarmStore
 
@@ -63,48 +65,53 @@ struct NodeWork: Sendable {
         return true
     }
 
-    /// Carries out a deed of skep's own, one look at the cluster after the other.
+    /// Sends one command of an operation, and returns the response with its time.
+    ///
+    /// - Throws: an error that a retry cannot fix, such as a read-only cluster.
+    func send(
+        _ command: ClusterCommand
+    ) async throws -> (result: Result<CommandOutcome, EngineError>, now: Moment) {
+        let result: Result<CommandOutcome, EngineError>
+        do throws(EngineError) {
+            result = .success(try await session.performRecorded(command))
+        } catch {
+            if [400, 401, 403].contains(error.status) { throw Failure(error.message) }
+            result = .failure(error)
+        }
+        return (result, await session.snapshot().now)
+    }
+
+    /// Runs an operation and shows its progress.
     ///
     /// - Parameters:
-    ///   - work: the deed.
-    ///   - patience: for how long nothing may come of it; `nil` = for ever.
-    ///   - decide: what may change it after each look.
-    /// - Returns: whether it came to its end.
-    /// - Throws: that the task was canceled.
-    @discardableResult
-    func follow<Work: GradualWork>(
-        _ work: inout Work,
-        patience: Duration? = nil,
-        decide: (inout Work) -> Void = { _ in }
-    ) async throws -> Bool {
-        var refusal: String?
-        var standstill = Standstill(patience)
-        while !work.isOver {
-            if standstill.isTooLong(at: work.words) { return false }
+    ///   - operation: the operation.
+    ///   - name: the prefix of its progress lines.
+    ///   - status: called after each step. It returns the progress and may steer the operation.
+    /// - Throws: that the task was canceled, or an error that a retry cannot fix.
+    func follow<Work: ClusterOperation>(
+        _ operation: inout Work,
+        named name: String,
+        status: (inout Work) -> String
+    ) async throws {
+        var lastError: String?
+        while !operation.isOver {
             let snapshot = await session.snapshot()
             if let lost = snapshot.lostContact {
                 progress.show("waiting for the cluster to answer: \(lost.reason)")
                 try await pause()
                 continue
             }
-            for command in work.step(snapshot.store, now: snapshot.now) {
-                let answer: Result<CommandOutcome, EngineError>
-                do throws(EngineError) {
-                    answer = .success(try await session.perform(command))
-                } catch {
-                    answer = .failure(error)
-                }
-                work.receive(answer, now: await session.snapshot().now)
+            for command in operation.step(snapshot.store, now: snapshot.now) {
+                let (result, now) = try await send(command)
+                operation.receive(result, now: now)
             }
-            decide(&work)
-            if let words = work.refusal, words != refusal {
-                refusal = words
-                progress.note("\(work.name): tried again, as it was refused: \(words)")
+            if let error = operation.lastError, error != lastError {
+                lastError = error
+                progress.note("\(name): retrying after an error: \(error)")
             }
-            progress.show("\(work.name): \(work.words)")
-            if !work.isOver { try await pause() }
+            progress.show("\(name): \(status(&operation))")
+            if !operation.isOver { try await pause() }
         }
-        return true
     }
 
     /// Half a second of the cluster's time, which may run faster than the wall's.

@@ -64,8 +64,8 @@ extension ClusterFinding {
     var subject: String {
         switch kind {
         case .contact, .quorum, .managers: "swarm"
-        case .node, .availability, .drain: "node \(name)"
-        case .replicas, .rollout, .rebalance: "service \(name)"
+        case .node, .availability, .drain, .maintenance: "node \(name)"
+        case .replicas, .rollout, .rebalance, .marker: "service \(name)"
         case .caution: name.isEmpty ? "engine" : name
         }
     }

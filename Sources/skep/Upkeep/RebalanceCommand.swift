@@ -13,7 +13,8 @@ struct RebalanceCommand: AsyncParsableCommand {
         discussion: """
             Swarm moves nothing back to a node that has returned. This lays out services as Swarm would \
             lay them out anew, one task after the other: its replacement runs before it stops, and what \
-            does not come to run is undone. Services that may not run twice stay.
+            does not come to run is undone. A service that writes data moves only \
+            if you name it, because its task must stop first.
             """
     )
 
@@ -62,26 +63,29 @@ struct RebalanceCommand: AsyncParsableCommand {
             progress.note(plan.answer)
             return service == nil || plan.refusals.isEmpty ? .done : .failed
         }
-        let troubles = Self.troubles(forecast)
+        let troubles = Self.troubles(forecast, of: plan)
         guard troubles.isEmpty else {
             progress.warn("skep: nothing is moved:")
             for trouble in troubles { progress.warn("  \(trouble)") }
             return .failed
         }
+        if let warning = plan.downtimeWarning { progress.warn(warning) }
         var work = plan
-        try await nodes.follow(&work)
+        try await nodes.follow(&work, named: "rebalance") { $0.words }
         for stay in work.undone {
             progress.warn("skep: \(stay.service) is as it was: \(stay.reason)")
         }
         if !work.moves.isEmpty {
             progress.note("\(work.moved) of \(work.moves.count) tasks moved")
         }
-        return work.undone.isEmpty ? .done : .failed
+        return work.moved == work.moves.count ? .done : .failed
     }
 
     /// What would keep it from coming through with every replica that there is.
-    private static func troubles(_ forecast: Forecast) -> [String] {
-        let short = forecast.services.filter { $0.lowest < min($0.before, $0.after) }
+    private static func troubles(_ forecast: Forecast, of plan: ClusterRebalance) -> [String] {
+        let short = forecast.services.filter {
+            $0.lowest + (plan.downtimeWarning == nil ? 0 : 1) < min($0.before, $0.after)
+        }
         return forecast.refusals + forecast.obstacles
             + short.map { "\($0.name): only \($0.lowest) of \($0.before) would run for a while" }
     }
@@ -92,7 +96,7 @@ struct RebalanceCommand: AsyncParsableCommand {
             list: "Moves",
             titles: work.moves.isEmpty ? [] : ["SERVICE", "FROM", "TO"]
         )
-        let troubles = forecast.map { Self.troubles($0) } ?? []
+        let troubles = forecast.map { Self.troubles($0, of: work) } ?? []
         answer.facts = [
             .init(key: "Answer", value: .string(work.answer)),
             .init(
@@ -116,6 +120,7 @@ struct RebalanceCommand: AsyncParsableCommand {
             )
         }
         answer.remarks = work.refusals.map { .init("\($0.service) stays: \($0.reason)", .warning) }
+        answer.remarks += work.downtimeWarning.map { [.init($0, .warning)] } ?? []
         answer.remarks += troubles.map { .init($0, .bad) }
         answer.remarks.append(.init(work.answer, .dim))
         if let forecast {

@@ -324,9 +324,9 @@ struct BoxTests {
     @Test func `a small screen scrolls what does not fit`() {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 40, rows: 12))
         driver.command("drain node4")
-        #expect(!driver.text.contains("Safe drain is skep's own"))
+        #expect(!driver.text.contains("Safe drain starts replacements"))
         driver.type(String(repeating: "<down>", count: 12))
-        #expect(driver.text.contains("Safe drain is skep's own"))
+        #expect(driver.text.contains("Safe drain starts replacements"))
         #expect(driver.text.contains("[ Cancel ]"))
     }
 

@@ -2,6 +2,7 @@ import SwarmModel
 import SwarmStore
 
 @testable import Console
+@testable import Operations
 
 /// The least number of moves that make a cluster as level as it is after a rebalance, by search
 /// through all that Swarm can be told in whatever order.
@@ -35,7 +36,8 @@ struct LeastMoves {
                 slots[task.slot] = node
                 start.loads[node] += 1
             }
-            guard service.isReplicated, RebalancePlan.reason(toStay: service, in: store) == nil
+            guard service.isReplicated,
+                RebalancePlan.obstacle(to: service, in: store, allowsDowntime: false) == nil
             else { continue }
             start.services.append(slots)
             takers.append(open.filter { service.parsedConstraints.allMatch(nodes[$0]) })

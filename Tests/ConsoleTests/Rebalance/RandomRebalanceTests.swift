@@ -1,4 +1,5 @@
 import Basics
+import Operations
 import SwarmModel
 import SwarmStore
 import Testing
@@ -37,7 +38,7 @@ struct RandomRebalanceTests {
         let plan = try stage.begin()
         #expect(try stage.follow(atMost: 600), "it does not end")
         let rebalance = try #require(stage.rebalance)
-        #expect(rebalance.staying.isEmpty, "\(rebalance.staying)")
+        #expect(rebalance.blocked.isEmpty, "\(rebalance.blocked)")
         #expect(rebalance.moved == plan.moves.count)
         #expect(stage.short == [])
         #expect(stage.store.services.map(\.spec) == specs)

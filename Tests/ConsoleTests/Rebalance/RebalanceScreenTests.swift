@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 import Testing
@@ -32,10 +33,8 @@ struct RebalanceScreenTests {
     /// Accepts what was asked, and shows the cluster after it.
     private func follow(_ driver: inout ConsoleDriver, _ builder: inout ClusterBuilder) {
         builder.pass(.seconds(1))
-        for case .perform(.updateService(let id, _, let spec), let operation)
-            in driver.takeEffects()
-        {
-            builder.change(id) { $0.spec = spec }
+        for case .perform(let command, let operation) in driver.takeEffects() {
+            builder.apply(command)
             driver.send(.outcome(operation, .success(CommandOutcome())))
         }
         driver.show(builder)
@@ -46,7 +45,7 @@ struct RebalanceScreenTests {
         driver.command("rebalance")
         #expect(driver.text.contains("2 tasks have to move, no fewer"))
         #expect(driver.text.contains("web  node1 → node3"))
-        #expect(driver.text.contains("docker service scale web=5; docker service scale web=4"))
+        #expect(driver.text.contains("docker node update --availability pause node1;"))
         driver.type("<left><enter>")
         #expect(driver.takeCommands() == [])
         driver.command("rebalance db")
@@ -61,16 +60,16 @@ struct RebalanceScreenTests {
         var driver = ConsoleDriver(builder)
         driver.command("rebalance")
         driver.type("<enter>")
-        follow(&driver, &builder)
-        #expect(builder.store.service(web.id)?.spec.mode.replicas == 5)
-        #expect(driver.text.contains("0 of 2 moved, each replacement runs first"))
+        for _ in 0..<2 { follow(&driver, &builder) }
+        #expect(builder.store.service(web.id)?.spec.marker?.kind == .rebalance)
+        #expect(driver.text.contains("0 of 2 moved"))
         driver.type("x")
-        for _ in 0..<3 { follow(&driver, &builder) }
+        for _ in 0..<4 { follow(&driver, &builder) }
         #expect(builder.store.service(web.id)?.spec == web.spec)
         #expect(driver.text.contains("given up: what has moved stays"))
         driver.command("ops")
         #expect(driver.text.contains("Rebalance: move a task of web"))
-        #expect(driver.text.contains("docker service scale web=5"))
+        #expect(driver.text.contains("docker service update --update-delay 24h0m0s"))
     }
 
     @Test func `one that an earlier console left half done is told of, and put back`() throws {
@@ -79,7 +78,7 @@ struct RebalanceScreenTests {
         var first = ConsoleDriver(builder)
         first.command("rebalance")
         first.type("<enter>")
-        follow(&first, &builder)
+        for _ in 0..<2 { follow(&first, &builder) }
         var driver = ConsoleDriver(builder)
         #expect(driver.text.contains("a rebalance of web was left half done"))
         driver.command("rebalance")

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import ImageCatalogFile
+import Operations
 import SwarmModel
 import SwarmStore
 import SwarmWorld

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 import Testing
@@ -17,7 +18,7 @@ struct RebalanceTests {
         let before = try stage.service("web").spec
         let plan = try stage.begin()
         #expect(plan.moves.count == 2)
-        #expect(plan.moves.allSatisfy { $0.way == .exchange })
+
         #expect(try stage.follow(atMost: 120))
         #expect(stage.rebalance?.moved == 2)
         for node in ["node1", "node2", "node3"] {
@@ -35,7 +36,7 @@ struct RebalanceTests {
         try stage.emptyAndReturn("node3")
         let specs = stage.store.services.map(\.spec)
         let plan = try stage.begin()
-        #expect(plan.moves.map(\.way) == [.departure, .departure])
+        #expect(plan.moves.count == 2)
         #expect(try stage.follow(atMost: 120))
         #expect(stage.loads == ["node1": 2, "node2": 2, "node3": 2])
         #expect(stage.short == [])
@@ -58,13 +59,15 @@ struct RebalanceTests {
         let plan = RebalancePlan(stage.store)
         #expect(plan.moves == [])
         #expect(
-            plan.refusals.map { "\($0.name): \($0.reason)" } == [
+            plan.refusals.map { "\($0.name): \($0.obstacle.message)" } == [
                 "db: its volume data would stay behind",
                 "proxy: it is called at port 80 of the node that it runs on",
             ]
         )
         let agent = RebalancePlan(stage.store, only: try stage.service("agent").id)
-        #expect(agent.refusals.map(\.reason) == ["a global service has a task on each node"])
+        #expect(
+            agent.refusals.map(\.obstacle.message) == ["a global service has a task on each node"]
+        )
     }
 
     @Test func `constraints, limits on a node and paused nodes are kept`() throws {
@@ -92,7 +95,7 @@ struct RebalanceTests {
         let spec = try stage.service("web").spec
         try stage.begin()
         #expect(try stage.follow(atMost: 30) { $0.items.first?.state == .moving })
-        #expect(try stage.service("web").spec.mode.replicas == 7)
+        #expect(try stage.service("web").spec.marker?.kind == .rebalance)
         stage.cancel()
         #expect(try stage.follow(atMost: 30))
         #expect(stage.rebalance?.phase == .canceled)
@@ -125,53 +128,31 @@ struct RebalanceTests {
         var rebalance = Rebalance(RebalancePlan(builder.store))
         #expect(rebalance.items.count == 1)
         func follow(_ builder: inout ClusterBuilder) {
-            for case .updateService(let id, _, let spec) in rebalance.step(
-                builder.store,
-                now: builder.now
-            ) {
-                builder.change(id) { $0.spec = spec }
+            for command in rebalance.step(builder.store, now: builder.now) {
+                builder.apply(command)
                 rebalance.receive(.success(CommandOutcome()), now: builder.now)
             }
             builder.pass(.seconds(1))
         }
-        follow(&builder)
-        #expect(builder.store.service(web)?.spec.mode.replicas == 3)
-        builder.task(web, slot: 3, on: nodes[1], .failed, error: "task: non-zero exit (1)")
-        for _ in 0..<3 { follow(&builder) }
+        for _ in 0..<2 { follow(&builder) }
+        #expect(builder.store.service(web)?.spec.marker?.node == nodes[0])
+        builder.task(web, slot: 2, on: nodes[1], .failed, error: "task: non-zero exit (1)")
+        for _ in 0..<5 { follow(&builder) }
         #expect(builder.store.service(web)?.spec == spec)
         #expect(
-            rebalance.staying.map(\.reason)
-                == ["its replacement failed: task: non-zero exit (1)"]
+            rebalance.blocked.map(\.obstacle) == [.replacementFailed("task: non-zero exit (1)")]
         )
         #expect(rebalance.phase == .done)
     }
+}
 
-    @Test func `a mark remembers what there was, and leaves somebody's own wish alone`() throws {
-        var random = SeededGenerator(seed: 3)
-        let (service, node) = (ServiceID(using: &random), NodeID(using: &random))
-        var spec = ServiceSpec(name: "web", labels: ["a": "b"], mode: .replicated(replicas: 4))
-        spec.update = UpdateConfig(parallelism: 3, order: .stopFirst)
-        for way in [RebalancePlan.Move.Way.exchange, .departure] {
-            let move = RebalancePlan.Move(
-                service: service,
-                name: "web",
-                from: node,
-                to: node,
-                way: way
-            )
-            let marked = RebalanceMark.marked(spec, for: move)
-            #expect(marked != spec && RebalanceMark.marks(marked))
-            #expect(RebalanceMark.unmarked(marked) == spec)
+extension ClusterBuilder {
+    /// Applies the spec of a service or node update.
+    mutating func apply(_ command: ClusterCommand) {
+        switch command {
+        case .updateService(let id, _, let spec): change(id) { $0.spec = spec }
+        case .updateNode(let id, _, let spec): change(id) { $0.spec = spec }
+        default: Issue.record("unexpected command \(command)")
         }
-        let move = RebalancePlan.Move(
-            service: service,
-            name: "web",
-            from: node,
-            to: node,
-            way: .exchange
-        )
-        var scaled = RebalanceMark.marked(spec, for: move)
-        scaled.mode = .replicated(replicas: 9)
-        #expect(RebalanceMark.unmarked(scaled).mode == .replicated(replicas: 9))
     }
 }

@@ -54,19 +54,19 @@ struct DrainScreenTests {
         #expect(driver.takeCommands() == [])
     }
 
-    @Test func `each service is given the mark in turn, and every command is in the log`() {
+    @Test func `the services get their markers together, and every command is in the log`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         begin(&driver, &demo)
         let marked = demo.builder.store.services.filter {
-            $0.spec.labels[DrainMark.label] != nil
+            $0.spec.labels["skep.safe-drain"] != nil
         }
-        #expect(marked.map(\.name) == ["shop_api"])
+        #expect(marked.map(\.name) == ["shop_api", "shop_web", "worker"])
         #expect(marked.first?.spec.update?.order == .startFirst)
         #expect(marked.first?.spec.update?.parallelism == 2)
         driver.command("ops")
         #expect(driver.text.contains("Safe drain of node4: move shop_api"))
-        #expect(driver.text.contains("--update-order start-first --update-parallelism 2"))
+        #expect(driver.text.contains("--update-parallelism 2 --update-order start-first"))
     }
 
     @Test func `x gives up, and puts the spec and the node back`() {
@@ -91,13 +91,13 @@ struct DrainScreenTests {
         driver.type("<f8>")
         #expect(driver.text.contains("THE PAST"))
         follow(&driver, &demo)
-        #expect(demo.builder.store.service(demo.api)?.spec.labels[DrainMark.label] != nil)
+        #expect(demo.builder.store.service(demo.api)?.spec.labels["skep.safe-drain"] != nil)
         driver.type("<f8>F")
         // Its replacements wait for a node, and in the end it goes on to the next service.
         demo.builder.task(demo.api, slot: 3, on: nil, .pending, error: "no suitable node")
         for _ in 0..<16 { follow(&driver, &demo) }
-        #expect(demo.builder.store.service(demo.api)?.spec.labels[DrainMark.label] == nil)
-        #expect(demo.builder.store.services.contains { $0.spec.labels[DrainMark.label] != nil })
+        #expect(demo.builder.store.service(demo.api)?.spec.labels["skep.safe-drain"] == nil)
+        #expect(demo.builder.store.services.contains { $0.spec.labels["skep.safe-drain"] != nil })
     }
 
     @Test func `a drain does not go on by itself on another time line`() {
@@ -151,7 +151,7 @@ struct DrainScreenTests {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         begin(&driver, &demo)
-        #expect(demo.builder.store.node(demo.nodes[3])?.spec.labels[DrainMark.label] == "active")
+        #expect(demo.builder.store.node(demo.nodes[3])?.spec.labels["skep.safe-drain"] == "active")
         var next = ConsoleDriver(demo.builder)
         #expect(next.text.contains("a safe drain of node4 was left half done"))
         next.command("safe-drain node4")
@@ -159,8 +159,8 @@ struct DrainScreenTests {
         next.type("x")
         for _ in 0..<4 { follow(&next, &demo) }
         #expect(demo.builder.store.node(demo.nodes[3])?.spec.availability == .active)
-        #expect(demo.builder.store.node(demo.nodes[3])?.spec.labels[DrainMark.label] == nil)
-        #expect(demo.builder.store.services.allSatisfy { $0.spec.labels[DrainMark.label] == nil })
+        #expect(demo.builder.store.node(demo.nodes[3])?.spec.labels["skep.safe-drain"] == nil)
+        #expect(demo.builder.store.services.allSatisfy { $0.spec.labels["skep.safe-drain"] == nil })
         let reader = ConsoleDriver(demo.builder)
         #expect(!reader.text.contains("half done"))
     }
@@ -169,7 +169,7 @@ struct DrainScreenTests {
         var driver = ConsoleDriver(DemoCluster().builder)
         driver.command("safe-drain node4 2")
         #expect(driver.text.contains("Safe drain of node node4"))
-        #expect(driver.text.contains("2 at a time"))
+        #expect(driver.text.contains("shop_db: will be down until its replacement starts"))
         #expect(driver.text.contains("docker node update --availability pause node4"))
         driver.type("<left><enter>")
         #expect(driver.dialog == nil)

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Forecasting
+import Operations
 import SwarmModel
 import SwarmStore
 import SwarmWorld

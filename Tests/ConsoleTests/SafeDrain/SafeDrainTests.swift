@@ -7,6 +7,7 @@ import SwarmWorld
 import Testing
 
 @testable import Console
+@testable import Operations
 
 /// A safe drain on a World: the commands it gives are carried out, and every instant is watched.
 struct SafeDrainTests {
@@ -150,7 +151,9 @@ struct SafeDrainTests {
         try stage.begin(home.displayName)
         #expect(try stage.follow(atMost: 120) { $0.phase == .held })
         #expect(
-            stage.drain?.stragglers.map(\.reason) == ["a new task of it was lost with its node"]
+            stage.drain?.blocked.map(\.obstacle?.message) == [
+                "a new task of it was lost with its node"
+            ]
         )
     }
 
@@ -166,7 +169,7 @@ struct SafeDrainTests {
         try stage.perform(.updateService(service.id, version: service.meta.version, spec: spec))
         try stage.begin("node3")
         #expect(try stage.follow(atMost: 60) { $0.phase == .held })
-        #expect(stage.drain?.stragglers.map(\.reason) == ["its own update stands"])
+        #expect(stage.drain?.blocked.map(\.obstacle?.message) == ["its update is stalled"])
     }
 
     @Test func `no service has a replica less, and every spec is as it was`() throws {
@@ -222,9 +225,9 @@ struct SafeDrainTests {
         try stage.begin("node3")
         #expect(try stage.follow(atMost: 120) { $0.phase == .held })
         let drain = try #require(stage.drain)
-        #expect(drain.stragglers.map(\.name) == ["db"])
+        #expect(drain.blocked.map(\.name) == ["db"])
         #expect(
-            drain.stragglers[0].reason.hasPrefix("no suitable node (scheduling constraints not")
+            drain.obstacles[0].hasPrefix("db: no suitable node (scheduling constraints not")
         )
         #expect(try stage.service("db").spec == spec)
         #expect(stage.lowest["db"] == 1)
@@ -279,7 +282,7 @@ struct SafeDrainTests {
         #expect(try stage.follow(atMost: 120) { $0.phase == .held || $0.phase.isOver })
         let drain = try #require(stage.drain)
         if drain.phase == .held {
-            #expect(drain.stragglers[0].reason == "its own update is paused")
+            #expect(drain.blocked[0].obstacle == .pausedByFailure)
         }
         #expect(try stage.service("web").spec.task.placement.constraints == [])
     }
@@ -289,7 +292,7 @@ struct SafeDrainTests {
         try stage.create("web", replicas: 6)
         let spec = try stage.service("web").spec
         try stage.begin("node3")
-        #expect(try stage.follow(atMost: 30) { $0.items.first?.state == .moving })
+        #expect(try stage.follow(atMost: 30) { $0.moves.first?.state == .moving })
         #expect(try stage.service("web").spec != spec)
         stage.drain?.cancel()
         #expect(try stage.follow(atMost: 60))
@@ -311,7 +314,7 @@ struct SafeDrainTests {
         }
         let spec = try stage.service("web").spec
         try stage.begin("node3")
-        #expect(try stage.follow(atMost: 30) { $0.items.first?.state == .moving })
+        #expect(try stage.follow(atMost: 30) { $0.moves.first?.state == .moving })
         stage.run(.seconds(60))
         // The console ended here; a new one knows the cluster only.
         try stage.begin("node3")
@@ -327,8 +330,8 @@ struct SafeDrainTests {
         let spec = try stage.service("web").spec
         stage.losesAnswers = 2
         try stage.begin("node5")
-        #expect(try stage.follow(atMost: 60) { $0.items.first?.state == .moving })
-        #expect(stage.drain?.lastRefusal == "the answer was lost")
+        #expect(try stage.follow(atMost: 60) { $0.moves.first?.state == .moving })
+        #expect(stage.drain?.lastError == "the answer was lost")
         let leader = try #require(stage.world.managers.leader)
         _ = stage.world.apply(.request(9_001, .fault(.isolate(leader))), at: stage.world.now)
         stage.run(.seconds(1))
@@ -341,7 +344,8 @@ struct SafeDrainTests {
 
     @Test func `the mark remembers update settings of every kind`() {
         var random = SeededGenerator(seed: 4)
-        let mark = DrainMark(node: NodeID(using: &random), parallelism: 3)
+        let node = NodeID(using: &random)
+        let marker = ServiceMarker(.drain, node: node, constraints: ["node.id != \(node)"])
         let configs: [UpdateConfig?] = [
             nil, .standard,
             UpdateConfig(
@@ -357,12 +361,11 @@ struct SafeDrainTests {
             var spec = ServiceSpec(name: "web", labels: ["a": "b"])
             spec.update = config
             spec.task.placement.constraints = ["node.role == worker"]
-            let marked = mark.marked(spec)
-            #expect(mark.marks(marked))
+            let marked = marker.applied(to: spec) { ($0.order, $0.parallelism) = (.startFirst, 3) }
+            #expect(marked.marker?.node == node)
             #expect(marked.update?.order == .startFirst)
             #expect(marked.update?.parallelism == 3)
-            #expect(mark.marked(marked) == marked)
-            #expect(mark.unmarked(marked) == spec)
+            #expect(marked.withoutMarker == spec)
         }
     }
 }

@@ -110,7 +110,7 @@ struct ServiceActionTests {
         driver.type("^l")
         #expect(driver.text.contains("image shop/web:5 → shop/web:4"))
         #expect(driver.text.contains("environment COLOR blue → none"))
-        #expect(driver.text.contains("a second rollback goes forward again"))
+        #expect(driver.text.contains("It returns to release 1 (shop/web:4)"))
         driver.type("<tab><enter>")
         let version = try #require(demo.builder.store.service(demo.web)?.meta.version)
         #expect(driver.takeCommands() == [.rollbackService(demo.web, version: version)])
@@ -128,26 +128,27 @@ struct ServiceActionTests {
         #expect(!driver.text.contains("none → none"))
     }
 
-    @Test func `UPD-60 after a safe drain the dialog says what a rollback would return to`() {
+    @Test func `UPD-60 a safe drain is not a release that a rollback could return to`() {
         var demo = demo
         demo.builder.update(demo.web) { $0.labels["skep.safe-drain"] = "none" }
         demo.builder.update(demo.web) { $0.labels["skep.safe-drain"] = nil }
         var driver = driver(at: 4, demo.builder)
         driver.type("^l")
-        #expect(driver.text.contains("▲ that spec is a safe drain's own"))
+        #expect(driver.text.contains("refused: it has no earlier release"))
         #expect(!driver.text.contains("none → none"))
     }
 
     @Test func `UPD-61 without a previous spec a rollback is refused with the reason`() {
         var driver = driver()
         driver.type("^l")
-        #expect(driver.text.contains("refused: no previous spec"))
+        #expect(driver.text.contains("refused: it has no earlier release"))
         driver.type("<tab><enter>")
         #expect(driver.takeEffects() == [])
     }
 
     @Test func `UPD-64 a paused update is resumed by sending the same spec`() throws {
         var demo = demo
+        demo.builder.change(demo.web) { $0.spec.update?.failureAction = .pause }
         demo.beginUpdate()
         demo.pauseUpdate()
         var driver = driver(at: 4, demo.builder)

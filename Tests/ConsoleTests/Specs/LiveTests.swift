@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 import Testing
@@ -76,22 +77,22 @@ struct LiveTests {
             Issue.record("nothing was held")
             return
         }
-        #expect(held.update?.delay == UpdateHold.delay)
+        #expect(held.update?.delay == ServiceMarker.pauseDelay)
         demo.builder.change(id) {
             $0.previousSpec = before.spec
             $0.spec = held
         }
         driver.show(demo.builder)
         driver.command("rollout \(before.name)")
-        #expect(driver.text.contains("update HELD"))
-        #expect(driver.text.contains("resume goes on with it"))
+        #expect(driver.text.contains("update PAUSED"))
+        #expect(driver.text.contains("resume or roll back"))
         driver.command("resume \(before.name)")
         driver.type("<tab><enter>")
         guard case .updateService(id, _, let resumed)? = driver.takeCommands().first else {
             Issue.record("it was not resumed")
             return
         }
-        #expect(resumed.update == before.spec.update)
+        #expect(resumed.withoutMarker.update == before.spec.update)
         #expect(resumed.task == before.spec.task)
     }
 

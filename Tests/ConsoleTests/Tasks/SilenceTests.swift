@@ -69,10 +69,10 @@ struct SilenceTests {
         )
         let service = try #require(builder.store.service(agent))
         #expect(
-            RolloutOutlook(of: service, in: builder.snapshot).standstill
+            RolloutDescriber().outlook(of: service, in: builder.snapshot).stall
                 == "no task is left to update: Swarm leaves the state so until the next update"
         )
         builder.task(agent, slot: 0, on: node)
-        #expect(RolloutOutlook(of: service, in: builder.snapshot).standstill == nil)
+        #expect(RolloutDescriber().outlook(of: service, in: builder.snapshot).stall == nil)
     }
 }

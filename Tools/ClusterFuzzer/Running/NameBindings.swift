@@ -167,6 +167,9 @@ extension ServicePlan {
     /// The spec with ids in the place of names; `nil` if one of them is not there.
     func spec(in store: Store) -> ServiceSpec? {
         var spec = self.spec
+        if let node = avoidedNode.flatMap({ NameBindings.node($0, in: store) }) {
+            spec.task.placement.constraints.append("node.id != \(node.id)")
+        }
         for name in networks {
             guard let network = store.network(named: name) else { return nil }
             spec.task.networks.append(NetworkAttachmentSpec(target: network.id))

@@ -23,6 +23,11 @@ package struct ScenarioRun: Sendable {
         )
     }
 
+    /// Runs skep's operations between faults and other clients' updates.
+    package init(operationsSeed seed: UInt64, steps: Int, flaw: Flaw? = nil) {
+        self.init(Scenario(operationsSeed: seed, steps: steps), flaw: flaw, isRepeated: false)
+    }
+
     /// Tells a story; if it `isRepeated`, once more with a World that is saved and restored half
     /// way, which must end as the first one did, byte for byte.
     package init(_ scenario: Scenario, flaw: Flaw? = nil, isRepeated: Bool = true) {

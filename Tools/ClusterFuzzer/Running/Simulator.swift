@@ -17,19 +17,26 @@ package struct Simulator {
     package private(set) var trace: [String] = []
     /// How many instants there were.
     package private(set) var instants = 0
-    private let isTracing: Bool
+    let isTracing: Bool
+    let hasOperations: Bool
     private var cast = NameBindings()
     private var watches: Watches
     private var outstanding: [RequestNumber: SentRequest] = [:]
     private var uncertain: [SentRequest] = []
-    private var requestCount: RequestNumber = 0
-    private var stepCount = 0
+    var requestCount: RequestNumber = 0
+    var stepCount = 0
     private var readCount = 0
-    private var violation: Violation?
+    var violation: Violation?
+    var user = SimulatedOperator()
+    var operationWatch = OperationWatch()
+    var nextOperationStep: Moment?
+    /// The job of ``user`` that waits for each request.
+    private var jobs: [RequestNumber: Int] = [:]
 
     package init(_ scenario: Scenario, flaw: Flaw? = nil, isTracing: Bool = false) {
         self.scenario = scenario
         self.isTracing = isTracing
+        hasOperations = scenario.hasOperations
         world = World(
             seed: scenario.seed,
             catalog: SimulatedImages.catalog,
@@ -56,11 +63,12 @@ package struct Simulator {
                 deploy(text, as: stack)
             } else if let zone = step.action.powerCutZone {
                 cutPower(of: zone, isBack: step.action.isPowerBack)
-            } else if let command = cast.request(for: step.action, in: world.store) {
+            } else {
                 if isTracing { record("step \(stepCount): \(step.action)") }
-                take(command, via: step.via.flatMap { NameBindings.node($0, in: world.store)?.id })
-            } else if isTracing {
-                record("step \(stepCount) names what is not there: \(step.action)")
+                let via = step.via.flatMap { NameBindings.node($0, in: world.store)?.id }
+                if !takeOperationStep(step.action), !takeStep(step.action, via: via), isTracing {
+                    record("step \(stepCount) names what is not there")
+                }
             }
             if stepCount == restoredAfter { saveAndRestore() }
         }
@@ -70,9 +78,23 @@ package struct Simulator {
 
     // MARK: - Steps
 
-    private mutating func take(_ command: ClusterCommand, via node: NodeID? = nil) {
+    /// Returns false if the action names something that does not exist.
+    mutating func takeStep(_ action: ScenarioAction, via node: NodeID? = nil) -> Bool {
+        guard let command = cast.request(for: action, in: world.store) else { return false }
+        take(command, via: node)
+        return true
+    }
+
+    mutating func take(
+        _ command: ClusterCommand,
+        _ purpose: OperationWatch.Purpose = .client,
+        job: Int? = nil,
+        via node: NodeID? = nil
+    ) {
         guard violation == nil else { return }
         requestCount += 1
+        jobs[requestCount] = job
+        operationWatch.note(command, purpose, in: world.store, now: world.now)
         let request = SentRequest(id: requestCount, command: command)
         outstanding[request.id] = request
         instant(.request(request.id, command, via: node), at: world.now, request: request)
@@ -98,8 +120,16 @@ package struct Simulator {
     }
 
     /// Lets time pass, one instant after the other.
-    private mutating func pass(_ time: Duration) {
+    mutating func pass(_ time: Duration) {
         let end = world.now + time
+        while violation == nil, let step = nextOperationStep, step <= end {
+            advance(to: max(step, world.now))
+            stepOperations()
+        }
+        advance(to: end)
+    }
+
+    private mutating func advance(to end: Moment) {
         while violation == nil, let next = world.nextDeadline, next <= end {
             instant(.timePassed, at: max(next, world.now), request: nil)
         }
@@ -132,10 +162,11 @@ package struct Simulator {
         let read = request == nil && sight.answers.isEmpty ? nil : readFromSomeManager()
         let unanswered = Array(outstanding.values) + uncertain
         watches.check(sight, outstanding: unanswered, read: read, &findings)
+        if hasOperations { operationWatch.check(sight, &findings) }
         if request == nil, let next = world.nextDeadline {
             findings.expect(next > world.now, .timeGoesOn, "woken again at the same moment")
         }
-        if instants.isMultiple(of: Self.auditInterval) { audit(&findings) }
+        if !hasOperations, instants.isMultiple(of: Self.auditInterval) { audit(&findings) }
         keep(findings)
     }
 
@@ -153,12 +184,13 @@ package struct Simulator {
         guard case .answer(let id, let result) = effect,
             let request = outstanding.removeValue(forKey: id)
         else { return nil }
+        if let job = jobs.removeValue(forKey: id) { user.receive(result, job: job, now: world.now) }
         // One that failed later than it was sent may have been written all the same.
         if case .failure = result, request.id != sent?.id { uncertain.append(request) }
         return Answered(request: request, result: result)
     }
 
-    private mutating func keep(_ findings: Findings) {
+    mutating func keep(_ findings: Findings) {
         guard violation == nil, let first = findings.list.first else { return }
         violation = Violation(
             rule: first.rule,
@@ -180,6 +212,7 @@ package struct Simulator {
             take(.fault(.skewClock(node.id, permille: 0, offset: .zero)))
         }
         for node in world.store.nodes where violation == nil { take(.fault(.powerOn(node.id))) }
+        finishOperations()
         var waited = Duration.zero
         while violation == nil {
             pass(Self.healingStep)
@@ -197,7 +230,7 @@ package struct Simulator {
             "\(outstanding.count) requests were never answered"
         )
         audit(&findings)
-        compareSaved(&findings)
+        if !hasOperations { compareSaved(&findings) }
         keep(findings)
     }
 
@@ -232,7 +265,7 @@ package struct Simulator {
 // MARK: - Trace
 
 extension Simulator {
-    private mutating func record(_ text: String) {
+    mutating func record(_ text: String) {
         trace.append("\(world.now.nanoseconds / 1_000_000) ms  \(text)")
     }
 

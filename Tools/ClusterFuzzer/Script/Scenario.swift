@@ -16,6 +16,10 @@ package struct Scenario: Hashable, Codable, Sendable {
         self.nodes = nodes
         self.steps = steps
     }
+
+    var hasOperations: Bool {
+        steps.contains { if case .operate = $0.action { true } else { false } }
+    }
 }
 
 /// A machine of a story.
@@ -55,6 +59,8 @@ package struct ServicePlan: Hashable, Codable, Sendable {
     package var networks: [String] = []
     package var secrets: [String] = []
     package var configs: [String] = []
+    /// A node that the user's own `node.id !=` constraint excludes.
+    package var avoidedNode: String?
 
     package init(spec: ServiceSpec) { self.spec = spec }
 }
@@ -87,6 +93,11 @@ package enum ScenarioAction: Hashable, Codable, Sendable {
     case deploy(stack: String, text: String)
     case rollBack(service: String)
     case removeService(String)
+    /// Another client reads the spec, changes it and sends it back.
+    case edit(service: String, SpecChange)
+    /// An update with `--with-registry-auth` and a new token.
+    case rotateRegistryAuth(service: String)
+    case operate(OperatorAction)
 
     case setAvailability(node: String, NodeAvailability)
     case setRole(node: String, NodeRole)

@@ -17,7 +17,7 @@ extension Scenario {
 }
 
 /// Makes a story up, one step after the other.
-private struct ScenarioWriter {
+struct ScenarioWriter {
     private var draw: RandomChoices
     private var names = DrawnNames()
     private var counter = 0
@@ -35,6 +35,12 @@ private struct ScenarioWriter {
         isWild = isStormy
         isRough = draw.oneIn(3) || isStormy
         self.isStormy = draw.oneIn(4) || isStormy
+    }
+
+    /// A source of faults for these nodes.
+    init(seed: UInt64, nodes: [String]) {
+        self.init(seed: seed, isStormy: false)
+        names.nodes = nodes
     }
 
     mutating func machines() -> [MachinePlan] {
@@ -107,7 +113,7 @@ private struct ScenarioWriter {
     }
 
     /// Something that befalls machines or links, one after the other without mercy.
-    private mutating func storm() -> ScenarioAction {
+    mutating func storm() -> ScenarioAction {
         switch draw.number(0...9) {
         case 0...2: return power()
         case 3 where isRough: return .powerCut(zone: draw.zone())

@@ -19,6 +19,8 @@ package enum SimulatedImages {
     static let sick = "sick"
     /// Is never healthy.
     static let hopeless = "hopeless"
+    /// Is never healthy, and exits with 0 when it is stopped for that.
+    static let polite = "polite"
     /// A tag that no registry has.
     static let missing = "steady:gone"
 
@@ -39,6 +41,11 @@ package enum SimulatedImages {
             entry(sick) {
                 $0.healthCheck = check
                 $0.health.failure = .afterTime(.seconds(12))
+            },
+            entry(polite) {
+                $0.healthCheck = check
+                $0.health.isNeverHealthy = true
+                $0.stopExitCode = 0
             },
             entry(hopeless) {
                 $0.healthCheck = check

@@ -135,6 +135,8 @@ extension RegisterWrite {
             case .createSecret(let spec): new(.secret, spec.name, .secret(spec))
             case .removeSecret(let id): known(id.description, .remove)
             case .createConfig(let spec): new(.config, spec.name, .config(spec))
+            case .updateConfig(let id, let version, _):
+                known(id.description, .update(from: version))
             case .removeConfig(let id): known(id.description, .remove)
             case .updateCluster(let version, let spec):
                 Self(

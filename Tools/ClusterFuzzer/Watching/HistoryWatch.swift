@@ -53,6 +53,12 @@ struct HistoryWatch {
     private mutating func send(_ request: SentRequest) {
         guard var write = RegisterWrite(request.command, name: { registers[$0] }) else { return }
         write.floor = known[write.register]?.floor ?? 0
+        if case .updateConfig(_, _, let labels) = request.command,
+            case .config(var spec)? = known[write.register]?.reading?.content
+        {
+            spec.labels = labels
+            write.content = .config(spec)
+        }
         open[request.id] = write
         if let content = write.content { record(content, of: write.register) }
     }

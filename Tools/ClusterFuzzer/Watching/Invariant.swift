@@ -35,6 +35,15 @@ package enum Invariant: String, Hashable, CaseIterable, Sendable {
     case oneLeaderPerTerm = "one-leader-per-term"
     case managersAgree = "managers-agree"
     case timeGoesOn = "time-goes-on"
+    // While skep's own operations run.
+    case rollbackGoesBack = "rollback-goes-back"
+    case userSpecIsKept = "user-spec-is-kept"
+    case noMarkerIsLeft = "no-marker-is-left"
+    case dataHasOneWriter = "data-has-one-writer"
+    case dataStaysWithService = "data-stays-with-service"
+    case operationsKeepReplicas = "operations-keep-replicas"
+    case maintenanceKeepsQuorum = "maintenance-keeps-quorum"
+
     // Now and then, and at the end.
     case indexesAgree = "indexes-agree"
     case mirrorsAgree = "mirrors-agree"

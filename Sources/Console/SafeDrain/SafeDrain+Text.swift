@@ -1,0 +1,33 @@
+package import Operations
+
+// The progress of a safe drain as the subcommands print it.
+extension SafeDrain {
+    /// For example, `moving api and web: 2 of 5 tasks moved, 2 healthy elsewhere`.
+    package var summary: String {
+        switch phase {
+        case .pausing: return "pausing the node"
+        case .moving:
+            let open = moves.filter { !$0.state.isOver }
+            let names = Amount.list(open.map(\.name), limit: 3)
+            if !open.isEmpty, open.allSatisfy(\.waitsForUpdate) {
+                return "waiting for the update of \(names)"
+            }
+            let count = Amount.count(total, "task")
+            return "moving\(open.isEmpty ? "" : " " + names): "
+                + "\(moved) of \(count) moved, \(healthy) healthy elsewhere"
+        case .held: return "some services cannot move"
+        case .draining: return "draining what is left"
+        case .canceling: return "putting everything back"
+        case .done: return isLost ? "the node was lost before it was empty" : "the node is drained"
+        case .canceled: return "specs and node are as they were; what has moved stays"
+        case .failed(let reason): return reason.words.english
+        }
+    }
+
+    /// One line for each service that could not move.
+    package var obstacles: [String] {
+        moves.compactMap { move in move.obstacle.map { "\(move.name): \($0.message)" } }
+    }
+
+    package var warnings: [String] { moves.compactMap(\.replacementWarning?.english) }
+}

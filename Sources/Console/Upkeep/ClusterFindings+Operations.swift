@@ -1,0 +1,89 @@
+import Basics
+import Operations
+import SwarmModel
+import SwarmStore
+
+// Findings about skep's own operations: their markers, and maintenance.
+extension ClusterFinding {
+    static func aboutMarker(of service: Service, in store: Store) -> ClusterFinding? {
+        guard let marker = service.spec.marker else { return nil }
+        func finding(_ kind: Kind, _ text: LocalizedText, _ fix: String) -> ClusterFinding {
+            let id = service.id.description
+            return ClusterFinding(
+                kind,
+                .warning,
+                id: id,
+                name: service.name,
+                words: text,
+                reason: fix
+            )
+        }
+        let node = marker.node.flatMap { store.node($0) }?.displayName ?? "NODE"
+        if marker.kind == .rebalance {
+            return finding(
+                .rebalance,
+                "is being rebalanced, or that was left half done",
+                "skep rebalance finishes it, skep cleanup cancels it"
+            )
+        }
+        if store.hasLeftoverMarker(service) {
+            return finding(
+                .marker,
+                "has a leftover temporary change by skep (\(marker.kind.rawValue))",
+                "run skep cleanup to restore its constraints and update config"
+            )
+        }
+        switch marker.kind {
+        case .supervise:
+            return finding(
+                .marker,
+                "is updating with Swarm's automatic rollback turned off",
+                "keep a console or skep wait \(service.name) running, which rolls back on failure"
+            )
+        case .rollback:
+            return finding(
+                .marker,
+                "is rolling back with a temporary update config",
+                "skep wait \(service.name) restores the config when the rollback is complete"
+            )
+        case .maintenance where MaintenanceRecord(in: store) == nil:
+            return finding(
+                .marker,
+                "is pinned to \(node) by a maintenance run that did not finish",
+                "run skep activate \(QuotedCommand.quoted(node)), then skep cleanup"
+            )
+        // The node's finding or the rollout's finding covers these.
+        case .drain, .rebalance, .maintenance, .pause: return nil
+        }
+    }
+}
+
+extension [ClusterFinding] {
+    /// Reports a maintenance run.
+    ///
+    /// While it is active, its own effects are marked as planned.
+    mutating func addMaintenance(in store: Store, now: Moment) {
+        guard let record = MaintenanceRecord(in: store), let stop = record.plan.current else {
+            return
+        }
+        let isActive = record.isActive(at: now)
+        removeAll { $0.kind == .availability && $0.id == stop.id }
+        for index in indices where isActive && stop.step != .waiting {
+            let finding = self[index]
+            let marker = ServiceID(finding.id).flatMap { store.service($0) }?.spec.marker
+            guard finding.id == stop.id || marker?.node?.description == stop.id else { continue }
+            self[index].markAsPlanned()
+        }
+        append(
+            ClusterFinding(
+                .maintenance,
+                isActive ? .note : .warning,
+                id: stop.id,
+                name: stop.name,
+                words: isActive ? "maintenance is in progress" : "maintenance was interrupted",
+                reason: record.plan.remainder
+                    + (isActive ? "" : "; run skep maintenance --resume or --forget")
+            )
+        )
+    }
+}

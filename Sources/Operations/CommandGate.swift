@@ -1,0 +1,52 @@
+import Basics
+import SwarmModel
+import SwarmStore
+
+/// Blocks an operation until its last commands have a response and their effect is visible.
+struct CommandGate: Sendable {
+    private static let retryDelay = Duration.seconds(1)
+    /// How long an accepted change may take to appear in a snapshot.
+    private static let visibilityTimeout = Duration.seconds(5)
+
+    private(set) var lastError: String?
+    private var inFlight = 0
+    private var blockedUntil = Moment(nanoseconds: .min)
+    private var sent: [ClusterCommand] = []
+    private var hasFailed = false
+
+    mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+        inFlight = max(0, inFlight - 1)
+        guard case .failure(let error) = result else { return }
+        lastError = error.message
+        hasFailed = true
+        blockedUntil = now + Self.retryDelay
+    }
+
+    func isOpen(_ store: Store, now: Moment) -> Bool {
+        guard inFlight == 0 else { return false }
+        return now >= blockedUntil || !hasFailed && sent.allSatisfy { $0.isVisible(in: store) }
+    }
+
+    /// Records the commands as sent and returns them.
+    mutating func send(_ commands: [ClusterCommand], now: Moment) -> [ClusterCommand] {
+        inFlight = commands.count
+        sent = commands
+        hasFailed = false
+        blockedUntil = now + Self.visibilityTimeout
+        return commands
+    }
+}
+
+extension ClusterCommand {
+    fileprivate func isVisible(in store: Store) -> Bool {
+        switch self {
+        case .updateNode(let id, let version, _): store.node(id)?.meta.version != version
+        case .updateService(let id, let version, _), .rollbackService(let id, let version):
+            store.service(id)?.meta.version != version
+        case .updateConfig(let id, let version, _): store.config(id)?.meta.version != version
+        case .createConfig(let spec): store.config(named: spec.name) != nil
+        case .removeConfig(let id): store.config(id) == nil
+        default: true
+        }
+    }
+}

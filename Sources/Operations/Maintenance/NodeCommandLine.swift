@@ -1,0 +1,64 @@
+package import SwarmModel
+package import SwarmStore
+
+/// The maintenance command for one node, with its placeholders replaced.
+///
+/// A node chooses its own hostname, and Swarm neither validates it nor requires it to be unique.
+package struct NodeCommandLine: Hashable, Sendable {
+    package enum Rejection: Error, Hashable, Sendable {
+        case duplicateName, localName, unsafeName, unusableAddress
+    }
+
+    package let arguments: [String]
+    package let environment: [String: String]
+
+    /// Replaces `{}` with the hostname, `{id}` with the node ID and `{addr}` with the IP address.
+    package init(_ template: [String], for node: Node, in store: Store) throws(Rejection) {
+        func uses(_ placeholder: String) -> Bool {
+            template.contains { Self.replacing([placeholder: ""], in: $0) != $0 }
+        }
+        let rejection = Self.rejection(ofNameOf: node, in: store)
+        let address = Self.address(of: node)
+        // Without any placeholder, the command presumably reads SKEP_NODE.
+        if let rejection, uses("{}") || !uses("{id}") && !uses("{addr}") { throw rejection }
+        if address == nil, uses("{addr}") { throw .unusableAddress }
+        let values = ["{}": node.displayName, "{id}": "\(node.id)", "{addr}": address ?? ""]
+        arguments = template.map { Self.replacing(values, in: $0) }
+        environment = [
+            "SKEP_NODE": rejection == nil ? node.displayName : "",
+            "SKEP_NODE_ID": "\(node.id)", "SKEP_NODE_ADDR": address ?? "",
+        ]
+    }
+
+    /// A shell's `${id}` is left alone.
+    private static func replacing(_ values: [String: String], in text: String) -> String {
+        text.replacing(#/\$\{(?:id|addr)\}|\{(?:id|addr)?\}/#) {
+            values[String($0.output)] ?? String($0.output)
+        }
+    }
+
+    private static func rejection(ofNameOf node: Node, in store: Store) -> Rejection? {
+        let name = node.displayName.lowercased()
+        guard
+            name.wholeMatch(of: #/[a-z0-9_][a-z0-9_.-]*/#.matchingSemantics(.unicodeScalar)) != nil
+        else { return .unsafeName }
+        if name.wholeMatch(of: #/(.*\.)?(ip6-)?localhost\d?(\..*)?|(127|0)(\.\d+)*/#) != nil {
+            return .localName
+        }
+        let isDuplicate = store.nodes.contains {
+            $0.id != node.id && $0.displayName.lowercased() == name
+        }
+        return isDuplicate ? .duplicateName : nil
+    }
+
+    /// A leader can report a placeholder as its own address.
+    ///
+    /// Its manager address is reliable.
+    private static func address(of node: Node) -> String? {
+        let manager = node.manager?.address.wholeMatch(of: #/\[?(.*?)\]?:\d+/#).map { String($0.1) }
+        return [node.status.address, manager].compactMap(\.self).first {
+            $0.wholeMatch(of: #/[0-9a-fA-F:.]+/#) != nil && !$0.hasPrefix("127.")
+                && !["0.0.0.0", "::", "::1"].contains($0)
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package import Basics
+package import SwarmModel
+package import SwarmStore
+
+/// Cancels moves away from one node: restores the service specs, then the node's availability.
+struct NodeCleanup: Sendable {
+    /// How long a replacement that is already starting may delay the cleanup.
+    private static let startTimeout = Duration.seconds(60)
+
+    /// `nil` selects the markers that name no node.
+    let node: NodeID?
+    private var startedAt: Moment?
+    private var hasRequestedCancel = false
+
+    init(_ node: NodeID?) { self.node = node }
+
+    /// Returns `nil` when the cleanup is complete.
+    mutating func next(_ store: Store, now: Moment) -> [ClusterCommand]? {
+        let marked = store.servicesMoving(from: node)
+        let source = node.flatMap { store.node($0) }
+        if let source, let marker = source.marker, !marker.isCanceling {
+            // Another skep has started a new operation on this node.
+            if hasRequestedCancel { return nil }
+            return [source.canceling(marker)]
+        }
+        hasRequestedCancel = true
+        guard marked.isEmpty else {
+            let since = startedAt ?? now
+            startedAt = since
+            let waitsForStart = now - since < Self.startTimeout
+            return marked.compactMap {
+                TaskMove.restore($0, in: store, now: now, waitsForStart: waitsForStart)
+            }
+        }
+        guard let source, source.marker != nil else { return nil }
+        return [source.unmarking(as: source.userAvailability)]
+    }
+}
+
+/// Removes the markers that interrupted operations or `docker service rollback` left behind.
+package struct MarkerCleanup: ClusterOperation {
+    /// The services and nodes that are restored.
+    package let services: [Service]
+    package let nodes: [Node]
+    package private(set) var isOver = false
+    private var cleanups: [NodeCleanup]
+    private var gate = CommandGate()
+
+    /// Cancels any drain or rebalance of one node.
+    package init(of node: Node, in store: Store) {
+        services = store.servicesMoving(from: node.id)
+        nodes = node.marker == nil ? [] : [node]
+        cleanups = [NodeCleanup(node.id)]
+    }
+
+    /// Removes all leftover markers.
+    ///
+    /// A drain that can still be resumed is not a leftover.
+    package init(_ store: Store) {
+        services = store.services.filter { store.hasLeftoverMarker($0) }
+        nodes = store.nodes.filter { $0.marker?.kind == .rebalance }
+        var sources: [NodeID?] = nodes.map(\.id)
+        for marker in services.compactMap(\.spec.marker)
+        where marker.kind.isMove && !sources.contains(marker.node) {
+            sources.append(marker.node)
+        }
+        cleanups = sources.map { NodeCleanup($0) }
+    }
+
+    package var isEmpty: Bool { services.isEmpty && nodes.isEmpty }
+    package var lastError: String? { gate.lastError }
+
+    package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {
+        guard !isOver, gate.isOpen(store, now: now) else { return [] }
+        let steps = cleanups.indices.compactMap { cleanups[$0].next(store, now: now) }
+        let others = services.compactMap { store.service($0.id) }.filter {
+            $0.spec.marker?.kind.isMove == false && store.hasLeftoverMarker($0)
+        }
+        isOver = steps.isEmpty && others.isEmpty
+        return gate.send(
+            steps.flatMap(\.self) + others.map { $0.updating(to: $0.userSpec) },
+            now: now
+        )
+    }
+
+    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+        gate.receive(result, now: now)
+    }
+}
+
+extension Store {
+    /// Whether a service has a marker that ``MarkerCleanup`` removes.
+    package func hasLeftoverMarker(_ service: Service) -> Bool {
+        guard let marker = service.spec.marker, flaw != .missesLeftoverMarkers else { return false }
+        switch marker.kind {
+        case .drain: return marker.node.flatMap { node($0) }?.marker?.kind != .drain
+        case .rebalance: return true
+        case .maintenance:
+            return MaintenanceRecord(in: self)?.plan.current?.id != marker.node?.description
+                && PinnedService.isBack(service, in: self)
+        case .supervise, .rollback:
+            let state = service.updateStatus?.state
+            return state == .completed || state == .rollbackCompleted
+        case .pause: return false
+        }
+    }
+
+    func servicesMoving(from node: NodeID?) -> [Service] {
+        services.filter { service in
+            guard let marker = service.spec.marker else { return false }
+            return marker.node == node && marker.kind.isMove
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package import Basics
+package import SwarmModel
+
+/// A temporary change to a service spec, stored in a label so that any skep can revert it.
+///
+/// A service has at most one marker.
+package struct ServiceMarker: Hashable, Codable, Sendable {
+    package enum Kind: String, Hashable, Codable, Sendable {
+        case drain, rebalance
+        /// The service is pinned to its nodes while one of them is under maintenance.
+        case maintenance
+        case pause
+        /// Swarm's automatic rollback is off, because its previous spec is not a good release.
+        case supervise
+        /// The update is a rollback and uses the rollback config.
+        case rollback
+
+        package var isMove: Bool { self == .drain || self == .rebalance }
+        package var isRollout: Bool { self == .pause || self == .supervise || self == .rollback }
+
+        var label: String {
+            switch self {
+            case .drain: "skep.safe-drain"
+            case .rebalance: "skep.rebalance"
+            case .maintenance: "skep.maintenance"
+            case .pause, .supervise, .rollback: "skep.rollout"
+            }
+        }
+    }
+
+    /// The update delay that pauses an update.
+    ///
+    /// Swarm has no request for that.
+    package static let pauseDelay = Duration.seconds(30 * 24 * 3_600)
+    /// The first release wrote both of the first two labels during a rebalance.
+    private static let labels = [Kind.rebalance, .drain, .maintenance, .pause].map(\.label)
+
+    package let kind: Kind
+    package var node: NodeID?
+    /// The placement constraints that the operation added.
+    package var constraints: [String] = []
+    var savedUpdate: UpdateConfig?
+    var appliedUpdate: UpdateConfig?
+    var savedMaxReplicas: UInt64?
+    /// Only the first release's rebalance added a replica.
+    var savedReplicas: UInt64?
+
+    init(_ kind: Kind, node: NodeID? = nil, constraints: [String] = []) {
+        self.kind = kind
+        self.node = node
+        self.constraints = constraints
+    }
+
+    fileprivate init?(of spec: ServiceSpec) {
+        guard let label = Self.labels.first(where: { spec.labels[$0] != nil }),
+            let text = spec.labels[label],
+            let marker = (try? JSONValue(bytes: Array(text.utf8)).decoded(Self.self))
+                ?? Self(legacyLabel: label, of: spec),
+            marker.kind.label == label
+        else { return nil }
+        self = marker
+    }
+
+    package static func constraint(avoiding node: NodeID) -> String { "node.id != \(node)" }
+
+    /// Adds this marker to a spec that has none.
+    func applied(
+        to spec: ServiceSpec,
+        maxReplicas: UInt64? = nil,
+        _ change: (inout UpdateConfig) -> Void
+    ) -> ServiceSpec {
+        var (marker, marked) = (self, spec)
+        var update = spec.update ?? .standard
+        change(&update)
+        // Swarm would roll back to the previous spec, which this update overwrites.
+        if update.failureAction == .rollback { update.failureAction = .pause }
+        (marker.savedUpdate, marker.appliedUpdate, marked.update) = (spec.update, update, update)
+        marked.task.placement.constraints += constraints
+        if let maxReplicas {
+            marker.savedMaxReplicas = spec.task.placement.maxReplicas
+            marked.task.placement.maxReplicas = maxReplicas
+        }
+        marked.labels[kind.label] = try? OrderedJSON.compact(marker)
+        return marked
+    }
+
+    /// Reverts only this marker's changes, so that other clients' changes are kept.
+    fileprivate func removed(from marked: ServiceSpec) -> ServiceSpec {
+        var spec = marked
+        spec.labels[kind.label] = nil
+        if kind == .rebalance { spec.labels[Kind.drain.label] = nil }
+        for constraint in constraints {
+            if let index = spec.task.placement.constraints.lastIndex(of: constraint) {
+                spec.task.placement.constraints.remove(at: index)
+            }
+        }
+        if let appliedUpdate {
+            spec.update = spec.update?.reverting(appliedUpdate, to: savedUpdate)
+        }
+        if let savedMaxReplicas { spec.task.placement.maxReplicas = savedMaxReplicas }
+        if let savedReplicas, let replicas = spec.mode.replicas, replicas > 0,
+            replicas - 1 == savedReplicas
+        {
+            spec.mode = .replicated(replicas: savedReplicas)
+        }
+        return spec
+    }
+}
+
+extension ServiceSpec {
+    package var marker: ServiceMarker? { ServiceMarker(of: self) }
+
+    package var withoutMarker: ServiceSpec { marker?.removed(from: self).withoutMarker ?? self }
+
+    /// Whether an operator has paused the update, with any release of skep or with docker.
+    package var isPausedByOperator: Bool {
+        update.map { $0.delay >= ServiceMarker.pauseDelay } ?? false
+    }
+}
+
+extension Service {
+    /// The spec as the user wrote it, without any temporary change.
+    package var userSpec: ServiceSpec {
+        var spec = spec.withoutMarker
+        guard spec.isPausedByOperator, let paused = spec.update else { return spec }
+        // A pause without a marker changed these two fields. Only the previous spec has them.
+        let previous = previousSpec.map(\.withoutMarker)
+        let saved = previous?.isPausedByOperator == false ? previous?.update : nil
+        var applied = saved ?? .standard
+        (applied.delay, applied.parallelism) = (paused.delay, paused.parallelism)
+        spec.update = paused.reverting(applied, to: saved)
+        return spec
+    }
+}
+
+extension UpdateConfig {
+    /// Restores each field that still has its applied value.
+    func reverting(_ applied: UpdateConfig, to saved: UpdateConfig?) -> UpdateConfig? {
+        if self == applied { return saved }
+        var config = self
+        func revert<Value: Equatable>(_ field: WritableKeyPath<UpdateConfig, Value>) {
+            guard config[keyPath: field] == applied[keyPath: field] else { return }
+            config[keyPath: field] = (saved ?? .standard)[keyPath: field]
+        }
+        revert(\.parallelism)
+        revert(\.delay)
+        revert(\.failureAction)
+        revert(\.monitor)
+        revert(\.maxFailureRatio)
+        revert(\.order)
+        return config
+    }
+}

@@ -1,0 +1,84 @@
+/// Why a drain or a rebalance does not move a service.
+package enum MoveObstacle: Hashable, Sendable {
+    // Found before the service is changed.
+    case globalService, job, serviceRemoved
+    case missingReplicas
+    case localVolume(String)
+    /// The service would have to stop first, and the user did not name it.
+    case needsDowntime
+    case hostPort(UInt32)
+    case spreadPreference(String)
+    case pausedByOperator, pausedByFailure, updateInProgress, updateStalled
+    /// The service has the marker of another operation.
+    case otherOperation
+    case changedMeanwhile
+    /// A stop-first move is not started if the replacement would not fit on any node.
+    case noRoom(RoomElsewhere.Limit)
+
+    // Found during the move.
+    case replacementFailed(String)
+    case replacementLost
+    case noAddress
+    /// The scheduler's own message.
+    case unschedulable(String)
+    /// Swarm is replacing tasks on other nodes, as it does after the registry credentials changed.
+    case replacesAllTasks
+}
+
+/// What a drain can harm.
+///
+/// The raw values are the arguments of `--accept`.
+package enum RiskKind: String, Hashable, Sendable, CaseIterable {
+    /// The other nodes have no room.
+    case capacity
+    /// No other node meets the service's constraints.
+    case constraint
+    /// A volume stays behind.
+    case data
+    /// The managers would lose their quorum without this node.
+    case quorum
+    /// The service cannot move for another reason, such as a paused update.
+    case service
+    /// A task stops before its replacement starts. This is announced but does not block a drain.
+    case downtime
+
+    /// Classifies a message of Swarm's scheduler.
+    package init(message: String) {
+        let isFull = ["insufficient resources", "max replicas", "host-mode port"]
+            .contains { message.contains($0) }
+        self = isFull ? .capacity : message.contains("constraints") ? .constraint : .service
+    }
+
+    package init(_ obstacle: MoveObstacle) {
+        switch obstacle {
+        case .unschedulable(let message): self.init(message: message)
+        case .noRoom(let limit): self = limit == .constraints ? .constraint : .capacity
+        default: self = .service
+        }
+    }
+}
+
+/// An argument of `--accept`: `RISK`, or `RISK:NAME` for one service or node.
+package struct RiskAcceptance: Hashable, Sendable, CustomStringConvertible {
+    package let kind: RiskKind
+    package let name: String?
+
+    package init(_ kind: RiskKind, name: String? = nil) {
+        self.kind = kind
+        self.name = name
+    }
+
+    package init?(_ text: String) {
+        let parts = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+        guard let kind = RiskKind(rawValue: String(parts[0])), parts.last != "" else { return nil }
+        self.init(kind, name: parts.dropFirst().first.map(String.init))
+    }
+
+    package var description: String { kind.rawValue + (name.map { ":\($0)" } ?? "") }
+}
+
+extension Sequence<RiskAcceptance> {
+    package func accepts(_ kind: RiskKind, service: String?, node: String) -> Bool {
+        kind == .downtime || contains { $0.kind == kind && [nil, service, node].contains($0.name) }
+    }
+}

@@ -1,0 +1,160 @@
+package import Basics
+package import SwarmModel
+package import SwarmStore
+
+/// Runs a ``RebalancePlan``, one task at a time.
+///
+/// The source node is paused during each move.
+package struct Rebalance: ClusterOperation {
+    package enum Phase: Hashable, Sendable {
+        case moving, canceling
+        case done, canceled
+        /// A simulated cluster was rewound.
+        case left
+
+        package var isOver: Bool { self != .moving && self != .canceling }
+    }
+
+    /// One planned move and its progress.
+    package struct Item: Sendable {
+        package let move: RebalancePlan.Move
+        package fileprivate(set) var state = TaskMove.State.waiting
+        /// The planned destination, until the scheduler has chosen one.
+        package fileprivate(set) var to: NodeID
+    }
+
+    /// How long a service may differ from the plan before it is skipped.
+    private static let changeTimeout = Duration.seconds(10)
+
+    package let plan: RebalancePlan
+    package private(set) var phase = Phase.moving
+    package private(set) var items: [Item]
+    /// The nodes that must be restored before the next move.
+    private var cleanups: [NodeCleanup]
+    private var pausedNode: NodeID?
+    private var hasSeenPause = false
+    private var taskMove: TaskMove?
+    private var changedSince: Moment?
+    private var gate = CommandGate()
+
+    package init(_ plan: RebalancePlan) {
+        self.plan = plan
+        items = plan.moves.map { Item(move: $0, to: $0.to) }
+        cleanups = plan.leftoverNodes.map { NodeCleanup($0) }
+    }
+
+    package var isOver: Bool { phase.isOver }
+    package var lastError: String? { gate.lastError }
+    package var moved: Int { items.count { $0.state == .moved } }
+    /// The move that is in progress or comes next.
+    package var current: Item? { items.first { !$0.state.isOver } }
+
+    /// The planned moves that did not happen.
+    package var blocked: [(name: String, obstacle: MoveObstacle)] {
+        items.compactMap { item in item.state.obstacle.map { (item.move.name, $0) } }
+    }
+
+    /// Restores the service and the node of the current move.
+    ///
+    /// Moved tasks stay where they are.
+    package mutating func cancel() {
+        if !phase.isOver { phase = .canceling }
+    }
+
+    /// Ends the rebalance without a cleanup, because the cluster was rewound.
+    package mutating func leave() { phase = .left }
+
+    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+        gate.receive(result, now: now)
+    }
+
+    package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {
+        guard !phase.isOver, gate.isOpen(store, now: now) else { return [] }
+        let commands = next(store, now: now)
+        return gate.send(commands, now: now)
+    }
+
+    private mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
+        while true {
+            let index = phase == .moving ? items.firstIndex { !$0.state.isOver } : nil
+            if index == nil { release(store) }
+            if !cleanups.isEmpty {
+                if let commands = cleanups[0].next(store, now: now) { return commands }
+                cleanups.removeFirst()
+                continue
+            }
+            guard let index else {
+                phase = phase == .moving ? .done : .canceled
+                return []
+            }
+            let command = advance(index, store, now: now)
+            guard command == nil, items[index].state.isOver || phase != .moving else {
+                return command.map { [$0] } ?? []
+            }
+            // The node is activated between moves, so that the scheduler sees it as the plan did.
+            (taskMove, changedSince) = (nil, nil)
+            release(store)
+        }
+    }
+
+    private mutating func release(_ store: Store) {
+        guard let node = pausedNode else { return }
+        // A drain that has taken over the node also removes the rebalance's service markers.
+        if store.node(node)?.marker?.kind != .drain { cleanups.append(NodeCleanup(node)) }
+        (pausedNode, hasSeenPause) = (nil, false)
+    }
+
+    private mutating func advance(_ index: Int, _ store: Store, now: Moment) -> ClusterCommand? {
+        let move = items[index].move
+        guard let service = store.service(move.service), let source = store.node(move.from) else {
+            items[index].state = .blocked(.serviceRemoved)
+            return nil
+        }
+        if taskMove == nil {
+            if let obstacle = obstacle(to: move, of: service, source, store, now: now) {
+                items[index].state = .blocked(obstacle)
+            }
+            guard changedSince == nil, items[index].state == .waiting else { return nil }
+            taskMove = TaskMove(.rebalance, of: service, from: move.from, in: store)
+            pausedNode = source.id
+        }
+        if source.isPaused(for: .rebalance) || store.flaw == .leavesSourceNodeActive {
+            hasSeenPause = true
+        } else if hasSeenPause || source.marker != nil || source.spec.availability == .drain {
+            // Another client has changed the node.
+            phase = .canceling
+            return nil
+        } else {
+            return source.pausing(for: .rebalance)
+        }
+        let command = taskMove?.step(store, now: now)
+        items[index].state = taskMove?.state ?? .waiting
+        items[index].to = taskMove?.destination ?? items[index].to
+        return command
+    }
+
+    /// Checks that the plan still applies.
+    ///
+    /// The previous move may need a moment to take effect.
+    private mutating func obstacle(
+        to move: RebalancePlan.Move,
+        of service: Service,
+        _ source: Node,
+        _ store: Store,
+        now: Moment
+    ) -> MoveObstacle? {
+        let running = store.tasks(of: service.id).filter { $0.state == .running && $0.isWanted }
+        let obstacle = RebalancePlan.obstacle(
+            to: service,
+            in: store,
+            allowsDowntime: move.stopsFirst
+        )
+        let isAsPlanned =
+            obstacle == nil && UInt64(running.count) == service.spec.mode.replicas
+            && running.count { $0.nodeID == move.from } == move.sourceCount
+            && store.node(move.to)?.acceptsNewTasks == true && source.marker == nil
+        changedSince = isAsPlanned ? nil : changedSince ?? now
+        guard let changedSince, now - changedSince >= Self.changeTimeout else { return nil }
+        return obstacle ?? .changedMeanwhile
+    }
+}

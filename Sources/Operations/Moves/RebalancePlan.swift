@@ -1,0 +1,261 @@
+package import Basics
+import SwarmModel
+package import SwarmStore
+
+/// The fewest tasks that have to move so that a cluster lies as Swarm would lay it out anew.
+///
+/// First each service: no node has two more of its tasks than another one that takes them. Then the
+/// nodes: none has two more tasks than another one that takes a task of it which is alone there of
+/// its service.
+package struct RebalancePlan: Hashable, Sendable {
+    /// One task that goes to another node.
+    package struct Move: Hashable, Sendable {
+        package let service: ServiceID
+        package let name: String
+        package let from: NodeID
+        package let to: NodeID
+        /// The service's tasks on the source node before this move.
+        let sourceCount: Int
+        /// Whether the task stops before its replacement starts.
+        package let stopsFirst: Bool
+    }
+
+    /// A service that would have to move, and may not.
+    package struct Refusal: Hashable, Sendable {
+        package let service: ServiceID
+        package let name: String
+        package let obstacle: MoveObstacle
+    }
+
+    /// More than anybody waits for: the next rebalance goes on.
+    static let limit = 1_000
+
+    package private(set) var moves: [Move] = []
+    package private(set) var refusals: [Refusal] = []
+    /// Services that an earlier rebalance has left with its mark: they are put back first.
+    package private(set) var leftovers: [ServiceID] = []
+    /// The source nodes of an interrupted rebalance.
+    private(set) var leftoverNodes: [NodeID?] = []
+    package private(set) var isCut = false
+    private var stopFirstServices: Set<ServiceID> = []
+
+    package var hasLeftovers: Bool { !leftoverNodes.isEmpty }
+    package var isEmpty: Bool { moves.isEmpty && !hasLeftovers }
+
+    /// - Parameters:
+    ///   - store: the cluster.
+    ///   - service: the only one that may move; `nil` = all.
+    package init(_ store: Store, only service: ServiceID? = nil) {
+        var spread = TaskSpread(store)
+        var shares: [TaskSpread.Share] = []
+        var fixed: [(share: TaskSpread.Share, reason: MoveObstacle)] = []
+        leftoverNodes = store.nodes.filter { $0.marker?.kind == .rebalance }.map(\.id)
+        for candidate in store.services where service == nil || candidate.id == service {
+            let share = spread.share(of: candidate, in: store)
+            // A rebalance is optional, so it stops a task first only if the user named its service.
+            let obstacle = Self.obstacle(to: candidate, in: store, allowsDowntime: service != nil)
+            if let share, let obstacle {
+                fixed.append((share, obstacle))
+            } else if let share {
+                shares.append(share)
+                if Self.dataUses(of: candidate, in: store).contains(where: { !$0.allowsOverlap }) {
+                    stopFirstServices.insert(candidate.id)
+                }
+            } else if service != nil {
+                refuse(candidate, obstacle ?? .missingReplicas)
+            }
+            guard let marker = candidate.spec.marker, marker.kind == .rebalance else { continue }
+            leftovers.append(candidate.id)
+            if !leftoverNodes.contains(marker.node) { leftoverNodes.append(marker.node) }
+        }
+        shares.sort { NaturalOrder.isLess($0.service.name, $1.service.name) }
+        for index in shares.indices { level(&shares[index], &spread) }
+        levelNodes(&shares, &spread)
+        let nodes = spread.emptiestFirst
+        for (share, reason) in fixed where service != nil || Self.wouldMove(share, nodes, spread) {
+            refuse(share.service, reason)
+        }
+    }
+
+    private mutating func refuse(_ service: Service, _ obstacle: MoveObstacle) {
+        refusals.append(Refusal(service: service.id, name: service.name, obstacle: obstacle))
+    }
+
+    // MARK: - Who stays
+
+    /// Why a rebalance must not move any task of a service; `nil` if it may.
+    static func obstacle(
+        to service: Service,
+        in store: Store,
+        allowsDowntime: Bool
+    ) -> MoveObstacle? {
+        switch service.spec.mode {
+        case .global: return .globalService
+        case .replicatedJob, .globalJob: return .job
+        case .replicated: break
+        }
+        if service.spec.isPausedByOperator { return .pausedByOperator }
+        if service.spec.marker != nil { return .otherOperation }
+        let uses = dataUses(of: service, in: store)
+        if let volume = uses.flatMap(\.localVolumes).first { return .localVolume(volume) }
+        if let port = service.spec.endpoint?.ports.first(where: { $0.publishMode == .host }) {
+            return .hostPort(port.publishedPort == 0 ? port.targetPort : port.publishedPort)
+        }
+        if let preference = service.spec.task.placement.preferences.first {
+            return .spreadPreference(preference)
+        }
+        if service.updateStatus?.state.isPaused == true { return .pausedByFailure }
+        if service.updateStatus?.state.isActive == true { return .updateInProgress }
+        return allowsDowntime || uses.allSatisfy(\.allowsOverlap) ? nil : .needsDowntime
+    }
+
+    private static func dataUses(of service: Service, in store: Store) -> [DataUse] {
+        Set(store.tasks(of: service.id).filter(\.isLive).compactMap(\.nodeID)).sorted()
+            .map { DataUse(of: service, on: $0, in: store) }
+    }
+
+    /// Whether a service that stays is why the cluster is not level.
+    private static func wouldMove(
+        _ share: TaskSpread.Share,
+        _ nodes: [Int],
+        _ spread: TaskSpread
+    ) -> Bool {
+        if exchange(of: share, spread) != nil { return true }
+        return share.slots.keys.contains {
+            departure(of: share, from: $0, to: nodes, spread) != nil
+        }
+    }
+
+    // MARK: - Services
+
+    private mutating func level(_ share: inout TaskSpread.Share, _ spread: inout TaskSpread) {
+        while let (from, to) = Self.exchange(of: share, spread) {
+            guard add(share, from, to, spread) else { return }
+            spread.move(&share, from: from, to: to)
+        }
+    }
+
+    /// From where to where a task of an uneven service goes.
+    private static func exchange(
+        of share: TaskSpread.Share,
+        _ spread: TaskSpread
+    ) -> (from: Int, to: Int)? {
+        guard let from = share.fullest, share.count(on: from) > 1, let to = spread.next(of: share),
+            share.count(on: from) - share.count(on: to) > 1
+        else { return nil }
+        return (from, to)
+    }
+
+    /// - Returns: whether there is room for it in the plan.
+    private mutating func add(
+        _ share: TaskSpread.Share,
+        _ from: Int,
+        _ to: Int,
+        _ spread: TaskSpread
+    ) -> Bool {
+        guard moves.count < Self.limit else {
+            isCut = true
+            return false
+        }
+        moves.append(
+            Move(
+                service: share.service.id,
+                name: share.service.name,
+                from: spread.node(at: from),
+                to: spread.node(at: to),
+                sourceCount: share.count(on: from),
+                stopsFirst: stopFirstServices.contains(share.service.id)
+            )
+        )
+        return true
+    }
+
+    // MARK: - Nodes
+
+    private mutating func levelNodes(
+        _ shares: inout [TaskSpread.Share],
+        _ spread: inout TaskSpread
+    ) {
+        var alone: [Int: Set<Int>] = [:]
+        for (index, share) in shares.enumerated() {
+            for (position, slots) in share.slots where slots.count == 1 {
+                alone[position, default: []].insert(index)
+            }
+        }
+        while let way = Self.departure(shares, alone, spread) {
+            guard add(shares[way.share], way.from, way.to, spread) else { return }
+            spread.move(&shares[way.share], from: way.from, to: way.to)
+            alone[way.from]?.remove(way.share)
+            alone[way.to, default: []].insert(way.share)
+        }
+    }
+
+    /// A task that could leave a node, and where it would go.
+    private struct Departure {
+        let share: Int
+        let from: Int
+        let to: Int
+    }
+
+    /// The task that makes the fullest node emptier and the emptiest one fuller.
+    private static func departure(
+        _ shares: [TaskSpread.Share],
+        _ alone: [Int: Set<Int>],
+        _ spread: TaskSpread
+    ) -> Departure? {
+        let nodes = spread.emptiestFirst
+        guard let emptiest = nodes.first.map({ spread.tasks(at: $0) }) else { return nil }
+        // Of nodes that are as full, the one with the least choice; else it may have none later.
+        var fullest: [Departure] = []
+        for from in nodes.reversed() {
+            let tasks = spread.tasks(at: from)
+            guard tasks - emptiest > 1,
+                fullest.first.map({ spread.tasks(at: $0.from) == tasks }) ?? true
+            else { break }
+            let ways = (alone[from] ?? []).compactMap { index in
+                departure(of: shares[index], from: from, to: nodes, spread)
+                    .map { Departure(share: index, from: from, to: $0) }
+            }
+            if !ways.isEmpty,
+                fullest.isEmpty || (ways.count, from) < (fullest.count, fullest[0].from)
+            {
+                fullest = ways
+            }
+        }
+        return fullest.min { one, other in
+            rank(of: one, shares, spread).lexicographicallyPrecedes(rank(of: other, shares, spread))
+        }
+    }
+
+    /// The lower, the better: to an empty node; a service that no other full node could send there;
+    /// one that has not moved yet.
+    private static func rank(
+        of way: Departure,
+        _ shares: [TaskSpread.Share],
+        _ spread: TaskSpread
+    ) -> [Int] {
+        let share = shares[way.share]
+        let tasks = spread.tasks(at: way.to)
+        let rivals = share.slots.count { position, slots in
+            position != way.from && slots.count == 1 && spread.tasks(at: position) - tasks > 1
+        }
+        return [tasks, rivals, share.hasMoved ? 1 : 0, way.share]
+    }
+
+    /// Where the scheduler puts the only task of a service on a node if it has to leave it; `nil` if
+    /// that makes nothing more level.
+    private static func departure(
+        of share: TaskSpread.Share,
+        from: Int,
+        to nodes: [Int],
+        _ spread: TaskSpread
+    ) -> Int? {
+        guard share.count(on: from) == 1, spread.isOpen(from) else { return nil }
+        let most = spread.tasks(at: from) - 2
+        for to in nodes {
+            if spread.tasks(at: to) > most { return nil }
+            if share.count(on: to) == 0, spread.takes(share, at: to) { return to }
+        }
+        return nil
+    }
+}

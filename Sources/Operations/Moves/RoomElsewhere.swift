@@ -1,0 +1,77 @@
+import Basics
+package import SwarmModel
+package import SwarmStore
+
+/// How many more tasks of a service some nodes take at most, and what sets the limit.
+///
+/// Each service is asked about alone, so that who finds no room here finds none for certain.
+///
+/// - Source: SCH-30.
+package struct RoomElsewhere: Sendable {
+    package enum Limit: Hashable, Sendable {
+        case constraints, resources, replicasPerNode
+        case port(UInt32)
+    }
+
+    package private(set) var count = 0
+    /// Of the first node that meets the constraints and is full.
+    package private(set) var limit = Limit.constraints
+
+    /// Counts no further than `wanted`.
+    package init(for service: Service, on nodes: [Node], in store: Store, wanted: Int) {
+        let rules = service.parsedConstraints
+        for node in nodes where count < wanted && rules.allMatch(node) {
+            guard let room = Self.room(for: service, on: node, in: store) else {
+                count = wanted
+                return
+            }
+            count = min(wanted, count + max(0, room.count))
+            if limit == .constraints { limit = room.limit }
+        }
+    }
+
+    /// Looks at all other nodes that accept tasks.
+    init(for service: Service, leaving node: NodeID, in store: Store, wanted: Int) {
+        let others = store.nodes.filter { $0.id != node && $0.acceptsNewTasks }
+        self.init(for: service, on: others, in: store, wanted: wanted)
+    }
+
+    /// `nil` where nothing sets a limit.
+    private static func room(
+        for service: Service,
+        on node: Node,
+        in store: Store
+    ) -> (count: Int, limit: Limit)? {
+        let reserved = service.spec.task.resources.reservations
+        let most = Int(clamping: service.spec.task.placement.maxReplicas)
+        let ports = (service.spec.endpoint?.ports ?? []).filter(\.isFixedOnHost)
+        guard reserved.nanoCPUs > 0 || reserved.memoryBytes > 0 || most > 0 || !ports.isEmpty else {
+            return nil
+        }
+        // What is stopping will have made room.
+        let staying = store.tasks(on: node.id).filter {
+            $0.isLive && $0.state >= .assigned && $0.desiredState <= .complete
+        }
+        var rooms: [(count: Int, limit: Limit)] = []
+        for amount in [\Resources.nanoCPUs, \.memoryBytes] where reserved[keyPath: amount] > 0 {
+            let left = staying.reduce(node.description.resources[keyPath: amount]) {
+                $0 - $1.spec.value.resources.reservations[keyPath: amount]
+            }
+            rooms.append((Int(clamping: left / reserved[keyPath: amount]), .resources))
+        }
+        let held =
+            ports.isEmpty
+            ? [] : staying.flatMap { store.service($0.serviceID)?.endpoint(of: $0).ports ?? [] }
+        for port in ports {
+            let isTaken = held.contains {
+                $0.isFixedOnHost && $0.publishedPort == port.publishedPort
+                    && $0.transport == port.transport
+            }
+            rooms.append((isTaken ? 0 : 1, .port(port.publishedPort)))
+        }
+        if most > 0 {
+            rooms.append((most - staying.count { $0.serviceID == service.id }, .replicasPerNode))
+        }
+        return rooms.min { $0.count < $1.count }
+    }
+}

@@ -1,0 +1,235 @@
+package import Basics
+package import SwarmModel
+package import SwarmStore
+
+/// Moves the tasks off a node before it drains the node.
+///
+/// Swarm's own drain stops them first.
+///
+/// The node is paused, and its services move concurrently, each with a ``TaskMove``.
+package struct SafeDrain: ClusterOperation {
+    package enum Failure: Hashable, Sendable {
+        case nodeGone
+        /// A simulated cluster was rewound.
+        case otherMoment
+    }
+
+    package enum Phase: Hashable, Sendable {
+        case pausing, moving
+        /// Some services could not move. The user can retry, cancel or drain anyway.
+        case held
+        case draining, canceling
+        case done, canceled
+        case failed(Failure)
+
+        package var isOver: Bool {
+            switch self {
+            case .done, .canceled, .failed: true
+            default: false
+            }
+        }
+    }
+
+    package let node: NodeID
+    package let name: String
+    /// How many tasks of one service are replaced at once.
+    package let parallelism: UInt64
+    package private(set) var phase = Phase.pausing
+    package private(set) var moves: [TaskMove] = []
+    /// Services whose tasks stop and are not replaced: global ones, and those pinned to the node.
+    package private(set) var stopping: [String] = []
+    /// Swarm does not move the tasks of jobs, so the drain waits until they end.
+    package private(set) var jobs: [String] = []
+    /// Whether the node went down before it was empty.
+    package private(set) var isLost = false
+    private var cleanup: NodeCleanup
+    private let availability: NodeAvailability
+    private var gate = CommandGate()
+
+    /// Starts a drain, or continues one that was interrupted.
+    package init(_ node: Node, parallelism: UInt64, in store: Store) {
+        self.node = node.id
+        self.parallelism = max(1, parallelism)
+        name = node.displayName
+        availability = node.userAvailability
+        cleanup = NodeCleanup(node.id)
+        addServices(in: store)
+    }
+
+    // MARK: - Progress
+
+    package var isOver: Bool { phase.isOver }
+    package var lastError: String? { gate.lastError }
+    package var total: Int { moves.reduce(0) { $0 + $1.count } }
+    /// Tasks that have left the node.
+    package var moved: Int { moves.reduce(0) { $0 + max(0, $1.count - $1.left) } }
+    /// Replacements that are running.
+    package var healthy: Int { moves.reduce(0) { $0 + $1.healthy } }
+    package var blocked: [TaskMove] { moves.filter { $0.obstacle != nil } }
+
+    // MARK: - User actions
+
+    /// Restores the service specs and the node's availability.
+    ///
+    /// Moved tasks stay where they are.
+    package mutating func cancel() {
+        if !phase.isOver { phase = .canceling }
+    }
+
+    /// Retries the services that could not move.
+    package mutating func resume() {
+        guard phase == .held else { return }
+        for index in moves.indices where moves[index].obstacle != nil {
+            moves[index].state = .waiting
+        }
+        phase = .moving
+    }
+
+    /// Drains the node although some services could not move.
+    ///
+    /// Their tasks stop.
+    package mutating func drainAnyway() {
+        if phase == .held { phase = .draining }
+    }
+
+    /// Decides a held drain without a user: drains anyway if every obstacle is accepted.
+    package mutating func resolveObstacles(accepting accepted: [RiskAcceptance]) {
+        guard phase == .held else { return }
+        let isAccepted = moves.allSatisfy { move in
+            move.obstacle.map { accepted.accepts(RiskKind($0), service: move.name, node: name) }
+                ?? true
+        }
+        phase = isAccepted ? .draining : .canceling
+    }
+
+    /// Ends the drain without a cleanup, because the cluster was rewound.
+    package mutating func leave() { phase = .failed(.otherMoment) }
+
+    // MARK: - Steps
+
+    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+        gate.receive(result, now: now)
+    }
+
+    package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {
+        guard !phase.isOver else { return [] }
+        for index in moves.indices { moves[index].updateProgress(store) }
+        guard gate.isOpen(store, now: now) else { return [] }
+        let commands = next(store, now: now)
+        return gate.send(commands, now: now)
+    }
+
+    private mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
+        guard let node = store.node(node) else {
+            if let commands = cleanup.next(store, now: now) { return commands }
+            phase = .failed(.nodeGone)
+            return []
+        }
+        followOtherClients(node)
+        switch phase {
+        case .pausing: return [node.pausing(for: .drain)]
+        case .moving:
+            let commands = move(in: store, now: now)
+            return phase == .draining ? drain(node, store, now: now) : commands
+        case .draining: return drain(node, store, now: now)
+        case .canceling:
+            if let commands = cleanup.next(store, now: now) { return commands }
+            // The node's marker is gone once the node is drained.
+            if node.spec.availability == .drain, availability != .drain {
+                return [node.unmarking(as: availability)]
+            }
+            phase = .canceled
+            return []
+        case .held, .done, .canceled, .failed: return []
+        }
+    }
+
+    /// Another client can complete the drain by draining the node, or cancel it by activating it.
+    private mutating func followOtherClients(_ node: Node) {
+        guard phase != .canceling else { return }
+        if node.spec.availability == .drain {
+            phase = .draining
+        } else if node.isPaused(for: .drain) {
+            if phase == .pausing { phase = .moving }
+        } else if phase != .pausing {
+            phase = .canceling
+        }
+    }
+
+    private mutating func drain(_ node: Node, _ store: Store, now: Moment) -> [ClusterCommand] {
+        let marked = store.servicesMoving(from: node.id)
+        guard marked.isEmpty else {
+            return marked.compactMap {
+                TaskMove.restore($0, in: store, now: now, waitsForStart: false)
+            }
+        }
+        if store.flaw == .removesUserConstraint {
+            let constraint = ServiceMarker.constraint(avoiding: node.id)
+            for service in store.services {
+                var spec = service.spec
+                spec.task.placement.constraints.removeAll { $0 == constraint }
+                if spec != service.spec { return [service.updating(to: spec)] }
+            }
+        }
+        if node.spec.availability != .drain || node.marker != nil {
+            return [node.unmarking(as: .drain)]
+        }
+        let isEmpty = !store.tasks(on: node.id).contains { $0.isLive && $0.state >= .assigned }
+        isLost = !isEmpty && node.status.state != .ready
+        if isEmpty || isLost { phase = .done }
+        return []
+    }
+
+    private mutating func move(in store: Store, now: Moment) -> [ClusterCommand] {
+        addServices(in: store)
+        var commands: [ClusterCommand] = []
+        var claimed = moves.filter { $0.state == .moving }
+        for index in moves.indices {
+            let mayStart = moves[index].state != .waiting || fits(moves[index], claimed, store)
+            guard let command = moves[index].step(store, now: now, mayStart: mayStart) else {
+                continue
+            }
+            if moves[index].state == .waiting { claimed.append(moves[index]) }
+            commands.append(command)
+        }
+        if moves.allSatisfy(\.state.isOver) { phase = blocked.isEmpty ? .draining : .held }
+        return commands
+    }
+
+    /// Whether a service is sure to fit wherever the moves in progress put their tasks.
+    private func fits(_ move: TaskMove, _ others: [TaskMove], _ store: Store) -> Bool {
+        guard var service = store.service(move.service) else { return true }
+        let own = service.spec.task.resources.reservations
+        var padded = own
+        for other in others {
+            let reserved = store.service(other.service)?.spec.task.resources.reservations ?? own
+            if !own.generic.isEmpty, !reserved.generic.isEmpty { return false }
+            let count = Int64(other.count - other.healthy)
+            if own.nanoCPUs > 0 { padded.nanoCPUs += reserved.nanoCPUs * count }
+            if own.memoryBytes > 0 { padded.memoryBytes += reserved.memoryBytes * count }
+        }
+        guard padded != own else { return true }
+        service.spec.task.resources.reservations = padded
+        return RoomElsewhere(for: service, leaving: node, in: store, wanted: move.left).count
+            == move.left
+    }
+
+    /// Tasks can still arrive between the plan and the pause.
+    private mutating func addServices(in store: Store) {
+        let present = store.tasks(on: node).filter { $0.isLive && $0.isWanted }.map(\.serviceID)
+        let ids = Set(present + store.servicesMoving(from: node).map(\.id))
+            .subtracting(moves.map(\.service))
+        (stopping, jobs) = ([], [])
+        for service in store.services where ids.contains(service.id) {
+            if service.spec.mode.isJob {
+                jobs.append(service.name)
+            } else if service.isGlobal || PinnedService.isPinned(service, to: node) {
+                stopping.append(service.name)
+            } else {
+                moves.append(
+                    TaskMove(.drain, of: service, from: node, parallelism: parallelism, in: store)
+                )
+            }
+        }
+    }
+}

@@ -1,0 +1,266 @@
+package import Basics
+import SwarmModel
+import SwarmStore
+
+/// Moves tasks of one service off a paused node.
+///
+/// It adds a constraint against the node, which makes Swarm replace only the tasks there (UPD-2).
+/// The replacements keep their slot numbers. Then it restores the spec.
+package struct TaskMove: Sendable {
+    package enum State: Hashable, Sendable {
+        case waiting, moving
+        /// The marker is being removed, after a complete move or because of an obstacle.
+        case restoring(MoveObstacle?)
+        case moved
+        case blocked(MoveObstacle)
+
+        /// Also while the marker is still being removed.
+        package var obstacle: MoveObstacle? {
+            switch self {
+            case .restoring(let obstacle?), .blocked(let obstacle): obstacle
+            case .waiting, .moving, .restoring, .moved: nil
+            }
+        }
+
+        package var isOver: Bool {
+            switch self {
+            case .waiting, .moving, .restoring: false
+            case .moved, .blocked: true
+            }
+        }
+    }
+
+    /// How long another update or operation may block the move without making progress.
+    private static let waitTimeout = Duration.seconds(60)
+    /// An update with this delay replaces one batch and then waits until the marker is removed.
+    private static let singleBatchDelay = Duration.seconds(24 * 3_600)
+
+    package let service: ServiceID
+    package let name: String
+    package let node: NodeID
+    /// The service's tasks on the node when the move was planned.
+    package let count: Int
+    package internal(set) var state = State.waiting
+    package private(set) var allowsOverlap: Bool
+    package private(set) var waitsForUpdate = false
+    /// Whether Swarm has also replaced tasks on other nodes.
+    package private(set) var replacedOtherTasks = false
+    /// The tasks that are still on the node.
+    package private(set) var left: Int
+    /// The replacements that are running.
+    package private(set) var healthy = 0
+    /// The node of the newest replacement.
+    package private(set) var destination: NodeID?
+
+    private let kind: ServiceMarker.Kind
+    private let parallelism: UInt64
+    private var monitor: ReplacementMonitor?
+    private var blockedSince: Moment?
+    private var pending = PendingTaskTimer()
+
+    /// A drain moves all tasks on the node, and a rebalance moves one.
+    init(
+        _ kind: ServiceMarker.Kind,
+        of service: Service,
+        from node: NodeID,
+        parallelism: UInt64 = 1,
+        in store: Store
+    ) {
+        self.kind = kind
+        self.service = service.id
+        self.node = node
+        self.parallelism = parallelism
+        name = service.name
+        count = store.tasks(of: service.id).count { $0.nodeID == node && $0.isLive && $0.isWanted }
+        left = count
+        allowsOverlap = DataUse(of: service, on: node, in: store).allowsOverlap
+    }
+
+    package var obstacle: MoveObstacle? { state.obstacle }
+
+    private var needsMove: Bool { kind == .drain ? left > 0 : left >= count && left > 0 }
+
+    mutating func updateProgress(_ store: Store) {
+        let tasks = store.tasks(of: service).filter { $0.isLive && $0.isWanted }
+        left = tasks.count { $0.nodeID == node }
+        let starting = tasks.count { $0.nodeID != node && $0.state != .running }
+        healthy = max(0, count - left - starting)
+    }
+
+    /// Returns the next command.
+    ///
+    /// With `mayStart` false, a waiting move keeps waiting.
+    mutating func step(_ store: Store, now: Moment, mayStart: Bool = true) -> ClusterCommand? {
+        guard let service = store.service(service) else {
+            state = kind == .drain ? .moved : .blocked(.serviceRemoved)
+            return nil
+        }
+        updateProgress(store)
+        if let marker = service.spec.marker, marker.kind == kind, marker.node == node {
+            return follow(service, store, now: now)
+        }
+        // The marker is gone, possibly because another client replaced the spec.
+        switch state {
+        case .restoring(let obstacle?): state = .blocked(obstacle)
+        case .restoring(nil), .moving, .moved: state = needsMove ? .waiting : .moved
+        case .waiting, .blocked: break
+        }
+        monitor = nil
+        return state == .waiting ? start(service, store, now: now, mayStart: mayStart) : nil
+    }
+
+    private mutating func start(
+        _ service: Service,
+        _ store: Store,
+        now: Moment,
+        mayStart: Bool
+    ) -> ClusterCommand? {
+        waitsForUpdate = false
+        guard needsMove else {
+            state = .moved
+            return nil
+        }
+        if let obstacle = obstacleToStart(service, store, now: now) {
+            state = .blocked(obstacle)
+            blockedSince = nil
+        }
+        guard state == .waiting, !waitsForUpdate, mayStart else { return nil }
+        allowsOverlap = DataUse(of: service, on: node, in: store).allowsOverlap
+        let room = RoomElsewhere(for: service, leaving: node, in: store, wanted: 1)
+        if !allowsOverlap, room.count == 0 {
+            state = .blocked(.noRoom(room.limit))
+            return nil
+        }
+        monitor = ReplacementMonitor(service, leaving: node, in: store)
+        return service.updating(to: marked(service, in: store))
+    }
+
+    /// Whether replacing a task that need not move could lose data or stop a replica.
+    private func isSensitive(_ service: Service, _ store: Store) -> Bool {
+        !allowsOverlap || DataUse(of: service, on: node, in: store).hasData
+    }
+
+    private func marked(_ service: Service, in store: Store) -> ServiceSpec {
+        let (spec, flaw) = (service.spec, store.flaw)
+        var marker = ServiceMarker(kind, node: node)
+        if kind == .rebalance, flaw == .rebalancesByScaling, let replicas = spec.mode.replicas {
+            var scaled = spec
+            (marker.savedReplicas, scaled.mode) = (replicas, .replicated(replicas: replicas + 1))
+            return marker.applied(to: scaled) { _ in }
+        }
+        marker.constraints = [ServiceMarker.constraint(avoiding: node)]
+        return marker.applied(to: spec) {
+            $0.order = allowsOverlap || flaw == .movesDataStartFirst ? .startFirst : .stopFirst
+            $0.parallelism = parallelism
+            $0.failureAction = .pause
+            $0.maxFailureRatio = 0
+            // Even if skep crashes now, Swarm replaces no more than one batch.
+            if kind == .rebalance || isSensitive(service, store) {
+                $0.delay = Self.singleBatchDelay
+            }
+        }
+    }
+
+    /// A move would take over an unfinished update, so it waits for that update or does not start.
+    private mutating func obstacleToStart(
+        _ service: Service,
+        _ store: Store,
+        now: Moment
+    ) -> MoveObstacle? {
+        if service.spec.isPausedByOperator { return .pausedByOperator }
+        if service.updateStatus?.state.isPaused == true { return .pausedByFailure }
+        let marker = service.spec.marker
+        if service.updateStatus?.state.isActive == true, marker?.kind.isMove != true {
+            waitsForUpdate = true
+            blockedSince = nil
+            guard pending.obstacle(service, store, now: now) != nil else { return nil }
+            let rollout = RolloutTracker(service: service, in: store, isSampled: true)
+            if rollout.isBlocked || !rollout.stranded.isEmpty { return .updateStalled }
+            return nil
+        }
+        guard marker != nil || store.hasOutdatedTasks(service) else {
+            blockedSince = nil
+            return nil
+        }
+        waitsForUpdate = true
+        let since = blockedSince ?? now
+        blockedSince = since
+        guard now - since >= Self.waitTimeout else { return nil }
+        return marker == nil ? .updateStalled : .otherOperation
+    }
+
+    private mutating func follow(
+        _ service: Service,
+        _ store: Store,
+        now: Moment
+    ) -> ClusterCommand? {
+        if state == .waiting || state == .moved { state = .moving }
+        if case .blocked(let obstacle) = state { state = .restoring(obstacle) }
+        waitsForUpdate = false
+        if state == .moving {
+            var monitor =
+                monitor ?? ReplacementMonitor(service, leaving: node, in: store, isResumed: true)
+            let result = monitor.check(service, store, now: now)
+            self.monitor = monitor
+            destination = monitor.destination ?? destination
+            replacedOtherTasks = replacedOtherTasks || monitor.hasReplacedOtherTasks
+            let isSingleBatch = service.spec.update?.delay == Self.singleBatchDelay
+            switch result {
+            case .failed(let obstacle): state = .restoring(obstacle)
+            case .specChanged: state = .restoring(nil)
+            case _ where monitor.hasReplacedOtherTasks && isSensitive(service, store):
+                state = .restoring(.replacesAllTasks)
+            // Without its constraint, which another client may have removed, the move starts again.
+            case .settled where !needsMove || service.spec.task == service.userSpec.task:
+                state = .restoring(nil)
+            case .settled where kind == .rebalance && monitor.hasReplacedOtherTasks:
+                state = .restoring(.replacesAllTasks)
+            // The next batch starts with a new marker.
+            case .settled where isSingleBatch && monitor.hasReplacements: state = .restoring(nil)
+            case .settled, .inProgress: return nil
+            }
+        }
+        return Self.restore(service, in: store, now: now, waitsForStart: false)
+    }
+
+    /// The command that removes a move's marker, or `nil` while that could harm the service.
+    static func restore(
+        _ service: Service,
+        in store: Store,
+        now: Moment,
+        waitsForStart: Bool
+    ) -> ClusterCommand? {
+        for slot in store.places(of: service.id) {
+            let tasks = store.tasks(of: service.id, in: slot).filter(\.isLive)
+            guard tasks.count > 1, let newest = tasks.last, newest.isWanted else { continue }
+            let old = tasks.dropLast().filter { task in
+                task.state == .running
+                    && task.nodeID.flatMap { store.node($0) }?.status.state == .ready
+            }
+            // The next updater would replace an unassigned task without waiting for the old one.
+            if newest.nodeID == nil, old.contains(where: { !$0.isWanted }) { return nil }
+            // Of two current tasks in a slot, Swarm may keep the one that is not running yet.
+            let isStarting = newest.state < .running && !newest.isRefused
+            if waitsForStart, isStarting, old.contains(where: \.isWanted) { return nil }
+        }
+        var spec = service.userSpec
+        let hasNewRelease = store.tasks(of: service.id).contains {
+            $0.isWanted && !$0.spec.value.runsSame(as: spec.task)
+        }
+        if hasNewRelease || service.previousSpec?.task.runsSame(as: spec.task) == false {
+            spec = UpdatePause.supervised(spec, of: service, in: store, now: now)
+        }
+        return service.updating(to: spec)
+    }
+}
+
+extension Store {
+    /// Whether any update of the service would make Swarm replace tasks.
+    func hasOutdatedTasks(_ service: Service) -> Bool {
+        var dirtiness = TaskDirtiness(service: service, rules: rules)
+        return tasks(of: service.id).contains { task in
+            task.isLive && task.isWanted && task.nodeID != nil
+                && dirtiness.isDirty(task, on: task.nodeID.flatMap { node($0) })
+        }
+    }
+}

@@ -1,0 +1,154 @@
+import Basics
+import SwarmModel
+import SwarmStore
+
+/// A cluster's tasks on its nodes as numbers, and where Swarm puts one more or takes one away.
+struct TaskSpread: Sendable {
+    /// What a node has, and what is left of it.
+    private struct Room: Sendable {
+        let node: Node
+        /// Tasks that are wanted to run there, of whatever service.
+        var tasks: Int
+        var nanoCPUs: Int64
+        var memoryBytes: Int64
+    }
+
+    /// A service whose tasks all run, one in each slot.
+    struct Share: Sendable {
+        let service: Service
+        /// The numbers of the slots on each node, by the node's position, ascending.
+        fileprivate(set) var slots: [Int: [Int]]
+        /// The nodes that may take a task of it; `nil` = all that take any.
+        fileprivate let takers: Set<Int>?
+        fileprivate let needs: Resources
+        /// Whether one of its tasks was moved already.
+        fileprivate(set) var hasMoved = false
+
+        func count(on position: Int) -> Int { slots[position]?.count ?? 0 }
+
+        /// The node with the most tasks of the service.
+        ///
+        /// The highest slot number breaks a tie.
+        var fullest: Int? {
+            slots.max {
+                ($0.value.count, $0.value.last ?? 0) < ($1.value.count, $1.value.last ?? 0)
+            }?.key
+        }
+    }
+
+    private var rooms: [Room]
+    private var positions: [NodeID: Int] = [:]
+    /// Those that take tasks.
+    private let open: [Int]
+    private let runsOnOnePlatform: Bool
+
+    init(_ store: Store) {
+        rooms = store.nodes.map { node in
+            Room(
+                node: node,
+                tasks: store.tally(on: node.id).wanted,
+                nanoCPUs: node.description.resources.nanoCPUs,
+                memoryBytes: node.description.resources.memoryBytes
+            )
+        }
+        open = rooms.indices.filter { [rooms] in rooms[$0].node.acceptsNewTasks }
+        runsOnOnePlatform = Set(rooms.map(\.node.description.platform)).count < 2
+        for (position, room) in rooms.enumerated() { positions[room.node.id] = position }
+        for service in store.services {
+            let needs = service.spec.task.resources.reservations
+            guard needs.nanoCPUs > 0 || needs.memoryBytes > 0 else { continue }
+            for task in store.tasks(of: service.id) where task.isLive {
+                guard let position = task.nodeID.flatMap({ positions[$0] }) else { continue }
+                take(task.spec.value.resources.reservations, from: position)
+            }
+        }
+    }
+
+    private mutating func take(_ needs: Resources, from position: Int, times: Int64 = 1) {
+        rooms[position].nanoCPUs -= needs.nanoCPUs * times
+        rooms[position].memoryBytes -= needs.memoryBytes * times
+    }
+
+    /// How a service's tasks lie; `nil` unless each of its slots has one task, which runs.
+    func share(of service: Service, in store: Store) -> Share? {
+        guard let replicas = service.spec.mode.replicas else { return nil }
+        var slots: [Int: [Int]] = [:]
+        var count: UInt64 = 0
+        for task in store.tasks(of: service.id) where task.desiredState <= .running {
+            guard task.state == .running, task.desiredState == .running,
+                let position = task.nodeID.flatMap({ positions[$0] }),
+                !rooms[position].node.isInvalidForTasks
+            else { return nil }
+            slots[position, default: []].append(task.slot)
+            count += 1
+        }
+        guard count == replicas, count > 0,
+            Set(slots.values.joined()).count == Int(clamping: count)
+        else { return nil }
+        for position in slots.keys { slots[position]?.sort() }
+        return Share(
+            service: service,
+            slots: slots,
+            takers: takers(of: service, running: slots.keys),
+            needs: service.spec.task.resources.reservations
+        )
+    }
+
+    private func takers(of service: Service, running: some Sequence<Int>) -> Set<Int>? {
+        let placement = service.spec.task.placement
+        let rules = service.parsedConstraints
+        // What it was built for is known by where it runs.
+        let isBuiltForSome = !placement.platforms.isEmpty && !runsOnOnePlatform
+        guard !rules.isEmpty || isBuiltForSome else { return nil }
+        let platforms = Set(running.map { rooms[$0].node.description.platform })
+        return Set(
+            open.filter {
+                let node = rooms[$0].node
+                return rules.allMatch(node)
+                    && (!isBuiltForSome || platforms.contains(node.description.platform))
+            }
+        )
+    }
+
+    // MARK: - Nodes
+
+    func node(at position: Int) -> NodeID { rooms[position].node.id }
+    func tasks(at position: Int) -> Int { rooms[position].tasks }
+    func isOpen(_ position: Int) -> Bool { rooms[position].node.acceptsNewTasks }
+
+    /// The nodes that take tasks, the emptiest first.
+    var emptiestFirst: [Int] {
+        open.sorted { (rooms[$0].tasks, $0) < (rooms[$1].tasks, $1) }
+    }
+
+    /// Whether the scheduler would let a node take one more task of a service.
+    func takes(_ share: Share, at position: Int) -> Bool {
+        let most = share.service.spec.task.placement.maxReplicas
+        let room = rooms[position]
+        return (share.takers?.contains(position) ?? true)
+            && (most == 0 || UInt64(share.count(on: position)) < most)
+            && (share.needs.nanoCPUs == 0 || share.needs.nanoCPUs <= room.nanoCPUs)
+            && (share.needs.memoryBytes == 0 || share.needs.memoryBytes <= room.memoryBytes)
+    }
+
+    /// Where the scheduler puts one more task: where the fewest of the service are, and of those
+    /// nodes where the fewest of all are.
+    func next(of share: Share) -> Int? {
+        open.filter { takes(share, at: $0) }.min {
+            (share.count(on: $0), rooms[$0].tasks, $0) < (share.count(on: $1), rooms[$1].tasks, $1)
+        }
+    }
+
+    /// Moves a task of a service in these numbers.
+    mutating func move(_ share: inout Share, from: Int, to: Int) {
+        guard let slot = share.slots[from]?.popLast() else { return }
+        if share.slots[from]?.isEmpty == true { share.slots[from] = nil }
+        share.slots[to, default: []].append(slot)
+        share.slots[to]?.sort()
+        share.hasMoved = true
+        rooms[from].tasks -= 1
+        rooms[to].tasks += 1
+        take(share.needs, from: to)
+        take(share.needs, from: from, times: -1)
+    }
+}

@@ -1,0 +1,116 @@
+import Basics
+package import SwarmModel
+
+/// How a release or a stack deployment ended.
+package enum ReleaseOutcome: String, Hashable, Codable, Sendable {
+    case inProgress = "in-progress"
+    case succeeded, failed
+    /// A later release replaced it before it ran in every slot.
+    case incomplete
+    /// Swarm no longer lists any of its tasks.
+    case unknown
+
+    /// Whether a rollback may choose it.
+    ///
+    /// As with docker, an unknown outcome does not prevent that.
+    package var isGood: Bool { self == .succeeded || self == .unknown }
+}
+
+/// An entry in the history of a service or a stack.
+package protocol HistoryEntry {
+    var number: Int { get }
+    var outcome: ReleaseOutcome { get }
+    /// The earlier entry that this one restored, if it was a rollback.
+    var restores: Int? { get }
+}
+
+extension Array where Element: HistoryEntry {
+    /// The newest good entry before the last one.
+    ///
+    /// After a rollback, the search starts before the restored entry, so that a second rollback
+    /// goes further back.
+    package func previousGood(where isCandidate: (Element) -> Bool = { _ in true }) -> Element? {
+        var limit = last?.number ?? 0
+        while let earlier = first(where: { $0.number == limit })?.restores, earlier < limit {
+            limit = earlier
+        }
+        return last { $0.number < limit && $0.outcome.isGood && isCandidate($0) }
+    }
+}
+
+/// One version of a service's task template and ports.
+///
+/// Scaling, service labels, update settings and forced updates do not make a new release.
+package struct Release: HistoryEntry, Hashable, Codable, Sendable {
+    package let number: Int
+    /// The last known spec of this release, without any marker.
+    package var spec: ServiceSpec
+    package var outcome = ReleaseOutcome.inProgress
+    package var restores: Int?
+    /// The settings that the release began with, if skep saw them.
+    var initialSettings: ServiceSettings?
+    /// Tasks that ended and are older than this belong to an earlier attempt with the same spec.
+    var startedAt: Moment?
+}
+
+/// The parts of a spec that can change without a new release.
+struct ServiceSettings: Hashable, Codable, Sendable {
+    private let labels: [String: String]
+    private let replicas: UInt64?
+    private let update: UpdateConfig?
+    private let rollback: UpdateConfig?
+
+    init(_ spec: ServiceSpec) {
+        labels = spec.labels
+        replicas = spec.mode.replicas
+        update = spec.update
+        rollback = spec.rollback
+    }
+
+    /// Restores the earlier value of each setting that has not changed since.
+    func revert(_ spec: inout ServiceSpec, to earlier: ServiceSpec) {
+        for key in Set(labels.keys).union(earlier.labels.keys) where spec.labels[key] == labels[key]
+        {
+            spec.labels[key] = earlier.labels[key]
+        }
+        if spec.mode.replicas == replicas { spec.mode = earlier.mode }
+        if spec.update == update { spec.update = earlier.update }
+        if spec.rollback == rollback { spec.rollback = earlier.rollback }
+    }
+}
+
+extension ServiceSpec {
+    package func isSameRelease(as other: ServiceSpec) -> Bool {
+        var own = task
+        own.forceUpdate = other.task.forceUpdate
+        return own == other.task && endpoint ?? EndpointSpec() == other.endpoint ?? EndpointSpec()
+    }
+}
+
+extension TaskSpec {
+    /// Whether both run the same containers.
+    ///
+    /// A moved task keeps the placement of its marker.
+    func runsSame(as other: TaskSpec) -> Bool {
+        var own = self
+        (own.forceUpdate, own.placement) = (other.forceUpdate, other.placement)
+        return own == other
+    }
+}
+
+/// Compares many tasks with one template.
+///
+/// Most of them share one spec, which is compared once.
+struct TemplateComparison {
+    private let template: TaskSpec
+    private var last: (spec: Shared<TaskSpec>, matches: Bool)?
+
+    init(_ template: TaskSpec) { self.template = template }
+
+    mutating func matches(_ task: SwarmTask) -> Bool {
+        if let last, last.spec === task.spec { return last.matches }
+        let matches = task.spec.value.runsSame(as: template)
+        last = (task.spec, matches)
+        return matches
+    }
+}

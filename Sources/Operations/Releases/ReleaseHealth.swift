@@ -1,0 +1,86 @@
+import Basics
+import SwarmModel
+import SwarmStore
+
+/// What the tasks that Swarm still lists show about one release.
+struct ReleaseHealth {
+    /// A task must run this long to disprove a crash loop.
+    private static let stableUptime = Duration.seconds(60)
+    /// The same for an ended task whose start time the Engine API no longer returns.
+    ///
+    /// Its lifetime includes the image pull and the health checks.
+    private static let stableLifetime = Duration.seconds(300)
+
+    /// Slots that have had a task of the release.
+    private(set) var slots = 0
+    private(set) var stableSlots = 0
+    private(set) var failingSlots = 0
+    private(set) var hasRunningTask = false
+    /// Whether tasks of another release are still meant to run.
+    private(set) var hasOtherTasks = false
+
+    var isHealthy: Bool { stableSlots > failingSlots }
+    var isFailing: Bool { failingSlots > 0 && !isHealthy }
+
+    init(of release: Release, _ service: Service, in store: Store, now: Moment) {
+        let template = release.spec.task
+        let constraints = template.placement.parsedConstraints
+        var comparison = TemplateComparison(template)
+        func belongs(_ task: SwarmTask) -> Bool {
+            guard comparison.matches(task) else { return false }
+            return task.spec.value.placement == template.placement
+                || task.nodeID.flatMap { store.node($0) }.map(constraints.allMatch) == true
+        }
+        let monitor = (release.spec.update ?? .standard).effectiveMonitor
+        for slot in store.shownPlaces(of: service.id) {
+            var tasks: [SwarmTask] = []
+            for task in store.tasks(of: service.id, shownIn: slot) {
+                if !belongs(task) {
+                    hasOtherTasks = hasOtherTasks || task.isWanted && task.nodeID != nil
+                } else if task.isLive
+                    || release.startedAt.map({ task.meta.createdAt >= $0 }) ?? true
+                {
+                    tasks.append(task)
+                }
+            }
+            if !tasks.isEmpty { count(tasks, monitor: monitor, now: now) }
+        }
+    }
+
+    private mutating func count(_ tasks: [SwarmTask], monitor: Duration, now: Moment) {
+        let failures = tasks.count(where: \.hasFailed)
+        slots += 1
+        hasRunningTask = hasRunningTask || tasks.contains { $0.state == .running }
+        if tasks.contains(where: { Self.isStable($0, failures, monitor: monitor, now: now) }) {
+            stableSlots += 1
+        } else if failures > 0 {
+            failingSlots += 1
+        }
+    }
+
+    private static func isStable(
+        _ task: SwarmTask,
+        _ failures: Int,
+        monitor: Duration,
+        now: Moment
+    ) -> Bool {
+        guard task.isLive || task.status.container != nil else { return false }
+        if task.state == .complete, !task.hasFailed { return true }
+        let end = task.isDead ? task.status.timestamp : now
+        guard let start = task.milestones.running else {
+            let isClean = task.state == .shutdown && failures == 0
+            return task.isDead && end - task.meta.createdAt >= (isClean ? monitor : stableLifetime)
+        }
+        if task.state == .shutdown, failures == 0, end - start >= .seconds(1) { return true }
+        let isSuspect = task.hasFailed || failures > 1
+        return end - start >= (isSuspect ? max(monitor, stableUptime) : monitor)
+    }
+}
+
+extension SwarmTask {
+    /// An unhealthy container that exits with 0 when it is stopped ends as complete.
+    var hasFailed: Bool {
+        guard state == .complete else { return state == .failed || state == .rejected }
+        return jobIteration == nil && (spec.value.restart?.condition ?? .any) == .any
+    }
+}

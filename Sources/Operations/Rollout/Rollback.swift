@@ -1,0 +1,97 @@
+package import Basics
+package import SwarmModel
+package import SwarmStore
+
+/// The command that returns a service to its previous good release.
+package struct Rollback: Sendable {
+    package enum Rejection: Error, Hashable, Sendable {
+        case neverUpdated
+        /// Every earlier release failed or was rolled back. The number is that of the newest one.
+        case noGoodRelease(Int)
+        case unknownRelease(Int, known: [Int])
+        case alreadyCurrent(Int)
+    }
+
+    package let history: ReleaseHistory
+    package let target: Release
+    /// The spec that the service has when the rollback is complete.
+    package let spec: ServiceSpec
+    package let command: ClusterCommand
+
+    /// The config that the tasks are replaced with.
+    package var config: UpdateConfig {
+        guard case .updateService(_, _, let marked) = command else {
+            return spec.rollback ?? .standard
+        }
+        return marked.update ?? .standard
+    }
+
+    /// Whether a ``RolloutSupervisor`` must remove a marker when the rollback is complete.
+    package var needsSupervisor: Bool {
+        if case .updateService(_, _, let marked) = command { marked.marker != nil } else { false }
+    }
+
+    /// Plans a rollback to the release with that number, or to the previous good release.
+    package init(
+        of service: Service,
+        to number: Int? = nil,
+        in store: Store,
+        now: Moment
+    ) throws(Rejection) {
+        let history = ReleaseHistory(of: service, in: store, now: now)
+        let swarmRollback = ClusterCommand.rollbackService(
+            service.id,
+            version: service.meta.version
+        )
+        self.history = history
+        if number == nil, let previous = service.previousSpec,
+            store.flaw == .rollsBackToPreviousSpec || Self.undoesSettings(of: service, history)
+        {
+            (target, spec, command) = (history.current, previous, swarmRollback)
+            return
+        }
+        let target = try Self.target(number, in: history)
+        let spec = history.spec(restoring: target)
+        (self.target, self.spec) = (target, spec)
+        if service.previousSpec == spec {
+            command = swarmRollback
+        } else {
+            // Swarm rejects a job that has an update config.
+            command = service.updating(to: spec.mode.isJob ? spec : spec.markedAsRollback)
+        }
+    }
+
+    /// A service with only one release has nothing to undo except its last change of settings.
+    private static func undoesSettings(of service: Service, _ history: ReleaseHistory) -> Bool {
+        history.releases.count == 1
+            && [service.spec, service.previousSpec ?? service.spec].allSatisfy {
+                $0.marker == nil && !$0.isPausedByOperator
+            }
+    }
+
+    private static func target(
+        _ number: Int?,
+        in history: ReleaseHistory
+    ) throws(Rejection) -> Release {
+        guard let number else {
+            if let release = history.previousGood { return release }
+            let other = history.releases.last { !$0.spec.isSameRelease(as: history.current.spec) }
+            throw other.map { .noGoodRelease($0.number) } ?? .neverUpdated
+        }
+        guard let release = history.releases.first(where: { $0.number == number }) else {
+            throw .unknownRelease(number, known: history.releases.map(\.number))
+        }
+        if release.spec.isSameRelease(as: history.current.spec) { throw .alreadyCurrent(number) }
+        return release
+    }
+}
+
+extension ServiceSpec {
+    /// Makes an update behave like a rollback, which uses the rollback config and is never
+    /// rolled back itself.
+    package var markedAsRollback: ServiceSpec {
+        ServiceMarker(.rollback).applied(to: self) {
+            $0 = rollback ?? UpdateConfig(order: $0.order)
+        }
+    }
+}

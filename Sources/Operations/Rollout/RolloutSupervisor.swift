@@ -1,0 +1,109 @@
+package import Basics
+package import SwarmModel
+package import SwarmStore
+
+/// Completes the rollouts that have a marker.
+///
+/// It rolls back a failing update when Swarm's automatic rollback is off, and restores the user's
+/// update config when a rollout is complete.
+package struct RolloutSupervisor: ClusterOperation {
+    package enum Action: Sendable {
+        case rollBack(Rollback)
+        case restoreUpdateConfig(ClusterCommand)
+
+        package var command: ClusterCommand {
+            switch self {
+            case .rollBack(let rollback): rollback.command
+            case .restoreUpdateConfig(let command): command
+            }
+        }
+    }
+
+    /// A check reads all tasks of a service, which is too slow for every snapshot.
+    private static let interval = Duration.milliseconds(200)
+
+    /// The services that had a rollout marker at the last step.
+    private var services: Set<ServiceID> = []
+    /// Whether no supervised update is making progress.
+    ///
+    /// A paused one needs an operator.
+    package private(set) var isOver = true
+    private var nextCheck = Moment(nanoseconds: .min)
+    private var gate = CommandGate()
+
+    package init() {}
+
+    package var isEmpty: Bool { services.isEmpty }
+    package var lastError: String? { gate.lastError }
+
+    /// Supervises the service if it has a rollout marker.
+    package mutating func add(_ service: Service) {
+        guard service.spec.marker?.kind.isRollout == true else { return }
+        services.insert(service.id)
+        isOver = false
+    }
+
+    package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {
+        guard !services.isEmpty else { return [] }
+        isOver = false
+        guard now >= nextCheck, gate.isOpen(store, now: now) else { return [] }
+        nextCheck = now + Self.interval
+        let marked = services.sorted().compactMap { store.service($0) }
+            .filter { $0.spec.marker?.kind.isRollout == true }
+        services = Set(marked.map(\.id))
+        let commands = marked.compactMap { Self.action(for: $0, in: store, now: now)?.command }
+        isOver = commands.isEmpty && marked.allSatisfy(UpdatePause.isPaused)
+        return gate.send(commands, now: now)
+    }
+
+    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+        gate.receive(result, now: now)
+    }
+
+    /// What a service needs now, if anything.
+    package static func action(for service: Service, in store: Store, now: Moment) -> Action? {
+        guard let kind = service.spec.marker?.kind, kind.isRollout else { return nil }
+        if let rollback = automaticRollback(of: service, in: store, now: now) {
+            return .rollBack(rollback)
+        }
+        if service.spec.isPausedByOperator { return nil }
+        // Another client has ended the pause by setting a shorter delay.
+        if kind == .pause {
+            return .restoreUpdateConfig(UpdatePause.resume(service, in: store, now: now))
+        }
+        guard isComplete(service, in: store, now: now) else { return nil }
+        return .restoreUpdateConfig(service.updating(to: service.userSpec))
+    }
+
+    /// The rollback that Swarm would have started by now if a marker had not turned that off.
+    package static func automaticRollback(
+        of service: Service,
+        in store: Store,
+        now: Moment
+    ) -> Rollback? {
+        guard service.spec.marker?.kind != .rollback, store.flaw != .keepsAutomaticRollback,
+            service.spec.marker != nil || service.spec.isPausedByOperator,
+            let config = service.userSpec.update, config.failureAction == .rollback,
+            let rollback = try? Rollback(of: service, in: store, now: now),
+            rollback.target.number != rollback.history.current.number,
+            rollback.history.current.outcome != .succeeded
+        else { return nil }
+        // Swarm's new updater does not count the failures of tasks that the old one started.
+        let slots = max(1, store.tally(of: service.id).wanted)
+        let ratio = Float(rollback.history.currentHealth.failingSlots) / Float(slots)
+        return service.updateStatus?.state == .paused || ratio > config.maxFailureRatio
+            ? rollback : nil
+    }
+
+    private static func isComplete(_ service: Service, in store: Store, now: Moment) -> Bool {
+        let slots = ServicePlaces(of: service, in: store, now: now)
+        guard slots.areFilled else { return false }
+        if service.updateStatus?.state.isActive == true {
+            return RolloutTracker(service: service, in: store, isSampled: true).standstill(at: now)
+                != nil
+        }
+        let monitor = (service.spec.update ?? .standard).effectiveMonitor
+        return service.updateStatus?.state == .completed
+            || now - max(slots.lastUp ?? .zero, service.meta.updatedAt) >= monitor
+    }
+}

@@ -1,0 +1,88 @@
+package import Basics
+package import ClusterSession
+package import SwarmModel
+import SwarmStore
+
+/// Follows services until all are as they were told, or one never will be.
+package struct RolloutWatch: Sendable {
+    package enum Outcome: String, Hashable, Sendable {
+        case done, failed, superseded
+    }
+
+    package private(set) var services: [ServiceWatch]
+
+    private var supervisor = RolloutSupervisor()
+
+    package init(_ services: [ServiceWatch]) { self.services = services }
+
+    /// Supervises the watched services that have a rollout marker.
+    ///
+    /// Call it before each look.
+    package mutating func supervise(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        let store = snapshot.store
+        for service in services.compactMap({ store.service($0.id) }) { supervisor.add(service) }
+        let commands = supervisor.step(store, now: snapshot.now)
+        for index in services.indices where !commands.isEmpty {
+            guard let service = store.service(services[index].id),
+                case .rollBack = RolloutSupervisor.action(
+                    for: service,
+                    in: store,
+                    now: snapshot.now
+                )
+            else { continue }
+            services[index].noteRollback(of: service, in: snapshot)
+        }
+        return commands
+    }
+
+    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+        supervisor.receive(result, now: now)
+    }
+
+    /// Looks at the cluster again.
+    ///
+    /// - Returns: what has changed since the last look.
+    package mutating func look(at snapshot: ClusterSnapshot) -> [RolloutEvent] {
+        services.indices.flatMap { services[$0].look(at: snapshot) }
+    }
+
+    /// What it has come to; `nil` while it goes on.
+    ///
+    /// One failure decides, since nothing that the others do makes it good.
+    package var outcome: Outcome? {
+        guard supervisor.isOver else { return nil }
+        var isDone = true
+        for service in services {
+            switch service.state {
+            case .failed: return .failed
+            case .done: continue
+            default: isDone = false
+            }
+        }
+        if services.contains(where: { if case .superseded = $0.state { true } else { false } }) {
+            return .superseded
+        }
+        return isDone ? .done : nil
+    }
+
+    /// How far it is, in one line: what is not done yet.
+    package var line: String {
+        let open = services.filter { $0.state != .done }
+        if open.isEmpty { return "done" }
+        let parts = open.prefix(4).map { service in
+            switch service.state {
+            case .turning(_, _, let obstacle?): "\(service.tally) \(obstacle)"
+            case .rollingBack: "\(service.tally) rolling back"
+            default: service.tally
+            }
+        }
+        let rest = open.count > parts.count ? ", and \(open.count - parts.count) more" : ""
+        let done = services.count - open.count
+        return parts.joined(separator: ", ") + rest + (done > 0 ? "; \(done) done" : "")
+    }
+}
+
+extension ServiceWatch {
+    /// `web 3/5`.
+    fileprivate var tally: String { "\(name) \(up)/\(wanted)" }
+}

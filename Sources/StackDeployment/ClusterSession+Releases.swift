@@ -1,0 +1,74 @@
+import Basics
+package import ClusterSession
+import Operations
+package import SwarmModel
+
+extension ClusterSession {
+    /// Sends a command and keeps the release history of its service current.
+    package func performRecorded(
+        _ command: ClusterCommand,
+        options: RequestOptions = RequestOptions()
+    ) async throws(EngineError) -> CommandOutcome {
+        try await recordingReleases(around: command) { () async throws(EngineError) in
+            try await perform(command, options: options)
+        }
+    }
+
+    /// The same for a spec that was edited as JSON.
+    package func changeSpecRecorded(
+        of reference: ObjectReference,
+        version: UInt64,
+        by edit: SpecEdit
+    ) async throws(EngineError) -> CommandOutcome {
+        func send() async throws(EngineError) -> CommandOutcome {
+            try await changeSpec(of: reference, version: version, by: edit)
+        }
+        guard case .service(let id) = reference,
+            let spec = try? JSONValue(bytes: Array(edit.after.utf8)).decoded(ServiceSpec.self)
+        else { return try await send() }
+        return try await recordingReleases(
+            around: .updateService(id, version: version, spec: spec),
+            send
+        )
+    }
+
+    /// Runs `send`, which has the effect of `command`, with the release bookkeeping around it.
+    ///
+    /// A record that cannot be written does not block the change, which may be urgent.
+    private func recordingReleases(
+        around command: ClusterCommand,
+        _ send: () async throws(EngineError) -> CommandOutcome
+    ) async throws(EngineError) -> CommandOutcome {
+        let snapshot = await snapshot()
+        let bookkeeping = ReleaseBookkeeping(around: command, in: snapshot.store, now: snapshot.now)
+        var writeError: EngineError?
+        do throws(EngineError) {
+            if let write = bookkeeping.write { _ = try await perform(write) }
+        } catch {
+            writeError = error
+        }
+        var outcome = try await send()
+        // A conflict means that an earlier attempt or another skep has just written the record.
+        if let writeError, writeError.status != 409 {
+            outcome.warnings.append("the release history was not saved: \(writeError.message)")
+        }
+        // A service that skep cannot read looks like one that was removed.
+        guard writeError == nil, snapshot.unreadable.isEmpty else { return outcome }
+        for removal in bookkeeping.removals { _ = try? await perform(removal) }
+        return outcome
+    }
+
+    /// Forecasts commands together with their bookkeeping, which draws random IDs too.
+    package func forecastRecorded(_ request: ForecastRequest) async throws(EngineError) -> Forecast
+    {
+        guard request.recordsReleases else { return try await forecast(request) }
+        let snapshot = await snapshot()
+        var recorded = request
+        recorded.commands = request.commands.flatMap { command in
+            let write = ReleaseBookkeeping(around: command, in: snapshot.store, now: snapshot.now)
+                .write
+            return (write.map { [$0] } ?? []) + [command]
+        }
+        return try await forecast(recorded)
+    }
+}

@@ -1,0 +1,134 @@
+import ArgumentParser
+import Basics
+import ClusterSession
+import Operations
+import StackDeployment
+import SwarmModel
+import SwarmStore
+
+/// `skep rollout history NAME`.
+struct RolloutHistoryCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "List the releases of a service or the deployments of a stack.",
+        discussion: """
+            skep keeps the last 10 of each, with their outcomes, in configs of the swarm. They \
+            contain service specs but no secret data. docker stack rm removes those of a stack.
+
+                skep rollout history shop
+                skep rollout history shop_web
+            """
+    )
+
+    @Argument(help: ArgumentHelp("A service or stack.", valueName: "service|stack"))
+    var name: String
+
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    func run() async throws {
+        let progress = output.progress
+        try await ScriptRun(target: target, progress: progress).run { session in
+            let snapshot = await session.snapshot()
+            let store = snapshot.store
+            let records = StackHistory(of: name, in: store).evaluated(in: store, now: snapshot.now)
+            if !records.isEmpty || store.services.contains(where: { $0.stack == name }) {
+                try output.print(
+                    HistoryAnswer(stack: name, records: records).answer,
+                    after: progress
+                )
+            } else if let service = try? ServiceSelection.one(name, in: store) {
+                let history = ReleaseHistory(of: service, in: store, now: snapshot.now)
+                try output.print(Self.answer(history, of: service), after: progress)
+            } else {
+                throw Failure("nothing found in stack: \(name)")
+            }
+            return .done
+        }
+    }
+
+    private static func answer(_ history: ReleaseHistory, of service: Service) -> Answer {
+        var answer = Answer(
+            schema: "skep.releases/1",
+            list: "Releases",
+            titles: ["RELEASE", "IMAGE", "OUTCOME", "NOTE"]
+        )
+        let target = history.previousGood?.number
+        answer.facts = [
+            .init(key: "Service", value: .string(service.name)),
+            .init(key: "PreviousGood", value: target.map { JSONValue($0) } ?? .null),
+        ]
+        answer.rows = history.releases.reversed().map { release in
+            let image = release.spec.task.container.image
+            let notes = [
+                release.number == history.current.number ? "current" : nil,
+                release.restores.map { "rollback to \($0)" },
+                release.number == target ? "undo returns here" : nil,
+            ]
+            return Answer.Row(
+                name: "\(release.number)",
+                json: [
+                    "Release": JSONValue(release.number), "Image": .string(image),
+                    "Outcome": .string(release.outcome.rawValue),
+                    "Restores": release.restores.map { JSONValue($0) } ?? .null,
+                ],
+                cells: [
+                    .init("\(release.number)"), .init(ImageWords.short(image)),
+                    release.outcome.cell,
+                    .init(notes.compactMap(\.self).joined(separator: ", ")),
+                ]
+            )
+        }
+        return answer
+    }
+}
+
+extension ReleaseOutcome {
+    fileprivate var cell: Answer.Cell {
+        switch self {
+        case .succeeded: .init(rawValue, .good)
+        case .failed: .init(rawValue, .bad)
+        case .incomplete: .init(rawValue, .warning)
+        case .inProgress, .unknown: .init(rawValue)
+        }
+    }
+}
+
+/// A stack's deployments for readers and for scripts; `skep.history/1`.
+struct HistoryAnswer {
+    let stack: String
+    let records: [StackRecord]
+
+    var answer: Answer {
+        var answer = Answer(
+            schema: "skep.history/1",
+            list: "Deploys",
+            titles: ["DEPLOY", "TIME", "OUTCOME", "BY", "FILES", "MESSAGE"]
+        )
+        answer.facts = [.init(key: "Stack", value: .string(stack))]
+        answer.rows = records.reversed().map { record in
+            let time = record.moment.toTheSecond
+            return Answer.Row(
+                name: "\(record.number)",
+                json: [
+                    "Deploy": .number("\(record.number)"), "Time": .string(time.rfc3339),
+                    "By": .string(record.author), "Files": .array(record.files.map { .string($0) }),
+                    "Message": .string(record.message), "Outcome": .string(record.outcome.rawValue),
+                    "Changes": .array(record.changes.map { .string($0) }),
+                    "Images": .object(
+                        (record.services ?? []).map {
+                            .init(key: $0.name, value: .string($0.task.container.image))
+                        }
+                    ),
+                ],
+                cells: [
+                    .init("\(record.number)"), .init(time.rfc3339), record.outcome.cell,
+                    .init(record.author),
+                    .init(record.files.joined(separator: ", ")), .init(record.message),
+                ],
+                below: record.changes.map { .init("    \($0)", .dim) }
+            )
+        }
+        return answer
+    }
+}

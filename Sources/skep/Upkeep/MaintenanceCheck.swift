@@ -1,0 +1,107 @@
+import Basics
+import ClusterSession
+import Console
+import ConsoleLoop
+import Operations
+import SwarmModel
+import SwarmStore
+
+/// The risks of maintaining one node, in the cluster as it is now.
+struct MaintenanceCheck {
+    let name: String
+    /// The command for this node; `nil` if it cannot be built.
+    private(set) var command: String?
+    /// Problems that `--accept` cannot override.
+    private var errors: [String] = []
+    private var rejected: [DrainRisk] = []
+    private var warnings: [String] = []
+
+    var passes: Bool { errors.isEmpty && rejected.isEmpty }
+
+    init(of id: String, _ plan: MaintenancePlan, _ nodes: NodeWork) async throws {
+        let node = try await nodes.node(called: id)
+        let snapshot = await nodes.session.snapshot()
+        let store = snapshot.store
+        name = node.displayName
+        do {
+            command = try NodeCommandLine(plan.command, for: node, in: store).text
+        } catch {
+            errors.append(error.message)
+        }
+        if node.manager != nil, store.cluster.spec.locksManagers {
+            warnings.append(
+                "autolock is on. If the command restarts Docker, run docker swarm unlock on the node."
+            )
+        }
+        let stopped = plan.servicesToStop(on: node.id, in: store)
+        for service in stopped where service.spec.marker?.kind != .maintenance {
+            do {
+                _ = try PinnedService.pin(service, to: node.id, in: store)
+                warnings.append("\(service.name) stops on this node until the node is back.")
+            } catch {
+                errors.append("\(service.name): \(error.message)")
+            }
+        }
+        let work = DrainWork(
+            nodes: nodes,
+            parallelism: plan.manner.parallelism,
+            accepted: plan.acceptances
+        )
+        var risks = DrainRisk.all(of: node, in: snapshot, at: .current).filter {
+            $0.kind == .quorum
+        }
+        if plan.manner.parallelism > 0, node.spec.availability != .drain {
+            risks = try await work.risks(of: node).risks
+                .filter { risk in !stopped.contains { $0.name == risk.service } }
+        }
+        rejected = work.refused(risks, on: node)
+        warnings += risks.filter { $0.kind == .downtime }.map(\.words)
+    }
+
+    func report(to progress: ProgressLine) {
+        guard !passes else {
+            for warning in warnings { progress.warn("\(name): \(warning)") }
+            return
+        }
+        progress.warn("\(name): is in the way:")
+        for error in errors { progress.warn("  \(error)") }
+        for risk in rejected { progress.warn("  \(risk.words) (\(risk.kind.rawValue))") }
+        for service in rejected.filter({ $0.kind == .data }).compactMap(\.service) {
+            progress.warn(
+                "  --stop-in-place \(service) stops it and starts it on the same node afterwards."
+            )
+        }
+        guard !rejected.isEmpty else { return }
+        progress.warn("  \(DrainRisk.acceptFlags(for: rejected, node: name)) continues anyway.")
+    }
+}
+
+extension NodeCommandLine {
+    var text: String { arguments.map(QuotedCommand.quoted).joined(separator: " ") }
+}
+
+extension NodeCommandLine.Rejection {
+    var message: String {
+        let fix = "Use {id} or {addr} in the command instead of {}, or rename the node."
+        return switch self {
+        case .duplicateName: "Another node has the same hostname. \(fix)"
+        case .localName: "Its hostname refers to the local machine. \(fix)"
+        case .unsafeName: "Its hostname starts with a dash or contains special characters. \(fix)"
+        case .unusableAddress:
+            "Swarm has no usable address for it. Use {} or {id} instead of {addr}."
+        }
+    }
+}
+
+extension PinnedService.Rejection {
+    var message: String {
+        switch self {
+        case .unevenReplicas:
+            "--stop-in-place needs the same number of replicas on each node of the service."
+        case .neverRestarts:
+            "--stop-in-place cannot start it again, because its restart condition is none."
+        case .notConverged:
+            "--stop-in-place needs all replicas running and no update in progress. See skep status."
+        }
+    }
+}

@@ -1,0 +1,186 @@
+import Basics
+import Operations
+import SwarmModel
+import SwarmStore
+import Testing
+
+struct RollbackTests {
+    private static let broken = "plain:crash"
+    private var cluster: TestCluster
+
+    init() throws { cluster = try TestCluster() }
+
+    private mutating func deploy(_ image: String, waiting time: Duration = .seconds(60)) throws {
+        try cluster.skep(try cluster.update { $0.task.container.image = image })
+        cluster.run(time)
+    }
+
+    private mutating func pause() throws {
+        try cluster.skep(UpdatePause.pause(try cluster.service()))
+        cluster.run(.seconds(20))
+    }
+
+    private mutating func resume() throws {
+        try cluster.skep(
+            UpdatePause.resume(try cluster.service(), in: cluster.store, now: cluster.now)
+        )
+    }
+
+    private func history() throws -> [String] {
+        ReleaseHistory(of: try cluster.service(), in: cluster.store, now: cluster.now).releases
+            .map { "\($0.spec.task.container.image) \($0.outcome.rawValue)" }
+    }
+
+    private static func all(_ image: String, _ count: Int = 4) -> [String] {
+        Array(repeating: image, count: count)
+    }
+
+    @Test(arguments: [true, false])
+    mutating func `a rollback after a pause restores the previous release`(bySkep: Bool) throws {
+        try cluster.create { $0.update = UpdateConfig(delay: .seconds(4)) }
+        let original = try cluster.service().spec
+        let update = try cluster.update { $0.task.container.image = "plain:2.0" }
+        if bySkep { try cluster.skep(update) } else { try cluster.docker(update) }
+        cluster.run(.seconds(3))
+        try pause()
+        #expect(cluster.images() == ["plain:1.0", "plain:1.0", "plain:2.0", "plain:2.0"])
+        try cluster.rollBack()
+        #expect(cluster.images() == Self.all("plain:1.0"))
+        #expect(try cluster.service().spec == original)
+    }
+
+    @Test(arguments: [(1, true), (4, true), (4, false)] as [(UInt64, Bool)])
+    mutating func `a paused update that fails is rolled back to the good release`(
+        replicas: UInt64,
+        resumes: Bool
+    ) throws {
+        try cluster.create(replicas: replicas) {
+            $0.update = UpdateConfig(failureAction: .rollback)
+        }
+        let original = try cluster.service().spec
+        try deploy(Self.broken, waiting: .milliseconds(100))
+        try pause()
+        #expect(try cluster.service().spec.update?.failureAction == .pause)
+        if resumes { try resume() }
+        try cluster.supervise()
+        #expect(cluster.images() == Self.all("plain:1.0", Int(replicas)))
+        #expect(try cluster.service().spec == original)
+        #expect(
+            try history() == ["plain:1.0 succeeded", "plain:crash failed", "plain:1.0 succeeded"]
+        )
+    }
+
+    @Test mutating func `a release whose containers keep exiting with 0 has failed`() throws {
+        try cluster.create { $0.update = UpdateConfig(failureAction: .continue) }
+        try deploy("plain:exit0", waiting: .seconds(40))
+        #expect(try history() == ["plain:1.0 succeeded", "plain:exit0 failed"])
+    }
+
+    @Test mutating func `pause, scale and resume keep the update config`() throws {
+        let config = UpdateConfig(
+            parallelism: 2,
+            delay: .seconds(9),
+            failureAction: .rollback,
+            order: .startFirst
+        )
+        try cluster.create(replicas: 8) { $0.update = config }
+        try deploy("plain:2.0", waiting: .seconds(3))
+        try pause()
+        try cluster.docker(try cluster.update { $0.mode = .replicated(replicas: 9) })
+        cluster.run(.seconds(20))
+        try resume()
+        #expect(try cluster.service().spec.marker?.kind == .supervise)
+        try cluster.supervise()
+        let spec = try cluster.service().spec
+        #expect(spec.update == config && spec.labels == [:])
+        #expect(cluster.images() == Self.all("plain:2.0", 9))
+    }
+
+    @Test mutating func `a rollback skips failed releases, and a second one goes further back`()
+        throws
+    {
+        try cluster.create()
+        for image in ["plain:2.0", Self.broken, "plain:3.0"] { try deploy(image) }
+        #expect(
+            try history() == [
+                "plain:1.0 succeeded", "plain:2.0 succeeded", "plain:crash failed",
+                "plain:3.0 succeeded",
+            ]
+        )
+        for image in ["plain:2.0", "plain:1.0"] {
+            try cluster.rollBack()
+            #expect(cluster.images() == Self.all(image))
+        }
+        let (service, store, now) = (try cluster.service(), cluster.store, cluster.now)
+        #expect(throws: Rollback.Rejection.noGoodRelease(5)) {
+            _ = try Rollback(of: service, in: store, now: now)
+        }
+        try cluster.rollBack(to: 4)
+        #expect(cluster.images() == Self.all("plain:3.0"))
+    }
+
+    @Test mutating func `a rollback reverts the labels of the release and keeps later changes`()
+        throws
+    {
+        try cluster.create { $0.labels = ["port": "80"] }
+        try cluster.skep(
+            try cluster.update {
+                ($0.task.container.image, $0.labels["port"]) = ("plain:2.0", "8080")
+            }
+        )
+        cluster.run(.seconds(60))
+        try cluster.docker(try cluster.update { $0.mode = .replicated(replicas: 6) })
+        try cluster.docker(try cluster.update { $0.labels["team"] = "shop" })
+        cluster.run(.seconds(20))
+        try cluster.rollBack()
+        #expect(cluster.images() == Self.all("plain:1.0", 6))
+        #expect(try cluster.service().spec.labels == ["port": "80", "team": "shop"])
+    }
+
+    @Test mutating func `a rollback works after a safe drain, without any task history`() throws {
+        var settings = cluster.store.cluster.spec
+        settings.taskHistoryRetentionLimit = 1
+        try cluster.docker(
+            .updateCluster(version: cluster.store.cluster.meta.version, spec: settings)
+        )
+        try cluster.create()
+        try deploy("plain:2.0")
+        try cluster.drain(try cluster.node("node2"))
+        try cluster.rollBack()
+        #expect(cluster.images() == Self.all("plain:1.0"))
+        #expect(try cluster.service().spec.task.placement.constraints == [])
+    }
+
+    @Test mutating func `a pause by the first release can be resumed or rolled back`() throws {
+        let config = UpdateConfig(parallelism: 2, delay: .seconds(30), order: .startFirst)
+        try cluster.create(replicas: 6) { $0.update = config }
+        try cluster.docker(try cluster.update { $0.task.container.image = "plain:2.0" })
+        cluster.run(.seconds(3))
+        try cluster.docker(
+            try cluster.update {
+                $0.update?.delay = .seconds(720 * 3_600)
+                $0.update?.parallelism = 1
+            }
+        )
+        cluster.run(.seconds(20))
+        var other = cluster
+        try resume()
+        #expect(try cluster.service().spec.update == config)
+        try other.rollBack()
+        #expect(other.images() == Self.all("plain:1.0", 6))
+        #expect(try other.service().spec.update == config)
+    }
+
+    @Test mutating func `the record is bounded and is removed after its service`() throws {
+        try cluster.create(replicas: 1)
+        for number in 1...14 {
+            try cluster.skep(try cluster.update { $0.task.container.environment = ["N=\(number)"] })
+            cluster.run(.seconds(15))
+        }
+        #expect(cluster.store.configs.count == 1)
+        #expect(try history().count == ReleaseRecord.maximumReleases + 1)
+        try cluster.docker(.removeService(try cluster.service().id))
+        try cluster.drain(try cluster.node("node2"))
+        #expect(cluster.store.configs == [])
+    }
+}

@@ -1,0 +1,295 @@
+import Basics
+import ClusterSession
+import Console
+import Hosting
+import Operations
+import SwarmModel
+import SwarmStore
+import Testing
+
+/// How a wait for a rollout ends.
+@Suite struct RolloutWatchTests {
+    private func state(_ watch: RolloutWatch) throws -> ServiceWatch.State {
+        try #require(watch.services.first).state
+    }
+
+    @Test func `a new service is done when all its tasks have run for a while`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0")
+        var watch = try await cluster.watch("web")
+        let lines = await cluster.follow(&watch)
+        #expect(watch.outcome == .done)
+        #expect(lines.count(where: { $0.contains(" runs on node") }) == 3)
+        #expect(lines.contains { $0.hasSuffix("(3 of 3)") })
+        #expect(lines.suffix(2) == ["web: all run, and are watched for a while", "web: done"])
+    }
+
+    @Test func `an update is done when Swarm says so, and each slot is told once`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0")
+        await cluster.pass(.seconds(30))
+        try await cluster.update { $0.task.container.image = "web:2.0" }
+        var watch = try await cluster.watch("web")
+        let lines = await cluster.follow(&watch)
+        #expect(watch.outcome == .done)
+        #expect(try await cluster.service().updateStatus?.state == .completed)
+        #expect(
+            lines.filter { $0.contains(" runs on node") }.map { String($0.suffix(8)) }
+                == ["(1 of 3)", "(2 of 3)", "(3 of 3)"]
+        )
+    }
+
+    @Test func `an update that pauses has failed, with the task's own error`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0")
+        await cluster.pass(.seconds(30))
+        try await cluster.update { $0.task.container.image = "web:crash" }
+        var watch = try await cluster.watch("web")
+        let lines = await cluster.follow(&watch)
+        #expect(watch.outcome == .failed)
+        let reason = try state(watch).words
+        #expect(reason.hasPrefix("update paused: web."))
+        #expect(reason.hasSuffix("task: non-zero exit (1)"))
+        let failure = try #require(watch.services.first?.failures.first)
+        #expect(failure.exitCode == 1 && failure.place.hasPrefix("web."))
+        #expect(lines.contains(failure.words))
+    }
+
+    @Test func `an engine that tells of the pause before the task's end is given a moment`()
+        async throws
+    {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0", replicas: 1)
+        await cluster.pass(.seconds(30))
+        try await cluster.update { $0.task.container.image = "web:crash" }
+        var watch = try await cluster.watch("web")
+        var old = await cluster.session.snapshot()
+        while try await cluster.service().updateStatus?.state != .paused {
+            old = await cluster.session.snapshot()
+            await cluster.pass(.milliseconds(250))
+        }
+        let paused = try await cluster.service()
+        old.store.beginTransaction()
+        old.store.put(paused)
+        _ = watch.look(at: old)
+        #expect(watch.outcome == nil)
+        _ = watch.look(at: await cluster.session.snapshot())
+        #expect(watch.outcome == .failed)
+        #expect(watch.services.first?.failures.count == 1)
+    }
+
+    @Test func `an update that is rolled back has failed once the old tasks are back`()
+        async throws
+    {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0") {
+            $0.update = UpdateConfig(failureAction: .rollback)
+        }
+        await cluster.pass(.seconds(30))
+        try await cluster.update { $0.task.container.image = "web:crash" }
+        var watch = try await cluster.watch("web")
+        let lines = await cluster.follow(&watch)
+        #expect(watch.outcome == .failed)
+        #expect(lines.contains { $0.hasPrefix("web: is rolled back: update rolled back: web.") })
+        #expect(try state(watch).words.hasPrefix("was rolled back: update rolled back: web."))
+        #expect(try await cluster.service().updateStatus?.state == .rollbackCompleted)
+        var late = try await cluster.watch("web", after: .lastUpdate)
+        _ = await cluster.follow(&late)
+        #expect(late.outcome == .failed, "who comes later is told, too")
+        #expect(late.services.first?.failures.first?.exitCode == 1)
+        var present = try await cluster.watch("web", after: .presence)
+        _ = await cluster.follow(&present)
+        #expect(present.outcome == .done, "the old tasks are as they should be")
+    }
+
+    @Test func `what finds no node never ends, and says why`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0") {
+            $0.task.placement.constraints = ["node.labels.disk == ssd"]
+        }
+        var watch = try await cluster.watch("web")
+        let lines = await cluster.follow(&watch, for: .seconds(120))
+        #expect(watch.outcome == nil)
+        #expect(lines.count == 1, "one line for as long as nothing changes: \(lines)")
+        #expect(watch.line.hasPrefix("web 0/3 no suitable node"))
+    }
+
+    @Test func `a crash loop goes on, and each end is told`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:crash", replicas: 1)
+        var watch = try await cluster.watch("web")
+        let lines = await cluster.follow(&watch, for: .seconds(60))
+        #expect(watch.outcome == nil)
+        #expect(lines.count(where: { $0.hasSuffix("task: non-zero exit (1)") }) > 3)
+    }
+
+    @Test func `a later deployment ends the wait for the one before`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0")
+        await cluster.pass(.seconds(30))
+        try await cluster.update { $0.task.container.image = "web:2.0" }
+        var first = try await cluster.watch("web")
+        _ = first.look(at: await cluster.session.snapshot())
+        await cluster.pass(.seconds(1))
+        try await cluster.update { $0.task.container.image = "web:3.0" }
+        var second = try await cluster.watch("web")
+        _ = await cluster.follow(&first)
+        #expect(first.outcome == .superseded)
+        #expect(try state(first).words.hasPrefix("superseded by another change of "))
+        #expect(try state(first).words.hasSuffix("(image web:3.0)"))
+        _ = await cluster.follow(&second)
+        #expect(second.outcome == .done)
+    }
+
+    @Test func `a removed service ends the wait`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0")
+        var watch = try await cluster.watch("web")
+        _ = try await cluster.session.perform(.removeService(cluster.service().id))
+        _ = await cluster.follow(&watch)
+        #expect(watch.outcome == .superseded)
+        #expect(try state(watch) == .superseded("its removal"))
+    }
+
+    @Test func `a scaling by somebody else is followed, unless the number is what is waited for`()
+        async throws
+    {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0")
+        var deployment = try await cluster.watch("web")
+        var scaling = try await cluster.watch("web", replicas: 3)
+        _ = deployment.look(at: await cluster.session.snapshot())
+        try await cluster.update { $0.mode = .replicated(replicas: 5) }
+        _ = await cluster.follow(&deployment)
+        #expect(deployment.outcome == .done && deployment.services.first?.up == 5)
+        _ = await cluster.follow(&scaling)
+        #expect(scaling.outcome == .superseded)
+    }
+
+    @Test func `fewer replicas are done when the others have been told to go`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0", replicas: 5)
+        await cluster.pass(.seconds(30))
+        var old = await cluster.session.snapshot()
+        try await cluster.update { $0.mode = .replicated(replicas: 2) }
+        let scaled = try await cluster.service()
+        old.store.beginTransaction()
+        old.store.put(scaled)
+        var watch = try await cluster.watch("web", after: .lastUpdate, replicas: 2)
+        _ = watch.look(at: old)
+        #expect(watch.outcome == nil)
+        #expect(watch.services.first?.state.words == "3 more than wanted run still")
+        _ = await cluster.follow(&watch)
+        #expect(watch.outcome == .done && watch.services.first?.up == 2)
+    }
+
+    @Test func `a task that was meant to end counts as done`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:oneshot", replicas: 1) {
+            $0.task.restart = RestartPolicy(condition: .onFailure)
+        }
+        var watch = try await cluster.watch("web")
+        await cluster.pass(.seconds(20))
+        _ = await cluster.follow(&watch)
+        #expect(watch.outcome == .done)
+        try await cluster.create("web:oneshot", name: "job") {
+            $0.mode = .replicatedJob(maxConcurrent: 1, totalCompletions: 2)
+        }
+        var job = try await cluster.watch("job")
+        #expect(await cluster.follow(&job, for: .seconds(4)) == [])
+        #expect(job.outcome == nil)
+        _ = await cluster.follow(&job)
+        #expect(job.outcome == .done && job.services.first?.up == 2)
+    }
+
+    @Test func `a global job is done when it has ended on every node`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("alpine", name: "job") {
+            $0.mode = .globalJob
+            $0.task.container.environment = ["NODE={{.Node.Hostname}}"]
+            $0.task.container.command = ["sh", "-c", "if [ $NODE = node3 ]; then sleep 90; fi"]
+        }
+        var job = try await cluster.watch("job")
+        _ = await cluster.follow(&job, for: .seconds(60))
+        #expect(job.outcome == nil && job.services.first?.up == 2)
+        _ = await cluster.follow(&job)
+        #expect(job.outcome == .done && job.services.first?.up == 3)
+    }
+
+    @Test func `a global job is not done before its tasks are seen`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("alpine", name: "job") { $0.mode = .globalJob }
+        var job = try await cluster.watch("job")
+        var early = await cluster.session.snapshot()
+        for task in early.store.allTasks { early.store.remove(task.id) }
+        _ = job.look(at: early)
+        #expect(job.outcome == nil)
+    }
+
+    @Test func `a job that waits for a lost node says so`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("alpine", name: "job") {
+            $0.mode = .replicatedJob(maxConcurrent: 3, totalCompletions: 3)
+            $0.task.container.command = ["sleep", "1d"]
+        }
+        await cluster.pass(.seconds(30))
+        let node = try #require(await cluster.session.snapshot().store.nodes.last)
+        _ = try await cluster.session.perform(.fault(.powerOff(node.id)))
+        var job = try await cluster.watch("job")
+        let lines = await cluster.follow(&job, for: .seconds(60))
+        #expect(lines.contains { $0.contains("replaces no task of a job on a node that is down") })
+    }
+
+    @Test func `a task that ends badly and is not started again has failed`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:exit7", replicas: 1) {
+            $0.task.restart = RestartPolicy(condition: .none)
+        }
+        var watch = try await cluster.watch("web")
+        _ = await cluster.follow(&watch)
+        #expect(watch.outcome == .failed)
+        #expect(
+            try state(watch).words
+                == "web.1 has ended (task: non-zero exit (7)), and its restart policy is none: "
+                + "nothing comes until the service is updated"
+        )
+    }
+
+    @Test func `a settled service is done at the first look`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0")
+        await cluster.pass(.seconds(60))
+        var watch = try await cluster.watch("web", after: .lastUpdate)
+        #expect(watch.look(at: await cluster.session.snapshot()).map(\.line) == ["web: done"])
+        #expect(watch.outcome == .done)
+    }
+
+    @Test func `a rollback that was asked for is an end like any other`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0")
+        await cluster.pass(.seconds(30))
+        try await cluster.update { $0.task.container.image = "web:2.0" }
+        await cluster.pass(.seconds(60))
+        let service = try await cluster.service()
+        _ = try await cluster.session.perform(
+            .rollbackService(service.id, version: service.meta.version)
+        )
+        var watch = try await cluster.watch("web")
+        _ = await cluster.follow(&watch)
+        #expect(watch.outcome == .done)
+        #expect(try await cluster.service().spec.task.container.image == "web:1.0")
+    }
+
+    @Test func `an update that is held is said to be so`() async throws {
+        let cluster = try await Waiting()
+        try await cluster.create("web:1.0") { $0.update = UpdateConfig(delay: .seconds(5)) }
+        await cluster.pass(.seconds(30))
+        try await cluster.update { $0.task.container.image = "web:2.0" }
+        var watch = try await cluster.watch("web")
+        await cluster.pass(.seconds(3))
+        try await cluster.update { $0.update?.delay = .seconds(30 * 24 * 3_600) }
+        _ = await cluster.follow(&watch, for: .seconds(60))
+        #expect(watch.outcome == nil)
+        #expect(watch.line.contains("the update is paused"))
+    }
+}

@@ -1,0 +1,170 @@
+import SwarmModel
+package import SwarmStore
+
+extension Flaw {
+    /// The bugs that only a scenario with operations can find.
+    package static let ofOperations = allCases.drop { $0 != .rollsBackToPreviousSpec }
+}
+
+extension Scenario {
+    /// A scenario in which skep's operations run between faults and other clients' updates.
+    package init(operationsSeed seed: UInt64, steps: Int) {
+        var writer = OperationScenarioWriter(seed: seed)
+        self.init(seed: seed, nodes: writer.machines, steps: writer.setup())
+        // An episode takes minutes of simulated time, so these scenarios have fewer steps.
+        while self.steps.count < steps / 2 { self.steps += writer.episode() }
+    }
+}
+
+/// Draws episodes: an operation, followed by whatever interferes with it.
+private struct OperationScenarioWriter {
+    let machines: [MachinePlan]
+    private var draw: RandomChoices
+    private var faults: ScenarioWriter
+    private var services: [ServicePlan] = []
+    private var imageCount = 0
+    /// Without faults, stricter invariants apply.
+    private let hasFaults: Bool
+
+    init(seed: UInt64) {
+        var draw = RandomChoices(seed: seed &* 0x9E37_79B9_7F4A_7C15)
+        let managers = draw.oneIn(2) ? 3 : 1
+        machines = (1...draw.number(3...5)).map {
+            MachinePlan(
+                name: "n\($0)",
+                role: $0 <= managers ? .manager : .worker,
+                zone: draw.zone()
+            )
+        }
+        hasFaults = draw.oneIn(2)
+        faults = ScenarioWriter(seed: seed, nodes: machines.map(\.name))
+        self.draw = draw
+    }
+
+    mutating func setup() -> [ScenarioStep] {
+        services = (1...draw.number(2...3)).map { service("s\($0)") }
+        return services.map { ScenarioStep(after: 0, action: .createService($0)) }
+    }
+
+    private mutating func service(_ name: String) -> ServicePlan {
+        var spec = ServiceSpec(name: name)
+        spec.task.container.image = image(isGood: true)
+        spec.mode = draw.choice([
+            (3, .replicated(replicas: 1)), (6, .replicated(replicas: UInt64(draw.number(2...5)))),
+            (1, .global),
+        ])
+        if !draw.oneIn(5) {
+            spec.update = UpdateConfig(
+                parallelism: UInt64(draw.number(1...2)),
+                delay: .seconds(draw.choice([(1, 0), (2, 4)])),
+                failureAction: draw.oneIn(2) ? .rollback : .pause,
+                order: draw.oneIn(3) ? .startFirst : .stopFirst
+            )
+        }
+        if draw.oneIn(4) { spec.rollback = UpdateConfig(parallelism: 2, delay: .seconds(1)) }
+        if draw.oneIn(4) { spec.task.resources.reservations.memoryBytes = 900 << 20 }
+        spec.task.container.mounts = draw.choice([
+            (4, []), (2, [Mount(kind: .bind, source: "/tmp", target: "/data")]),
+            (2, [Mount(source: "data", target: "/data")]),
+            (1, [Mount(source: "data", target: "/data", readOnly: true)]),
+        ])
+        var plan = ServicePlan(spec: spec)
+        if draw.oneIn(5) { plan.avoidedNode = node() }
+        return plan
+    }
+
+    /// Tags are numbered in order, so that an invariant can tell which release is earlier.
+    private mutating func image(isGood: Bool) -> String {
+        imageCount += 1
+        let good = draw.choice([(5, SimulatedImages.steady), (1, SimulatedImages.slow)])
+        let bad = draw.choice([(2, SimulatedImages.broken), (1, SimulatedImages.polite)])
+        return "\(isGood ? good : bad):v\(imageCount)"
+    }
+
+    private mutating func node() -> String { draw.element(machines)?.name ?? "n1" }
+
+    private mutating func soon(_ action: ScenarioAction) -> ScenarioStep {
+        let wait = draw.choice([(1, draw.number(0...500)), (3, draw.number(500...7_000))])
+        return ScenarioStep(after: wait, action: action)
+    }
+
+    private mutating func later(_ action: ScenarioAction) -> ScenarioStep {
+        ScenarioStep(after: draw.number(30_000...100_000), action: action)
+    }
+
+    mutating func episode() -> [ScenarioStep] {
+        let plan = draw.element(services) ?? services[0]
+        let name = plan.spec.name
+        let target = node()
+        var steps: [ScenarioStep]
+        switch draw.number(0...10) {
+        case 0...3:
+            let change = SpecChange.image(image(isGood: !draw.oneIn(3)))
+            steps = [later(.operate(.edit(service: name, change)))]
+            if !draw.oneIn(3) { steps.append(soon(.operate(.pause(service: name)))) }
+            steps += interference(with: plan)
+            if draw.oneIn(2) { steps.append(soon(.operate(.resume(service: name)))) }
+            if draw.oneIn(2) { steps.append(soon(.operate(.rollBack(service: name)))) }
+        case 4: steps = [later(.operate(.rollBack(service: name)))] + interference(with: plan)
+        case 5...6:
+            // The second step changes nothing and gives the update time to settle.
+            let rotation =
+                [.rotateRegistryAuth(service: name), .operate(.cancel)] as [ScenarioAction]
+            steps = draw.oneIn(2) ? rotation.map { later($0) } : []
+            steps += [later(.operate(.drain(node: target)))] + interference(with: plan)
+            if draw.oneIn(4) { steps.append(later(.rollBack(service: name))) }
+            steps.append(later(.setAvailability(node: target, .active)))
+        case 7...8:
+            steps = [
+                later(.setAvailability(node: target, .drain)),
+                later(.setAvailability(node: target, .active)),
+                soon(.operate(.rebalance(service: draw.oneIn(2) ? name : nil))),
+            ]
+            steps += machines.map {
+                soon(.setLabel(node: $0.name, key: "n", value: "\(imageCount)"))
+            }
+            .prefix(draw.oneIn(2) ? 3 : 0)
+            steps += interference(with: plan)
+        default:
+            let stopped = services.map(\.spec).filter { !$0.task.container.mounts.isEmpty }
+            let nodes = Set([target, node()]).sorted()
+            steps = [later(.operate(.maintain(nodes: nodes, stopInPlace: stopped.map(\.name))))]
+            if hasFaults {
+                let other = "n\(draw.number(1...3))"
+                steps += [soon(.powerOff(node: other)), later(.powerOn(node: other))]
+            }
+            steps += interference(with: plan)
+        }
+        return steps
+    }
+
+    private mutating func interference(with plan: ServicePlan) -> [ScenarioStep] {
+        let name = plan.spec.name
+        var steps: [ScenarioStep] = []
+        for _ in 0..<draw.number(0...2) {
+            switch draw.number(0...11) {
+            case 0...1:
+                let change = SpecChange.scale(UInt64(draw.number(1...5)))
+                let bySkep = ScenarioAction.operate(.edit(service: name, change))
+                steps.append(soon(draw.oneIn(2) ? bySkep : .edit(service: name, change)))
+            case 2: steps.append(soon(.edit(service: name, .label("t\(draw.number(1...9))"))))
+            case 3: steps.append(soon(.edit(service: name, .updateDelay(seconds: 7))))
+            case 4:
+                var spec = plan.spec
+                spec.task.container.image = image(isGood: !draw.oneIn(4))
+                steps.append(soon(.edit(service: name, .redeploy(spec))))
+            case 5: steps.append(soon(.rollBack(service: name)))
+            case 6: steps.append(soon(.operate(.cancel)))
+            case 7...8:
+                steps.append(soon(.operate(.crash(afterRequests: draw.number(0...4)))))
+                steps.append(later(.operate(.recover(cancels: draw.oneIn(2)))))
+            case 9: steps.append(soon(.killContainer(service: name, index: draw.number(0...4))))
+            default:
+                guard hasFaults else { break }
+                steps.append(soon(faults.storm()))
+                if draw.oneIn(2) { steps.append(later(.mendLinks)) }
+            }
+        }
+        return steps
+    }
+}

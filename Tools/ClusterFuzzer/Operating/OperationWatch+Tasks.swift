@@ -1,0 +1,90 @@
+import Basics
+import Operations
+import SwarmModel
+import SwarmStore
+
+// What a move may do to running tasks.
+extension OperationWatch {
+    mutating func checkTasks(_ changes: StepChanges, _ findings: inout Findings) {
+        for change in changes.differences.tasks {
+            guard let task = change.after, let service = changes.after.service(task.serviceID),
+                let model = models[service.id]
+            else { continue }
+            let others = changes.after.tasks(of: service.id, in: task.place)
+                .filter { $0.id != task.id && $0.state == .running }
+            let isCalm = isCalm(model, at: changes.now)
+            if task.state == .running, change.before?.state != .running {
+                checkStart(of: task, beside: others, model, isCalm: isCalm, &findings)
+                if isCalm { checkNode(of: task, service, changes.after, &findings) }
+            }
+            guard let source = service.movedNode, let before = change.before,
+                before.state == .running, before.isWanted, !task.isWanted
+            else { continue }
+            if task.status.message.contains("constraint enforcer") {
+                let isActivated = touchedNodes[source].map { changes.now - $0 < Self.calmAfter }
+                findings.expect(
+                    isActivated == true || model.wasRolledBackByClient,
+                    .operationsKeepReplicas,
+                    "the constraint enforcer stopped \(task.words) during a move"
+                )
+            }
+            guard isCalm, task.state != .failed, !model.wasRolledBackByClient else { continue }
+            findings.expect(
+                !Self.mayOverlap(model.spec) || others.contains(where: \.isWanted),
+                .operationsKeepReplicas,
+                "\(task.words) was stopped before its replacement ran"
+            )
+            guard task.nodeID != source, Self.hasData(model.spec), others.isEmpty else { continue }
+            models[service.id]?.stoppedElsewhere += 1
+            // The first one is how skep finds out that the registry credentials changed.
+            findings.expect(
+                model.stoppedElsewhere == 0,
+                .operationsKeepReplicas,
+                "a move keeps stopping tasks of \(service.name) on other nodes"
+            )
+        }
+    }
+
+    private func checkStart(
+        of task: SwarmTask,
+        beside others: [SwarmTask],
+        _ model: Model,
+        isCalm: Bool,
+        _ findings: inout Findings
+    ) {
+        // Swarm itself stops waiting for an old task after an election or the loss of its node.
+        let overlaps = others.contains { isCalm || $0.isWanted && task.isWanted }
+        findings.expect(
+            Self.mayOverlap(model.spec) || !overlaps,
+            .dataHasOneWriter,
+            "\(task.words) runs on the same data as its predecessor"
+        )
+    }
+
+    private func checkNode(
+        of task: SwarmTask,
+        _ service: Service,
+        _ store: Store,
+        _ findings: inout Findings
+    ) {
+        guard pinned.contains(service.name), service.spec.mode.replicas == 1,
+            let stop = MaintenanceRecord(in: store)?.plan.current, stop.step == .draining,
+            let home = store.tasks(of: service.id).last(where: { $0.state == .shutdown })?.nodeID
+                ?? store.tasks(of: service.id).first?.nodeID,
+            home.description == stop.id, service.movedNode == home
+        else { return }
+        findings.expect(
+            task.nodeID == home,
+            .dataStaysWithService,
+            "\(task.words) left its data behind during maintenance"
+        )
+    }
+
+    private static func hasData(_ spec: ServiceSpec) -> Bool {
+        spec.task.container.mounts.contains { !$0.readOnly }
+    }
+
+    private static func mayOverlap(_ spec: ServiceSpec) -> Bool {
+        !hasData(spec) || spec.update?.order == .startFirst
+    }
+}

@@ -1,0 +1,269 @@
+import Basics
+import ClusterSession
+import Operations
+import SwarmModel
+import SwarmStore
+
+/// Checks the invariants of skep's operations.
+///
+/// It keeps its own model of each user's spec, independent of how the operations restore one.
+struct OperationWatch {
+    /// Who sent a request, and why.
+    enum Purpose {
+        case client
+        case clientEdit(SpecChange)
+        case skepEdit(SpecChange)
+        case rollback
+        /// A step of an operation, which must not change what the user asked for.
+        case operation
+    }
+
+    struct Model {
+        var spec: ServiceSpec
+        /// What the user's spec was when Swarm saved its previous spec.
+        var previous: ServiceSpec?
+        var lastClientWrite: Moment?
+        var lastWriteWasSkeps = false
+        /// `docker service rollback` can restore a marker at any time.
+        var wasRolledBackByClient = false
+        /// A rollback also reverts the settings that such a deploy changed.
+        var wasRedeployed = false
+        /// The image that ran in every slot before skep deployed the current one.
+        var lastGoodImage: String?
+        var rollback: (from: String, atLeast: String?)?
+        /// Tasks on other nodes that were stopped during the current operation.
+        var stoppedElsewhere = 0
+    }
+
+    /// After this long, the effects of a fault or of another client's update are over.
+    static let calmAfter = Duration.seconds(75)
+
+    var models: [ServiceID: Model] = [:]
+    var lastDisturbance: Moment?
+    /// Nodes whose availability another client has set, with the time.
+    private(set) var touchedNodes: [NodeID: Moment] = [:]
+    /// Services that the current maintenance must keep on their nodes.
+    var pinned: [String] = []
+    private var sent: [(command: ClusterCommand, purpose: Purpose)] = []
+    private var failedImages: Set<String> = []
+    private var hasOpenFault = false
+
+    mutating func note(_ command: ClusterCommand, _ purpose: Purpose, in store: Store, now: Moment)
+    {
+        switch (command, purpose) {
+        case (.updateService, _), (.rollbackService, _): sent.append((command, purpose))
+        case (.updateNode(let id, _, let spec), .client):
+            guard spec.availability != store.node(id)?.spec.availability else { break }
+            touchedNodes[id] = now
+            lastDisturbance = now
+        case (.fault, .client): hasOpenFault = true
+        case (.fault, _), (.removeContainer, _): lastDisturbance = now
+        default: break
+        }
+    }
+
+    func isCalm(_ model: Model, at now: Moment) -> Bool {
+        !hasOpenFault
+            && [lastDisturbance, model.lastClientWrite].allSatisfy { moment in
+                moment.map { now - $0 > Self.calmAfter } ?? true
+            }
+    }
+
+    mutating func check(_ changes: StepChanges, _ findings: inout Findings) {
+        if changes.leaderChanged, !models.isEmpty { lastDisturbance = changes.now }
+        // Each operation starts by marking its node.
+        if !changes.differences.nodes.isEmpty {
+            for id in models.keys { models[id]?.stoppedElsewhere = 0 }
+        }
+        for change in changes.differences.services {
+            guard let after = change.after else { continue }
+            guard let before = change.before, var model = models[after.id] else {
+                models[after.id] = Model(spec: after.spec)
+                continue
+            }
+            guard before.spec != after.spec || before.specVersion != after.specVersion else {
+                continue
+            }
+            follow(before, after, &model, changes, &findings)
+            models[after.id] = model
+        }
+        for task in changes.differences.tasks.compactMap(\.after)
+        where task.state == .failed || task.state == .rejected {
+            failedImages.insert(task.image)
+        }
+        checkTasks(changes, &findings)
+    }
+
+    /// Applies a committed write to the model.
+    private mutating func follow(
+        _ before: Service,
+        _ after: Service,
+        _ model: inout Model,
+        _ changes: StepChanges,
+        _ findings: inout Findings
+    ) {
+        let old = model.spec
+        let (oldImage, newImage) = (before.image, after.image)
+        guard after.previousSpec != nil else {
+            findings.expect(
+                !model.lastWriteWasSkeps || newImage != oldImage || Self.isGood(newImage),
+                .rollbackGoesBack,
+                "Swarm rolled \(after.name) back to the failing \(newImage)"
+            )
+            (model.spec, model.previous, model.lastGoodImage) = (model.previous ?? old, nil, nil)
+            (model.wasRolledBackByClient, model.lastClientWrite) = (true, changes.now)
+            return
+        }
+        let isSwap = after.updateStatus?.state.isRollback == true
+        let purpose = purpose(of: before, after, isSwap: isSwap)
+        if isSwap { model.spec = model.previous ?? old }
+        (model.previous, model.lastWriteWasSkeps) = (old, true)
+        switch purpose {
+        case .client:
+            (model.wasRolledBackByClient, model.lastGoodImage) = (true, nil)
+            (model.lastClientWrite, model.lastWriteWasSkeps) = (changes.now, false)
+        case .clientEdit(let change):
+            model.spec = change.applied(to: old)
+            if case .redeploy = change { (model.wasRedeployed, model.lastGoodImage) = (true, nil) }
+            (model.lastClientWrite, model.lastWriteWasSkeps) = (changes.now, false)
+        case .skepEdit(let change):
+            model.spec = change.applied(to: old)
+            model.lastClientWrite = changes.now
+            // Swarm's own rollback can only return to a release that the user had deployed.
+            model.lastWriteWasSkeps =
+                oldImage == newImage && before.updateStatus?.state == .updating
+            if oldImage != newImage, isProven(before, in: changes.before, now: changes.now) {
+                model.lastGoodImage = oldImage
+            }
+        case .rollback:
+            (model.lastGoodImage, model.lastClientWrite) = (nil, changes.now)
+            guard !isSwap else { break }
+            model.spec.task.container.image = newImage
+            if model.wasRedeployed || model.wasRolledBackByClient {
+                model.spec = after.spec.withoutMarker
+            }
+        case .operation:
+            findings.expect(
+                before.spec.mode == after.spec.mode,
+                .operationsKeepReplicas,
+                "an operation scaled \(after.name), which changes its slot numbers"
+            )
+            // Without a good release to protect, skep leaves Swarm's behavior alone.
+            model.lastWriteWasSkeps = model.lastGoodImage != nil
+        }
+        if !after.hasMarkerLabel { expectUserSpec(after, model, &findings) }
+    }
+
+    private mutating func purpose(of before: Service, _ after: Service, isSwap: Bool) -> Purpose {
+        let match = sent.first { request in
+            switch request.command {
+            case .updateService(after.id, let version, let spec):
+                !isSwap && version == after.specVersion && spec == after.spec
+            case .rollbackService(after.id, before.meta.version): isSwap
+            default: false
+            }
+        }
+        if sent.count > 64 { sent.removeFirst(32) }
+        return match?.purpose ?? .client
+    }
+
+    private func isProven(_ service: Service, in store: Store, now: Moment) -> Bool {
+        let tasks = store.tasks(of: service.id).filter(\.isWanted)
+        return !tasks.isEmpty && !failedImages.contains(service.image)
+            && tasks.allSatisfy { task in
+                task.image == service.image && task.state == .running
+                    && task.milestones.running.map { now - $0 > .seconds(10) } == true
+            }
+    }
+
+    private func expectUserSpec(_ service: Service, _ model: Model, _ findings: inout Findings) {
+        let fields = SpecDifference.between(model.spec, service.spec) { $0.short }
+        findings.expect(
+            model.spec == service.spec,
+            .userSpecIsKept,
+            "\(service.name) differs from the user's spec: \(fields.map(\.field))"
+        )
+    }
+
+    static func isGood(_ image: String) -> Bool { SimulatedImages.isSteady(image) }
+
+    // MARK: - What skep reports
+
+    mutating func check(
+        _ report: SimulatedOperator.Report,
+        _ snapshot: ClusterSnapshot,
+        isBusy: Bool,
+        _ findings: inout Findings
+    ) {
+        let store = snapshot.store
+        switch report {
+        case .rollbackPlanned(let service, let image):
+            let lastGood = models[service.id]?.lastGoodImage
+            models[service.id]?.rollback = (service.image, lastGood)
+            let failures = store.tasks(of: service.id).count {
+                $0.image == image && ($0.state == .failed || $0.state == .complete)
+            }
+            findings.expect(
+                Self.isGood(image) || image == service.image || failures < 2,
+                .rollbackGoesBack,
+                "skep chose the failed release \(image) for \(service.name)"
+            )
+        case .rollbackSucceeded(let id):
+            guard let service = store.service(id), let claim = models[id]?.rollback else { break }
+            let tasks = store.tasks(of: id).filter(\.isWanted)
+            let isEverywhere =
+                tasks.allSatisfy { $0.image == service.image }
+                && tasks.count { $0.state == .running } >= service.spec.mode.replicas ?? 0
+            let isPrevious = claim.atLeast.map {
+                (Self.tag($0)..<Self.tag(claim.from)).contains(Self.tag(service.image))
+            }
+            findings.expect(
+                isEverywhere && Self.isGood(service.image) && isPrevious != false,
+                .rollbackGoesBack,
+                "the rollback of \(service.name) from \(claim.from) left \(tasks.map(\.image))"
+            )
+        case .movesEnded(let node):
+            guard !isBusy else { break }
+            let marked = store.services.filter {
+                $0.movedNode == node && models[$0.id]?.wasRolledBackByClient != true
+            }
+            findings.expect(
+                marked.isEmpty && store.node(node)?.hasMarkerLabel != true,
+                .noMarkerIsLeft,
+                "an operation ended and left markers on its node or on \(marked.map(\.name))"
+            )
+        case .commandStarted(let id):
+            let managers = snapshot.managers
+            let lost = store.node(id)?.manager?.reachability == .reachable ? 1 : 0
+            findings.expect(
+                managers.reachable - lost >= managers.quorum,
+                .maintenanceKeepsQuorum,
+                "maintenance reboots a node with \(managers.reachable) reachable managers"
+            )
+        }
+    }
+
+    private static func tag(_ image: String) -> Int {
+        image.split(separator: "v").last.flatMap { Int($0) } ?? 0
+    }
+
+    /// The objects that still have a marker.
+    static func markers(in store: Store) -> [String] {
+        store.services.filter(\.hasMarkerLabel).map(\.name)
+            + store.nodes.filter(\.hasMarkerLabel).map(\.displayName)
+    }
+}
+
+extension Service {
+    var image: String { spec.task.container.image }
+    var hasMarkerLabel: Bool { spec.labels.keys.contains { $0.hasPrefix("skep.") } }
+
+    /// The node that a drain or a rebalance is moving the service away from.
+    var movedNode: NodeID? {
+        spec.marker.flatMap { $0.kind.isMove ? $0.node : nil }
+    }
+}
+
+extension Node {
+    fileprivate var hasMarkerLabel: Bool { spec.labels.keys.contains { $0.hasPrefix("skep.") } }
+}

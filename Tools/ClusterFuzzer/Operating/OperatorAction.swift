@@ -1,0 +1,42 @@
+package import SwarmModel
+
+/// Something that a user does with skep in a scenario.
+package enum OperatorAction: Hashable, Codable, Sendable {
+    case edit(service: String, SpecChange)
+    case pause(service: String)
+    case resume(service: String)
+    case rollBack(service: String)
+    case drain(node: String)
+    case rebalance(service: String?)
+    case maintain(nodes: [String], stopInPlace: [String])
+    /// Cancels the drains and rebalances that are running.
+    case cancel
+    /// skep exits without any cleanup after it has sent this many more requests.
+    case crash(afterRequests: Int)
+    /// A new skep, which knows only the cluster, finishes or cancels what it finds there.
+    case recover(cancels: Bool)
+}
+
+/// A change to a service, by skep or by another client.
+package enum SpecChange: Hashable, Codable, Sendable {
+    case image(String)
+    case scale(UInt64)
+    case label(String)
+    case updateDelay(seconds: Int)
+    /// `docker stack deploy` replaces the whole spec, including any marker.
+    case redeploy(ServiceSpec)
+
+    func applied(to old: ServiceSpec) -> ServiceSpec {
+        var spec = old
+        switch self {
+        case .image(let image): spec.task.container.image = image
+        case .scale(let count): if old.mode != .global { spec.mode = .replicated(replicas: count) }
+        case .label(let value): spec.labels["team"] = value
+        case .updateDelay(let seconds):
+            spec.update = old.update ?? .standard
+            spec.update?.delay = .seconds(seconds)
+        case .redeploy(let whole): spec = whole
+        }
+        return spec
+    }
+}
