@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Compose
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -204,13 +205,14 @@ struct StackSteps {
 struct StackContents {
     let services: [Service]
     let secrets: [Secret]
+    /// Without release records, which belong to their services.
     let configs: [Config]
     let networks: [Network]
 
     init(of name: String, in store: Store) {
         services = store.services.filter { $0.stack == name }
         secrets = store.secrets.filter { $0.stack == name }
-        configs = store.configs.filter { $0.stack == name }
+        configs = store.configs.filter { $0.stack == name && !ReleaseRecord.isRecord($0) }
         networks = store.networks.filter { $0.stack == name }
     }
 

@@ -71,6 +71,18 @@ import Testing
         #expect(next.map(\.task.container.image) == ["web:2.0"])
     }
 
+    @Test func `removing an updated stack also removes its release records`() async throws {
+        let session = try await cluster()
+        for image in ["web:1.0", "web:2.0"] {
+            try await StackDeployer(session: session).deploy(request(image)) { _ in }
+            await session.host.skip(.seconds(30))
+        }
+        let configs = await session.snapshot().store.configs
+        #expect(configs.count { $0.name.hasPrefix("skep-releases.") } == 1)
+        try await StackRemoval(session: session).remove("s") { _ in }
+        #expect(await session.snapshot().store.configs.isEmpty)
+    }
+
     @Test func `a removed stack remains until its tasks have stopped`() async throws {
         let session = try await cluster()
         let deployer = StackDeployer(session: session)

@@ -1,4 +1,5 @@
 import Basics
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -30,7 +31,9 @@ struct StackIndex: Sendable {
         }
         for service in store.services { record(service.stack) { $0.services.append(service.id) } }
         for network in store.networks { record(network.stack) { $0.networks.append(network.id) } }
-        for config in store.configs { record(config.stack) { $0.configs.append(config.id) } }
+        for config in store.configs where !ReleaseRecord.isRecord(config) {
+            record(config.stack) { $0.configs.append(config.id) }
+        }
         for secret in store.secrets { record(secret.stack) { $0.secrets.append(secret.id) } }
         names = members.keys.sorted { NaturalOrder.isLess($0, $1) }
     }

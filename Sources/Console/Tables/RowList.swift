@@ -1,4 +1,5 @@
 import Basics
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -99,7 +100,12 @@ struct RowListBuilder {
         case .tasks(let scope): return TaskListing(self, scope).list()
         case .stacks: return list(cluster.stacks.names.map { .stack($0) })
         case .networks: return list(store.networks.map { .network($0.id) })
-        case .configs: return list(store.configs.map { .config($0.id) })
+        case .configs:
+            // There is a release record per service, so they go below the user's configs.
+            let configs =
+                store.configs.filter { !ReleaseRecord.isRecord($0) }
+                + store.configs.filter(ReleaseRecord.isRecord)
+            return list(configs.map { .config($0.id) })
         case .secrets: return list(store.secrets.map { .secret($0.id) })
         case .volumes(let scope): return list(volumes(scope))
         case .images: return list(cluster.usage.images.map { .image($0) })

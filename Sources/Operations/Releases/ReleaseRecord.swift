@@ -86,6 +86,8 @@ package struct ReleaseRecord: Codable, Sendable {
         config.name.split(separator: ".").last.flatMap { Int32($0) }.map(Int.init) ?? 0
     }
 
+    package static func isRecord(_ config: Config) -> Bool { config.spec.labels[label] != nil }
+
     /// The records of services that no longer exist.
     package static func orphans(in store: Store, now: Moment) -> [Config] {
         store.configs.filter { config in

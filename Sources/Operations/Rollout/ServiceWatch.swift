@@ -242,7 +242,8 @@ extension ServiceWatch {
         if let status, status.state.isActive {
             let outlook = text.outlook(of: service, in: snapshot)
             remaining = outlook.remaining
-            if places.areFilled,
+            // With start-first, a stalled updater can leave old tasks running beside the new ones.
+            if places.areFilled, !snapshot.store.hasOutdatedTasks(service),
                 RolloutTracker(service: service, in: snapshot.store, isSampled: true)
                     .standstill(at: snapshot.now) == .lostTask
             {
@@ -252,7 +253,10 @@ extension ServiceWatch {
         }
         remaining = nil
         guard places.areFilled else { return shortage(places, obstacle, now: snapshot.now) }
-        let isWatched = status?.state == .completed || status?.state == .rollbackCompleted
+        // Swarm has not monitored a task that started after the update ended.
+        let isWatched =
+            (status?.state == .completed || status?.state == .rollbackCompleted)
+            && places.lastUp ?? .zero <= status?.completedAt ?? snapshot.now
         // A global job without tasks may be one whose tasks are not listed yet.
         if isWatched || service.spec.mode.isJob && wanted > 0 { return .done }
         return settled(service, places, now: snapshot.now)

@@ -147,7 +147,7 @@ struct RealSwarmDays {
         .init(
             line: "skep drain node4 --safe --timeout 60s",
             code: 1,
-            says: ["its own update is held"],
+            says: ["its update is paused by an operator"],
             question: availability("node4"),
             answer: "active"
         ),

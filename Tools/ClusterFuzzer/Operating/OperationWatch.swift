@@ -62,6 +62,17 @@ struct OperationWatch {
         }
     }
 
+    mutating func note(_ action: OperatorAction) {
+        switch action {
+        case .maintain(_, let stopped): pinned = stopped
+        // This user wants the services moved, whatever an earlier maintenance asked for.
+        case .drain: pinned = []
+        // A new skep has to find out about changed registry credentials again.
+        case .recover: for id in models.keys { models[id]?.stoppedElsewhere = 0 }
+        default: break
+        }
+    }
+
     func isCalm(_ model: Model, at now: Moment) -> Bool {
         !hasOpenFault
             && [lastDisturbance, model.lastClientWrite].allSatisfy { moment in

@@ -33,7 +33,7 @@ extension Simulator {
     mutating func takeOperationStep(_ action: ScenarioAction) -> Bool {
         switch action {
         case .operate(let action):
-            if case .maintain(_, let stopped) = action { operationWatch.pinned = stopped }
+            operationWatch.note(action)
             let snapshot = snapshot
             send(user.perform(action, snapshot), seeing: snapshot)
         case .edit(let name, var change):
