@@ -46,7 +46,7 @@ extension EndToEndTests {
             try skep.open("services")
             try skep.select(Self.api)
             try skep.type("^l")
-            try skep.see("no previous spec")
+            try skep.see("no earlier release")
             try skep.type("<esc>")
             try skep.command("image \(Self.api) diamol/numbers-api:v4")
             try skep.agree(to: "Update")

@@ -16,6 +16,7 @@ struct MaintenanceWork {
     private(set) var maintenance: Maintenance
     private var savedPlan: MaintenancePlan?
     private var lastError: String?
+    private var commandStatus: Int32?
     private var warnings: Set<String> = []
 
     init(
@@ -172,6 +173,7 @@ struct MaintenanceWork {
         } else if let status, status != 0 {
             progress.warn("skep: the command ended with \(status) for \(node.displayName)")
         }
+        commandStatus = status
         maintenance.commandEnded(status: status, now: await nodes.session.snapshot().now)
         try save()
     }
@@ -191,6 +193,8 @@ struct MaintenanceWork {
             }
         case .takenOver:
             return progress.warn("skep: another skep has resumed or forgotten this maintenance")
+        case .commandFailed where commandStatus == Maintenance.connectionClosedStatus:
+            progress.warn("skep: the command ended with 255 for \(name), which has not restarted")
         case .risks, .commandFailed, .timedOut, .interrupted: break
         }
         progress.warn("skep: \(maintenance.plan.remainder)")

@@ -248,7 +248,9 @@ struct RealSwarmDays {
             .init(
                 line: "skep maintenance node5 \(times) -- sh -c 'exit 255'",
                 code: 1,
-                says: ["ended with 255 for node5, which has not restarted", "--resume goes on"],
+                says: [
+                    "ended with 255 for node5, which has not restarted", "--resume to continue",
+                ],
                 question: Self.availability("node5"),
                 answer: "drain"
             ),
