@@ -43,7 +43,7 @@ final class ClusterPin: Sendable {
 }
 
 extension EngineSession {
-    /// Sends a read, and returns the response only if it came from this session's swarm.
+    /// Sends a read, and returns the response only if it came from the pinned swarm.
     ///
     /// An error is verified too, because another swarm's "not found" is just as misleading.
     func verifiedResponse(to request: EngineRequest) async throws(EngineError) -> [UInt8] {

@@ -55,10 +55,7 @@ package struct StackRecord: HistoryEntry, Hashable, Sendable {
         self.services = services
     }
 
-    /// Whether skep created the config for its history of a stack or a service.
-    package static func isRecord(_ config: Config) -> Bool {
-        config.spec.labels[label] != nil || config.spec.labels[ReleaseRecord.label] != nil
-    }
+    package static func isRecord(_ config: Config) -> Bool { config.spec.labels[label] != nil }
 
     /// The message of a deployment that restores this one.
     package var undoMessage: String { Self.undoPrefix + "\(number)" }

@@ -199,7 +199,7 @@ extension ClusterEventBuilder {
                 add("\(name): \(first)\(rest)", about: subject, .accent, attributes)
             }
         }
-        if after.spec.isPausedByOperator, after.updateStatus?.state.isPaused != true {
+        if UpdatePause.isPausedByOperatorOnly(after) {
             if !before.spec.isPausedByOperator {
                 add("\(name): update PAUSED", about: subject, .warn, ["name": name])
             }

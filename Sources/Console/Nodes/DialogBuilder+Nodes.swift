@@ -82,7 +82,7 @@ extension DialogBuilder {
     }
 
     private static func safeDrainDocker(_ node: Node) -> QuotedCommand {
-        let constraint = "node.id != \(node.id)"
+        let constraint = ServiceMarker.constraint(avoiding: node.id)
         return .joining([
             "docker node update --availability pause \(node.displayName);",
             "docker service update --constraint-add \(constraint) SERVICE …",

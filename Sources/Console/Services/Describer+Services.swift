@@ -39,13 +39,14 @@ extension Describer {
         }
         text.field("Update config", (service.spec.update ?? .standard).words)
         text.field("Rollback config", (service.spec.rollback ?? .standard).words)
-        let history = ReleaseHistory(of: service, in: store, now: now)
+        let rollback = try? Rollback(of: service, in: store, now: now)
+        let history = rollback?.history ?? ReleaseHistory(of: service, in: store, now: now)
         let releases = history.releases.reversed().map { release in
             let image = ImageWords.short(release.spec.task.container.image)
             return "\(release.number)  \(image)  \(release.outcome.rawValue)"
         }
         if releases.count > 1 { text.list("Releases", releases) }
-        guard let rollback = try? Rollback(of: service, in: store, now: now) else {
+        guard let rollback else {
             text.field("Rollback", "there is no earlier good release", .dim)
             return
         }

@@ -99,7 +99,7 @@ struct ServiceHealth: Sendable {
         let tail = rollout.map { " \($0.up)/\($0.count)" } ?? ""
         let standstill = rollout?.standstill
         let role: StyleRole = standstill == .blocked ? .bad : .warn
-        if service.spec.isPausedByOperator, service.updateStatus?.state.isPaused != true {
+        if UpdatePause.isPausedByOperatorOnly(service) {
             return ("PAUSED" + tail, .warn)
         }
         switch service.updateStatus?.state {

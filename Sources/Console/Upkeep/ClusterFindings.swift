@@ -209,7 +209,7 @@ extension ClusterFindings {
     }
 
     private mutating func readRollout(of service: Service, standing tracker: RolloutTracker?) {
-        if service.spec.isPausedByOperator, service.updateStatus?.state.isPaused != true {
+        if UpdatePause.isPausedByOperatorOnly(service) {
             let fix =
                 "skep rollout resume \(service.name) continues it, skep rollout undo \(service.name) rolls it back"
             return add(.rollout, .note, service, "its update is PAUSED", fix)

@@ -8,7 +8,7 @@ package import SwarmStore
 /// of a config is immutable, so each write creates a new config and removes the old one.
 package struct ReleaseRecord: Codable, Sendable {
     /// Its value is the service ID.
-    package static let label = "skep.releases"
+    fileprivate static let label = "skep.releases"
     package static let maximumReleases = 10
     /// Swarm rejects configs above 500 KiB before Docker 24.
     private static let maximumBytes = 400_000

@@ -9,6 +9,11 @@ package enum UpdatePause {
         service.spec.isPausedByOperator || service.updateStatus?.state.isPaused == true
     }
 
+    /// A pause after a failure takes precedence in every status text.
+    package static func isPausedByOperatorOnly(_ service: Service) -> Bool {
+        service.spec.isPausedByOperator && service.updateStatus?.state.isPaused != true
+    }
+
     package static func canPause(_ service: Service) -> Bool {
         service.updateStatus?.state == .updating && !service.spec.isPausedByOperator
             && [nil, .supervise].contains(service.spec.marker?.kind)

@@ -58,7 +58,7 @@ struct DrainWork: Sendable {
     /// Waits until nothing runs any more on a node that was told to drain.
     func waitUntilEmpty(_ node: Node) async throws {
         var isDraining = false
-        _ = try await nodes.wait { snapshot in
+        try await nodes.wait { snapshot in
             guard snapshot.lostContact == nil else { return false }
             guard let now = snapshot.store.node(node.id) else {
                 throw Failure("\(node.displayName) is gone")

@@ -116,7 +116,7 @@ struct RoleOptions: ParsableArguments {
         if isDryRun { return true }
         try await nodes.update(node.id) { $0.role = role }
         nodes.progress.show("\(name): becoming a \(role.rawValue)")
-        _ = try await nodes.wait { snapshot in
+        try await nodes.wait { snapshot in
             guard let now = snapshot.store.node(node.id) else { throw Failure("\(name) is gone") }
             // The engine that is asked may be the node's own, which has nothing to tell any more.
             if role == .worker,

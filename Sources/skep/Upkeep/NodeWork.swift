@@ -48,21 +48,9 @@ struct NodeWork: Sendable {
 
     /// Waits until something is so in the cluster.
     ///
-    /// - Parameters:
-    ///   - limit: how long at most; `nil` = for ever.
-    ///   - condition: asked again and again.
-    /// - Returns: whether it came to be.
     /// - Throws: what the condition throws, and that the task was canceled.
-    func wait(
-        atMost limit: Duration? = nil,
-        until condition: (ClusterSnapshot) throws -> Bool
-    ) async throws -> Bool {
-        let start = ContinuousClock.now
-        while try !condition(await session.snapshot()) {
-            if let limit, ContinuousClock.now - start > limit { return false }
-            try await pause()
-        }
-        return true
+    func wait(until condition: (ClusterSnapshot) throws -> Bool) async throws {
+        while try !condition(await session.snapshot()) { try await pause() }
     }
 
     /// Sends one command of an operation, and returns the response with its time.
@@ -123,18 +111,18 @@ struct NodeWork: Sendable {
 
 /// How long something has been as far as it is.
 struct Standstill {
-    private let patience: Duration?
+    private let patience: Duration
     private var place = ""
     private var since = ContinuousClock.now
 
-    /// - Parameter patience: how long it may stay there; `nil` = for ever.
-    init(_ patience: Duration?) { self.patience = patience }
+    /// - Parameter patience: how long it may stay there.
+    init(_ patience: Duration) { self.patience = patience }
 
     /// - Parameter place: how far it is now.
     /// - Returns: whether it has been there for longer than it may.
     mutating func isTooLong(at place: String) -> Bool {
         let now = ContinuousClock.now
         if place != self.place { (self.place, since) = (place, now) }
-        return patience.map { now - since > $0 } ?? false
+        return now - since > patience
     }
 }
