@@ -44,7 +44,7 @@ struct EngineLogs: Sendable {
             let ending = await follow(connection, into: pane)
             pane.finish()
             switch ending {
-            case .failed(let error) where !request.follow || !error.isPassing:
+            case .failed(let error) where !request.follow || !error.isTransient:
                 return pane.say(error.message)
             case .failed, .whole: break
             }
@@ -105,11 +105,6 @@ struct EngineLogs: Sendable {
         }
         return EngineRequest(.get, path, query: query)
     }
-}
-
-extension EngineError {
-    /// Whether the same question may be answered later: the engine is away, or its managers disagree.
-    var isPassing: Bool { status == 0 || isLossOfLeader }
 }
 
 extension EngineSession {

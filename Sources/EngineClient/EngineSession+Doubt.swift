@@ -97,21 +97,6 @@ struct DeliveryFailure: Error {
 }
 
 extension EngineError {
-    /// Whether managers lost one another while they were at it.
-    ///
-    /// What was proposed then may still be accepted, by the next leader.
-    ///
-    /// - Source: swarmkit: manager/state/raft (`ErrLostLeadership`, `ErrStopped`), and gRPC's words for
-    ///   a manager that does not answer another.
-    var isLossOfLeader: Bool {
-        guard status >= 500 else { return false }
-        return [
-            "lost leader status", "node is stopped", "deadline exceeded", "DeadlineExceeded",
-            "code = Unavailable", "code = Canceled", "does not have a leader",
-            "transport is closing", "connection error", "context canceled",
-        ].contains { message.contains($0) } || [502, 504].contains(status)
-    }
-
     /// The same of a request that comes before a change, or never left.
     var beforeChange: EngineError { status == 0 ? adding("it was not carried out") : self }
 

@@ -8,6 +8,8 @@ package import SwarmStore
 package struct StackHistory: Sendable {
     /// How many are kept; older ones go when a new one comes.
     package static let length = 10
+    /// Long enough for a manager to restart or for an election.
+    private static let retryLimit = 60
 
     package let stack: String
     /// The oldest first.
@@ -82,19 +84,23 @@ package struct StackHistory: Sendable {
         return Set(SpecDifference.between(spec, service.userSpec, network: networks).map(\.field))
     }
 
-    /// Notes a deployment, with the stack's services as they are now, and forgets the oldest ones.
+    /// Records a deployment with the stack's current services, and removes the oldest records.
+    ///
+    /// Undo depends on the record, so the write is retried while the cluster is unreachable.
     ///
     /// - Parameters:
-    ///   - record: the deployment; its number and services are filled in.
+    ///   - record: the deployment. Its number and services are filled in.
     ///   - stack: the stack's name.
-    ///   - session: a cluster that shows the deployment already.
-    /// - Returns: the record; `nil` if it changed nothing, and the one before says the same.
-    /// - Throws: the refusal, in the engine's own words.
+    ///   - session: a cluster that already shows the deployment.
+    ///   - beforeRetry: waits after a transient error. Returns false to stop retrying.
+    /// - Returns: the record, or `nil` if the deployment changed nothing since the last record.
+    /// - Throws: the engine's error.
     @discardableResult
     package static func note(
         _ record: StackRecord,
         of stack: String,
-        in session: any ClusterSession
+        in session: any ClusterSession,
+        beforeRetry: (EngineError) async -> Bool = { _ in await waitBeforeRetry() }
     ) async throws(EngineError) -> StackRecord? {
         let store = await session.snapshot().store
         let history = StackHistory(of: stack, in: store)
@@ -106,16 +112,25 @@ package struct StackHistory: Sendable {
             record.networks["\(id)"] = store.network(id)?.name
         }
         record.number = (history.records.last?.number ?? 0) + 1
+        var (retries, mayExist) = (0, false)
         while true {
             do throws(EngineError) {
                 _ = try await session.perform(.createConfig(record.config(of: stack)))
                 break
             } catch {
-                // Somebody else has noted a deployment meanwhile.
+                if error.isTransient {
+                    guard retries < retryLimit, await beforeRetry(error) else { throw error }
+                    (retries, mayExist) = (retries + 1, true)
+                    continue
+                }
                 guard error.status == 409, record.number < history.nextNumber + length else {
                     throw error
                 }
-                record.number += 1
+                // The name is taken, by an attempt whose response was lost or by another client.
+                let stored = await StackHistory(of: stack, in: session.snapshot().store)
+                    .record(record.number)
+                if mayExist, stored?.moment ?? record.moment == record.moment { break }
+                (record.number, mayExist) = (record.number + 1, false)
             }
         }
         for config in store.configs where config.stack == stack {
@@ -125,6 +140,11 @@ package struct StackHistory: Sendable {
             _ = try? await session.perform(.removeConfig(config.id))
         }
         return record
+    }
+
+    /// Waits for a second, and returns false if the task is canceled.
+    package static func waitBeforeRetry() async -> Bool {
+        (try? await Task.sleep(for: .seconds(1))) != nil
     }
 
     private var nextNumber: Int { (records.last?.number ?? 0) + 1 }

@@ -66,6 +66,23 @@ import Testing
         #expect(!text.contains("s3cret") && !text.contains("czNjcmV0"), "and never held")
     }
 
+    @Test(arguments: [false, true])
+    func `records a deployment once when the manager is lost`(wasWritten: Bool) async throws {
+        let session = StubSession()
+        _ = try await session.deploy(demo(), as: "demo")
+        await session.refuseOnce("createConfig", with: EngineError(status: 0, message: "closed"))
+        let record = StackRecord(moment: WallTime(nanoseconds: 0), author: "ci", files: [])
+        let stored = try await StackHistory.note(record, of: "demo", in: session) { _ in
+            if wasWritten {
+                _ = try? await StackHistory.note(record, of: "demo", in: session)
+                await session.refuseOnce("createConfig", with: .rpc(.alreadyExists, "name"))
+            }
+            return true
+        }
+        #expect(stored?.number == 1)
+        #expect(StackHistory(of: "demo", in: await session.store).records.map(\.number) == [1])
+    }
+
     @Test func `the newest ten stay, and numbers go on`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")

@@ -97,7 +97,10 @@ struct StackWork: Sendable {
     /// Notes the deployment; one that cannot be noted is done all the same.
     private func remember(_ record: StackRecord, of stack: String) async -> Int? {
         do throws(EngineError) {
-            return try await StackHistory.note(record, of: stack, in: session)?.number
+            return try await StackHistory.note(record, of: stack, in: session) { error in
+                progress.show("the cluster does not answer: \(error.message)")
+                return await StackHistory.waitBeforeRetry()
+            }?.number
         } catch {
             progress.warn("the deployment is not noted in the swarm: \(error.message)")
             return nil
