@@ -53,6 +53,18 @@ private func sample(seed: UInt64) -> Outer {
 }
 
 @Suite struct PackedTests {
+    @Test func `keeps shared values apart that are equal but encode differently`() throws {
+        struct Annotated: Hashable, Codable {
+            let note: String
+            static func == (_: Self, _: Self) -> Bool { true }
+            func hash(into _: inout Hasher) {}
+        }
+        let bytes = try BinaryCoder.encode(["a", "b", "a"].map { Shared(Annotated(note: $0)) })
+        let restored = try BinaryCoder.decode([Shared<Annotated>].self, from: bytes)
+        #expect(restored.map(\.value.note) == ["a", "b", "a"])
+        #expect(restored[0] === restored[2])
+    }
+
     @Test(arguments: UInt64(1)...20)
     func `a value comes back`(seed: UInt64) throws {
         let value = sample(seed: seed)

@@ -68,10 +68,16 @@ enum PackedTag {
 
 /// Texts and shared values that were written so far, with their numbers.
 final class PackedTables {
+    /// Values are compared as encoded, because `==` may ignore fields that must be saved.
+    private struct EncodedValue: Hashable {
+        let type: ObjectIdentifier
+        let bytes: [UInt8]
+    }
+
     private var texts: [String: Int] = [:]
     private var textBytes: [UInt8] = []
     private var instances: [ObjectIdentifier: Int] = [:]
-    private var values: [AnyHashable: Int] = [:]
+    private var values: [EncodedValue: Int] = [:]
     private var sharedBytes: [UInt8] = []
     /// Keeps the instances alive, so that no other gets the identity of one.
     private var keptAlive: [AnyObject] = []
@@ -87,7 +93,7 @@ final class PackedTables {
 
     func number<Value: Encodable>(of shared: Shared<Value>) throws -> Int {
         if let number = instances[ObjectIdentifier(shared)] { return number }
-        let number = try values[AnyHashable(shared)] ?? add(shared)
+        let number = try add(shared)
         instances[ObjectIdentifier(shared)] = number
         keptAlive.append(shared)
         return number
@@ -96,8 +102,10 @@ final class PackedTables {
     private func add<Value: Encodable>(_ shared: Shared<Value>) throws -> Int {
         let writer = PackedWriter(tables: self)
         try EncodingState(writer).encode(shared.value)
+        let key = EncodedValue(type: ObjectIdentifier(Value.self), bytes: writer.bytes)
+        if let number = values[key] { return number }
         let number = values.count
-        values[AnyHashable(shared)] = number
+        values[key] = number
         sharedBytes.appendVariableLength(UInt64(writer.bytes.count))
         sharedBytes.append(contentsOf: writer.bytes)
         return number

@@ -76,6 +76,10 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         if update.failureAction == .rollback { update.failureAction = .pause }
         (marker.savedUpdate, marker.appliedUpdate, marked.update) = (spec.update, update, update)
         marked.task.placement.constraints += constraints
+        // The block stays when the constraints are removed, as it does on a real engine.
+        if marked.task.blocks.contains(.placement) {
+            marked.task.emptyBlocks.shown.insert(.placement)
+        }
         if let maxReplicas {
             marker.savedMaxReplicas = spec.task.placement.maxReplicas
             marked.task.placement.maxReplicas = maxReplicas

@@ -25,7 +25,11 @@ package struct ScenarioRun: Sendable {
 
     /// Runs skep's operations between faults and other clients' updates.
     package init(operationsSeed seed: UInt64, steps: Int, flaw: Flaw? = nil) {
-        self.init(Scenario(operationsSeed: seed, steps: steps), flaw: flaw, isRepeated: false)
+        self.init(
+            Scenario(operationsSeed: seed, steps: steps),
+            flaw: flaw,
+            isRepeated: seed.isMultiple(of: Self.repeatInterval)
+        )
     }
 
     /// Tells a story; if it `isRepeated`, once more with a World that is saved and restored half

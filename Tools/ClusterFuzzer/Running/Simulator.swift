@@ -230,7 +230,7 @@ package struct Simulator {
             "\(outstanding.count) requests were never answered"
         )
         audit(&findings)
-        if !hasOperations { compareSaved(&findings) }
+        compareSaved(&findings)
         keep(findings)
     }
 
