@@ -175,14 +175,19 @@ extension LabTests {
 
     @Test func `a drain stops when new credentials make Swarm replace tasks that have data`() throws
     {
-        try create("auth", "--replicas", "10", "--mount", "type=bind,src=/tmp,dst=/d", "lab/web:1")
+        try create("auth", "--replicas", "20", "--mount", "type=bind,src=/tmp,dst=/d", "lab/web:1")
         defer { cleanUp(["auth"]) }
         try skep("wait", "auth")
-        let before = Set(running("auth", "{{.ID}}"))
+        let others = Set(running("auth", "{{.Node}} {{.ID}}").filter { !$0.hasPrefix("w1") })
         try update("auth", "--with-registry-auth")
-        #expect(try skep("drain", "w1", "--safe", code: 1).contains("registry credentials"))
+        let drain = lab.skep(["drain", "w1", "--safe"])
         try skep("wait", "auth")
-        #expect(before.intersection(running("auth", "{{.ID}}")).count >= 6)
+        // Swarm picks the slots in random order, so it may pick only those on the drained node.
+        let replaced = others.subtracting(running("auth", "{{.Node}} {{.ID}}")).count
+        print("REPLACED \(replaced) \(drain.code)")
+        #expect(replaced <= 1)
+        #expect(drain.code == (replaced == 0 ? 0 : 1))
+        #expect((drain.output + drain.errors).contains("registry credentials") == (replaced > 0))
     }
 
     @Test func `maintenance restarts a service on the node that has its volume`() throws {
