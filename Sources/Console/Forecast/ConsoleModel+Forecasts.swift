@@ -3,32 +3,33 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// A question that was typed, `whatif drain node2`, and the commands behind it.
+/// A `whatif` query that the user typed, such as `whatif drain node2`.
 struct WhatIf: Sendable {
-    /// `Drain node node2`.
+    /// The title of the change, such as `Drain node node2`.
     let title: LocalizedText
-    /// What does it, without `whatif`.
+    /// The command line that makes the change, without `whatif`.
     let line: String
-    /// Why it would not be done.
+    /// The reason that the change would be rejected.
     var refusal: LocalizedText?
 }
 
-/// What the scheduler said of a task last, and whether it is being asked again.
+/// The scheduler's latest report on a task, and whether a new report is loading.
 struct PlacementAnswer: Sendable {
     var answer: Result<PlacementReport, EngineError>?
     var isAsked = false
 }
 
 extension ConsoleModel {
-    /// A box's forecast is worked out anew when the cluster moved on, but not more often than this.
+    /// The minimum interval between refreshes of a dialog's forecast while the cluster changes.
     private static let refreshTime = Duration.seconds(3)
-    /// Nor are they worked at for more than this part of the time.
+    /// Limits CPU use: the refresh interval is at least this multiple of the last forecast's
+    /// duration.
     private static let rest = 3
     private static let whatIfLimit = 10
 
-    // MARK: - Boxes
+    // MARK: - Dialogs
 
-    /// Asks for the forecasts that the screen needs, and ends those that it does not any more.
+    /// Requests the forecasts that the screen needs and cancels the others.
     mutating func syncForecasts() -> [ConsoleEffect] {
         var effects = syncDialogForecast()
         var wanted = Set(whatIfs.keys)
@@ -48,7 +49,7 @@ extension ConsoleModel {
             return []
         }
         let changes = dialog.chosenAlternative.map { [$0.change] } ?? dialog.parts.map(\.change)
-        // A name that is typed to confirm changes nothing.
+        // A name that is typed as confirmation does not affect the forecast.
         let input = dialog.contents.confirmName == nil ? dialog.field.text : ""
         let known = dialogForecast.flatMap { $0.changes == changes && $0.input == input ? $0 : nil }
         if known != nil, nextForecast.map({ $0 > now }) ?? true { return [] }
@@ -64,9 +65,9 @@ extension ConsoleModel {
         return [effect]
     }
 
-    /// When the forecast of the box that is open is worked out anew; `nil` while it is up to date.
+    /// The time of the next refresh of the open dialog's forecast, or `nil` if it is up to date.
     ///
-    /// A cluster at rest sends nothing more that would remind of it.
+    /// A timer is needed because an idle cluster sends no snapshot that would trigger the refresh.
     var nextForecast: WallTime? {
         guard let id = dialogForecast?.id, let entry = forecasts[id], !entry.isAsked,
             let cluster, entry.version != cluster.edition
@@ -79,7 +80,7 @@ extension ConsoleModel {
         refreshText()
     }
 
-    /// The forecast to show in the box that is open, and whether a newer one is on its way.
+    /// The forecast to show in the open dialog, and whether a newer forecast is loading.
     var shownForecast: (entry: ForecastEntry, isRefreshing: Bool)? {
         guard let dialogForecast, let newest = forecasts[dialogForecast.id] else { return nil }
         if newest.isAsked, let shown = dialogForecast.shown, let entry = forecasts[shown] {
@@ -88,7 +89,8 @@ extension ConsoleModel {
         return (newest, false)
     }
 
-    /// Why the box that is open has no forecast; `nil` if it has one, or none is to be had at all.
+    /// The reason that the open dialog has no forecast, or `nil` if it has one or none is
+    /// supported.
     var whyNoForecast: LocalizedText? {
         guard case .dialog(let dialog) = layer, let cluster, cluster.snapshot.forecasts != nil,
             case .without(let reason)? = dialog.foresight(in: cluster)
@@ -98,16 +100,18 @@ extension ConsoleModel {
 
     // MARK: - What if
 
-    /// Opens the page of what would come of a command line; nothing is done.
+    /// Opens the forecast page for a command line without running the command.
     mutating func openWhatIf(_ call: Command.Call) throws(CommandRefusal) -> [ConsoleEffect] {
         if past != nil {
-            throw CommandRefusal("only the present is looked ahead of: F8 goes there")
+            throw CommandRefusal(
+                "forecasts are not available in the history: press F8 to return to the present"
+            )
         }
         guard let cluster, cluster.snapshot.forecasts != nil else {
-            throw CommandRefusal("this cluster cannot be looked ahead of")
+            throw CommandRefusal("this cluster does not support forecasts")
         }
         let line = whatIfLine(call.words)
-        // The command is typed into a copy of the console, to see what box it opens.
+        // Run the command in a copy of the console to find out which dialog it opens.
         var trial = self
         trial.layer = nil
         trial.settings.isReadOnly = false
@@ -120,7 +124,7 @@ extension ConsoleModel {
         guard let foresight = dialog.foresight(in: cluster) else {
             let reason = dialog.contents.fieldError ?? dialog.contents.refusal
             throw CommandRefusal(
-                reason ?? "there is nothing to look ahead of: say how much, or what"
+                reason ?? "nothing to forecast: add the missing value to the command"
             )
         }
         let id = forecasts.nextID
@@ -140,23 +144,33 @@ extension ConsoleModel {
         return openText(.whatIf(id)) + [effect]
     }
 
-    /// What opens no box at once: plans and edited specs show a forecast before anything is sent.
+    /// Handles commands that open no dialog immediately.
+    ///
+    /// Plans and spec edits show their own forecast before they send a change.
     private mutating func openOtherwise(
         _ effects: [ConsoleEffect],
         _ line: String
     ) throws(CommandRefusal) -> [ConsoleEffect] {
         switch effects.last {
         case .planStack?:
-            toast("nothing is done by a plan; enter on it shows the forecast", .information)
+            toast(
+                "a plan makes no changes; press enter on the plan to see the forecast",
+                .information
+            )
             return try run(line: line)
         case .editSpec?:
-            throw CommandRefusal("edit itself shows a forecast before anything is sent")
+            throw CommandRefusal(
+                "use edit without whatif: it shows a forecast before it sends the change"
+            )
         default:
-            throw CommandRefusal("whatif looks ahead of changes only, such as whatif drain NODE")
+            throw CommandRefusal(
+                "whatif needs a command that makes a change, such as whatif drain NODE"
+            )
         }
     }
 
-    /// `kill` and `start` are about nodes' machines where they name some; `node rm` is `rm node`.
+    /// Expands shorthands: `kill` and `start` with node names are faults, and `node rm` is `rm
+    /// node`.
     private func whatIfLine(_ words: [String]) -> String {
         var words = words
         if words.count == 2, ["kill", "start"].contains(words[0]),
@@ -172,7 +186,7 @@ extension ConsoleModel {
         return words.map { $0.contains(" ") ? "\"\($0)\"" : $0 }.joined(separator: " ")
     }
 
-    /// Asks whether to do what the page is about.
+    /// Opens the confirmation dialog for the change that the page forecasts.
     mutating func askToDoWhatIf() -> [ConsoleEffect] {
         guard case .text(let page) = pages.top.body, case .whatIf(let id) = page.content,
             let question = whatIfs[id]
@@ -185,9 +199,9 @@ extension ConsoleModel {
         }
     }
 
-    // MARK: - Why here
+    // MARK: - Placement
 
-    /// Explains where the selected task is, or where the selected service's next one would go.
+    /// Explains the placement of the selected task, or of the selected service's next task.
     mutating func openWhyOfSelection() -> [ConsoleEffect] {
         if let task = situation.task { return openWhy(.task(task.id)) }
         guard let cluster, let service = situation.service else { return [] }
@@ -199,7 +213,7 @@ extension ConsoleModel {
         return openText(.why(question)) + askPlacement()
     }
 
-    /// Asks the question of the screen that is seen, unless an answer is on its way.
+    /// Requests the placement report for the visible page, unless a request is in progress.
     mutating func askPlacement() -> [ConsoleEffect] {
         guard whyUnanswered == nil, case .text(let page) = pages.top.body,
             case .why(let question) = page.content, placements[question]?.isAsked != true
@@ -208,9 +222,10 @@ extension ConsoleModel {
         return [.askPlacement(question)]
     }
 
-    /// Why the scheduler cannot be asked about what is shown; `nil` if it can.
+    /// The reason that no placement report is available, or `nil` if one can be requested.
     var whyUnanswered: LocalizedText? {
-        past == nil ? nil : "the scheduler knows the present only: F8 goes there"
+        past == nil
+            ? nil : "placement is not available in the history: press F8 to return to the present"
     }
 
     mutating func handle(
@@ -223,7 +238,8 @@ extension ConsoleModel {
 }
 
 extension ClusterState {
-    /// What is worth asking about a service: its first task that waits, else its next replica.
+    /// Returns the placement to explain for a service: its first pending task, or else its next
+    /// replica.
     func openQuestion(about service: ServiceID) -> PlacementQuestion {
         let waiting = store.tasks(of: service).first {
             $0.nodeID == nil && $0.isLive && $0.isWanted

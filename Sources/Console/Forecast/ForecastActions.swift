@@ -1,11 +1,11 @@
 import Cells
 
-/// Keys that look ahead, and those that explain.
+/// Key bindings for forecasts and placement explanations.
 enum ForecastActions {
     static let all: [Action] = [
         Action(
             "why",
-            "Why it waits, or is where it is",
+            "Explain the task's state and placement",
             hint: "why",
             keys: [.character("w")],
             in: [.tasks, .service],
@@ -13,8 +13,8 @@ enum ForecastActions {
         ) { $0.openWhyOfSelection() },
         Action(
             "whatif.do",
-            "Ask whether to do it",
-            hint: "do it",
+            "Apply the change after confirmation",
+            hint: "apply",
             keys: [.enter],
             in: [.whatIf]
         ) { $0.askToDoWhatIf() },

@@ -3,7 +3,7 @@ import Cells
 import ClusterSession
 import SwarmModel
 
-/// What would come of it, in one sentence: the worst thing, or that nothing is lost.
+/// A one-sentence summary of a forecast that names the worst problem, or reports success.
 struct ForecastAnswer {
     let words: LocalizedText
     let slot: StyleRole
@@ -14,54 +14,58 @@ struct ForecastAnswer {
             ?? Self.shortage(forecast) ?? Self.success(forecast)
     }
 
-    /// That it does not come about at all, or not to its end.
+    /// Reports a change that is rejected or stops before it completes.
     private static func refusal(_ forecast: Forecast) -> (LocalizedText, StyleRole)? {
-        if let refusal = forecast.refusals.first { return ("It is refused: \(refusal)", .bad) }
-        return forecast.obstacles.first.map { ("It stops half way and asks: \($0)", .bad) }
+        if let refusal = forecast.refusals.first {
+            return ("The change is rejected: \(refusal)", .bad)
+        }
+        return forecast.obstacles.first.map {
+            ("The operation stops and needs your decision: \($0)", .bad)
+        }
     }
 
-    /// That nobody can change or use something meanwhile.
+    /// Reports lost quorum or a service outage.
     private static func loss(_ forecast: Forecast) -> (LocalizedText, StyleRole)? {
         if forecast.managersBefore.hasQuorum, !forecast.managersAfter.hasQuorum {
-            return ("The managers lose their quorum: nothing can be changed any more", .bad)
+            return ("The swarm loses its quorum and cannot accept changes", .bad)
         }
         let lost = forecast.services.filter { $0.before > 0 && $0.lowest == 0 }
         let meanwhile = lost.filter { $0.after > 0 }
         if let longest = meanwhile.map(\.below).max() {
             let time = ForecastText.length(longest)
-            return ("No replica of \(names(meanwhile)) runs for up to \(time)", .bad)
+            return ("\(names(meanwhile)) will be down for up to \(time)", .bad)
         }
         let ended = lost.filter { outlook in
             forecast.replicas.contains { $0.service == outlook.service && $0.outcome.isTrouble }
         }
-        return ended.isEmpty ? nil : ("No replica of \(names(ended)) is left", .bad)
+        return ended.isEmpty ? nil : ("\(names(ended)) will have no running replicas", .bad)
     }
 
-    /// That some replicas are missing in the end, and why.
+    /// Reports replicas that are still missing at the end, with the reason.
     private static func shortage(_ forecast: Forecast) -> (LocalizedText, StyleRole)? {
         let missing = forecast.replicas.filter(\.outcome.isTrouble)
         guard let first = missing.first else {
             if forecast.isSettled { return nil }
             let time = ForecastText.length(forecast.end - forecast.start)
-            return ("It is not at rest after \(time)", .warn)
+            return ("The cluster does not converge within \(time)", .warn)
         }
         let name = first.name
         switch first.outcome {
         case .failing(let error) where missing.count == 1:
-            return ("\(name) fails again and again: \(error)", .bad)
+            return ("\(name) fails repeatedly: \(error)", .bad)
         case .failed(let error) where missing.count == 1:
-            return ("\(name) fails for good: \(error)", .bad)
+            return ("\(name) fails permanently: \(error)", .bad)
         case .failing(let error), .failed(let error):
-            return ("\(name) and \(missing.count - 1) more fail or wait: \(error)", .bad)
+            return ("\(name) and \(missing.count - 1) more fail or stay pending: \(error)", .bad)
         default: break
         }
         guard let reason = first.outcome.trouble else { return nil }
         return missing.count == 1
-            ? ("\(name) finds no node: \(reason)", .warn)
-            : ("\(missing.count) tasks find no node, \(name) first: \(reason)", .warn)
+            ? ("\(name) cannot be scheduled: \(reason)", .warn)
+            : ("\(missing.count) tasks cannot be scheduled, including \(name): \(reason)", .warn)
     }
 
-    /// That an update ends early, or never.
+    /// Reports an update that pauses, rolls back or stalls.
     private static func standstill(_ forecast: Forecast) -> (LocalizedText, StyleRole)? {
         let stopped = forecast.services.filter { outlook in
             switch outlook.update {
@@ -73,25 +77,27 @@ struct ForecastAnswer {
         guard !stopped.isEmpty else { return nil }
         let reasons = forecast.replicas.lazy.compactMap(\.outcome.trouble)
         guard let reason = reasons.first else {
-            return ("The update of \(names(stopped)) does not come through", .bad)
+            return ("The update of \(names(stopped)) does not complete", .bad)
         }
-        return ("The update of \(names(stopped)) does not come through: \(reason)", .bad)
+        return ("The update of \(names(stopped)) does not complete: \(reason)", .bad)
     }
 
     private static func success(_ forecast: Forecast) -> (LocalizedText, StyleRole) {
         if forecast.managersAfter.tolerance == 0, forecast.managersBefore.tolerance > 0 {
-            return ("It works, but the loss of one more manager stops the cluster", .warn)
+            return (
+                "The change succeeds, but one more manager failure would break the quorum", .warn
+            )
         }
-        if forecast.replicas.isEmpty { return ("No task moves", .ok) }
+        if forecast.replicas.isEmpty { return ("No tasks move", .ok) }
         let short = forecast.services.filter(\.isShort)
         guard let longest = short.map(\.below).max() else {
-            return ("It works, and no service is short of replicas meanwhile", .ok)
+            return ("The change succeeds with no drop in running replicas", .ok)
         }
         let time = ForecastText.length(longest)
-        return ("It works; fewer replicas run for up to \(time): \(names(short))", .ok)
+        return ("The change succeeds; fewer replicas of \(names(short)) run for up to \(time)", .ok)
     }
 
-    /// Two of them by name; a sentence has no room for more.
+    /// Names at most two services to keep the sentence short.
     private static func names(_ services: [Forecast.Outlook]) -> String {
         services.count <= 2
             ? Amount.list(services.map(\.name))
@@ -102,11 +108,11 @@ struct ForecastAnswer {
 }
 
 extension Forecast.Replica.Outcome {
-    /// What somebody has to look into; `nil` if nothing is wrong.
+    /// The problem that needs attention, or `nil` if there is none.
     var trouble: String? {
         switch self {
         case .running, .stopped, .complete, .underWay: nil
-        case .unallocated: localized("no address or port is free for it")
+        case .unallocated: localized("no address or port is available")
         case .waiting(let reason), .failing(let reason), .failed(let reason): reason
         }
     }
@@ -115,6 +121,7 @@ extension Forecast.Replica.Outcome {
 }
 
 extension Forecast.Outlook {
-    /// Whether fewer replicas run for a while than before and in the end.
+    /// Whether the number of running replicas temporarily drops below both its initial and final
+    /// value.
     var isShort: Bool { lowest < min(before, after) }
 }

@@ -2,7 +2,7 @@ import ClusterSession
 import Operations
 import SwarmModel
 
-/// Commands that look ahead, and those that explain.
+/// Commands for forecasts and placement explanations.
 enum ForecastCommands {
     private static let verbs = [
         "activate", "demote", "deploy", "drain", "env", "fault", "force-new-cluster", "heal",
@@ -15,7 +15,7 @@ enum ForecastCommands {
     static let all: [Command] = [
         Command(
             "whatif COMMAND …",
-            "what would come of a command, such as whatif drain node2; nothing is done",
+            "forecast the result of a command without running it, such as whatif drain node2",
             arguments: [.words(verbs), .text],
             counts: 1...20
         ) { model, call throws(CommandRefusal) in
@@ -23,7 +23,7 @@ enum ForecastCommands {
         },
         Command(
             "why TASK|SERVICE",
-            "why a task waits, or is where it is; where the next replica would go",
+            "explain a task's state and placement, or where a service's next replica would run",
             docker: "docker service ps --no-trunc SERVICE",
             arguments: [.task],
             counts: 1...1
@@ -36,7 +36,7 @@ enum ForecastCommands {
         },
         Command(
             "safe-drain NODE [N]",
-            "empty a node, N tasks of a service at a time, each replacement first; shows one begun",
+            "drain a node, starting replacements first, N per service at a time; or show progress",
             arguments: [.node, .text],
             counts: 1...2
         ) { model, call throws(CommandRefusal) in
@@ -46,7 +46,7 @@ enum ForecastCommands {
             }
             if let reason = model.situation.standstill { throw CommandRefusal(reason) }
             guard let count = UInt64(call.words.count > 1 ? call.word(1) : "1"), count > 0 else {
-                throw CommandRefusal("\(call.word(1)) is no number of tasks")
+                throw CommandRefusal("invalid number of tasks: \(call.word(1))")
             }
             return try model.ask(.safeDrain(node.id, parallelism: count), call: call)
         },

@@ -4,15 +4,16 @@ package import Operations
 import SwarmModel
 import SwarmStore
 
-/// A deed of several commands, each of which depends on what came of those before it.
+/// An operation with several commands, each of which depends on the results of the previous ones.
 package enum DryRun: Hashable, Sendable {
     case safeDrain(NodeID, parallelism: UInt64)
     case rebalance(RebalancePlan)
     case rotation(DataRotation)
-    /// The plan of that operation, which is kept beside the console.
+    /// The deployment plan of the given operation, which is stored outside the console model.
     case deployment(OperationID)
 
-    /// What plays it on a copy of the cluster; `nil` where that is made beside the console.
+    /// The script to run on a copy of the cluster, or `nil` if it is built outside the console
+    /// model.
     package var script: (any ForecastScript)? {
         switch self {
         case .safeDrain(let node, let parallelism):
@@ -24,11 +25,11 @@ package enum DryRun: Hashable, Sendable {
     }
 }
 
-/// How a change is looked ahead of.
+/// The method that is used to forecast a change.
 enum ForecastPlan: Hashable, Sendable {
     case commands(ForecastRequest)
     case rehearsal(DryRun)
-    /// There is nothing to work out.
+    /// The change has no forecast.
     case without(ForecastOmission)
 
     func effect(_ id: ForecastID) -> ConsoleEffect? {
@@ -40,28 +41,28 @@ enum ForecastPlan: Hashable, Sendable {
     }
 }
 
-/// Why a change has no forecast.
+/// The reason that a change has no forecast.
 enum ForecastOmission: Hashable, Sendable {
-    /// Nothing that runs anywhere depends on it.
+    /// The change affects no task or manager.
     case nothingMoves
-    /// It goes to a moment that has been.
+    /// The change restores an earlier state, so the result is already known.
     case isKnown
-    /// Nothing is sent that differs.
+    /// The edited spec cannot be converted to a command.
     case unreadable
 
     var words: LocalizedText {
         switch self {
-        case .nothingMoves: "No forecast: no task and no manager moves by this."
-        case .isKnown: "No forecast: the cluster is then as it was at that moment."
-        case .unreadable: "No forecast: what was written is not understood."
+        case .nothingMoves: "No forecast: this change does not affect tasks or managers."
+        case .isKnown: "No forecast: the cluster returns to its state at that time."
+        case .unreadable: "No forecast: skep cannot parse the edited spec."
         }
     }
 }
 
 extension Dialog {
-    /// How what the box asks about is looked ahead of; `nil` while something is missing.
+    /// Returns the forecast plan for the dialog's change, or `nil` while input is missing.
     ///
-    /// It is what enter would do: another button, another forecast.
+    /// The plan covers the action that Enter would run, so each button has its own forecast.
     func foresight(in cluster: ClusterState) -> ForecastPlan? {
         if case .safeDrain(let id, let parallelism)? = chosenAlternative?.change {
             return .rehearsal(.safeDrain(id, parallelism: parallelism))
@@ -115,9 +116,10 @@ extension DialogItem {
 }
 
 extension SpecEdit {
-    /// The edit as the command that a cluster of ours would be given; `nil` if it makes no sense.
+    /// Converts the edit to a command for a simulated cluster, or returns `nil` if the edit is
+    /// invalid.
     ///
-    /// What skep does not model of a live engine's spec moves no task.
+    /// Fields of a live engine's spec that skep does not model are assumed not to move tasks.
     fileprivate func command(
         for reference: ObjectReference,
         version: UInt64,
@@ -152,7 +154,7 @@ extension SpecEdit {
 }
 
 extension ClusterCommand {
-    /// Whether it can make tasks or managers move.
+    /// Whether the command can affect tasks or managers.
     fileprivate var isWorthAForecast: Bool {
         switch self {
         case .createService, .updateService, .rollbackService, .removeService, .updateNode,

@@ -2,33 +2,33 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Names one look ahead, so that its answer finds the way back.
+/// Identifies a forecast request so that its result can be matched to it.
 package struct ForecastID: Hashable, Comparable, Sendable {
     package let number: Int
     package init(number: Int) { self.number = number }
     package static func < (left: Self, right: Self) -> Bool { left.number < right.number }
 }
 
-/// What is being looked ahead at, and what came of it.
+/// A forecast request and its result.
 struct ForecastEntry: Sendable {
     let askedAt: WallTime
-    /// The store that was known when it was asked for.
+    /// The version of the store at the time of the request.
     let version: UInt64
     var isAsked = true
-    /// How long the answer took.
+    /// The time that the forecast took to compute.
     var cost = Duration.zero
     var forecast: Forecast?
     var error: EngineError?
 }
 
-/// The forecasts of the screens that are open.
+/// The forecasts for the open screens.
 struct ForecastRequests: Sendable {
     private(set) var entries: [ForecastID: ForecastEntry] = [:]
     private var nextNumber = 1
 
     subscript(_ id: ForecastID) -> ForecastEntry? { entries[id] }
 
-    /// What the next one that is asked for is called.
+    /// The ID for the next request.
     var nextID: ForecastID { ForecastID(number: nextNumber) }
 
     mutating func ask(_ id: ForecastID, at now: WallTime, version: UInt64) {
@@ -49,21 +49,23 @@ struct ForecastRequests: Sendable {
         }
     }
 
-    /// Forgets all forecasts but those.
+    /// Removes all forecasts except the given ones.
     ///
-    /// - Returns: those that were still being worked out, by number.
+    /// - Returns: The IDs of the removed forecasts that were still in progress, in ascending order.
     mutating func keep(_ wanted: Set<ForecastID>) -> [ForecastID] {
         let gone = entries.keys.filter { !wanted.contains($0) }.sorted()
         return gone.filter { entries.removeValue(forKey: $0)?.isAsked == true }
     }
 }
 
-/// The forecast of a box: the newest one asked for, and the one before until it is there.
+/// A dialog's latest forecast request, and the previous forecast to show in the meantime.
 struct DialogForecast: Sendable {
     var id: ForecastID
-    /// Shown until the newest has its answer.
+    /// The forecast to show until the latest request completes.
     var shown: ForecastID?
-    /// What was asked: other changes or another input need another forecast.
+    /// The changes that were forecast.
+    ///
+    /// Different changes or input need a new forecast.
     let changes: [Change]
     let input: String
 }

@@ -4,19 +4,19 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// A forecast in words: what moves where, what cannot, how low services fall, and the quorum.
+/// Renders a forecast: task moves, blocked tasks, minimum replica counts and the quorum.
 struct ForecastText {
     let cluster: ClusterState
     let entry: ForecastEntry
     let width: Int
 
-    /// What a box has room for.
+    /// The maximum number of replicas that a dialog lists.
     private static let dialogReplicas = 6
     private static let dialogServices = 5
 
-    // MARK: - In a box
+    // MARK: - Dialog
 
-    /// The short form, below what a box says by itself.
+    /// Returns the short form, which appears below the dialog's own text.
     func dialogLines(isRefreshing: Bool) -> [Line] {
         var lines: [Line] = [Line(), heading(isRefreshing: isRefreshing)]
         guard let forecast = entry.forecast else { return lines + trouble }
@@ -28,19 +28,22 @@ struct ForecastText {
         return lines
     }
 
-    /// How a box says what the numbers are worth.
+    /// Returns the heading, which indicates how reliable the forecast is.
     private func heading(isRefreshing: Bool) -> Line {
         guard let forecast = entry.forecast else {
-            return Line(entry.error == nil ? "Forecast: working it out …" : "Forecast", .heading)
+            return Line(
+                entry.error == nil ? "Expected result: calculating …" : "Expected result",
+                .heading
+            )
         }
         let title: LocalizedText =
             switch forecast.basis {
-            case .exact: "Forecast, if it is done now"
-            case .rehearsal: "Forecast, if skep begins now"
-            case .estimate: "Estimate, from what is known of this cluster"
+            case .exact: "Expected result"
+            case .rehearsal: "Expected result (dry run)"
+            case .estimate: "Expected result (estimate)"
             }
         var line = Line(title, .heading)
-        if isRefreshing { line += Span(" · working it out anew …", .dim) }
+        if isRefreshing { line += Span(" · refreshing …", .dim) }
         return line
     }
 
@@ -48,26 +51,26 @@ struct ForecastText {
         entry.error.map { [Line("  ✗ " + $0.message, .bad)] } ?? []
     }
 
-    // MARK: - On a page
+    // MARK: - Page
 
-    /// The whole of it.
+    /// Returns the full forecast.
     func pageLines(of question: WhatIf) -> [Line] {
         var text = Description()
         if let forecast = entry.forecast {
             let answer = ForecastAnswer(forecast)
             text.answer(answer.words, answer.slot)
         }
-        text.section("Question")
+        text.section("Change")
         text.field("What if", question.title)
         text.field("Command", ":" + question.line, .accent)
-        if let refusal = question.refusal { text.field("Refused", refusal, .bad) }
+        if let refusal = question.refusal { text.field("Rejected", refusal, .bad) }
         guard let forecast = entry.forecast else {
-            text.section(entry.error == nil ? "Forecast: working it out …" : "Forecast")
+            text.section(entry.error == nil ? "Expected result: calculating …" : "Expected result")
             for line in trouble { text.line(line) }
             return text.lines(width: width)
         }
-        text.field("Answer", basisWords(forecast))
-        text.section("Outcome")
+        text.field("Accuracy", basisWords(forecast))
+        text.section("Expected result")
         for line in troubles(forecast) { text.line(line) }
         if forecast.replicas.isEmpty, forecast.refusals.isEmpty { text.line(Self.stillness) }
         text.line(ending(forecast))
@@ -86,24 +89,24 @@ struct ForecastText {
     private func basisWords(_ forecast: Forecast) -> LocalizedText {
         switch forecast.basis {
         case .exact:
-            "exact: a copy of this cluster was run ahead; holds if nothing else comes between"
+            "exact: simulated on a copy of this cluster, assuming no other changes"
         case .rehearsal:
-            "a rehearsal: skep's own steps, one after the other, on a copy of this cluster"
+            "dry run: skep ran each of its steps on a copy of this cluster"
         case .estimate:
-            "an estimate: Swarm's rules over what is known here, with start-up times as observed"
+            "estimate: based on Swarm's rules, the known state and observed startup times"
         }
     }
 
     // MARK: - Parts
 
     private func troubles(_ forecast: Forecast) -> [Line] {
-        forecast.refusals.uniqued().map { Line("  ✗ the cluster refuses: \($0)", .bad) }
-            + forecast.obstacles.map { Line("  ✗ it stops and asks: \($0)", .bad) }
+        forecast.refusals.uniqued().map { Line("  ✗ rejected by the cluster: \($0)", .bad) }
+            + forecast.obstacles.map { Line("  ✗ stops and needs your decision: \($0)", .bad) }
     }
 
     private func replicaLines(_ forecast: Forecast, limit: Int) -> [Line] {
-        // What goes wrong comes first, so that it is seen where there is little room; what ends by
-        // itself comes last.
+        // List problems first so that they are visible in a small dialog, and tasks that complete
+        // last.
         let others = forecast.replicas.filter { !$0.outcome.isTrouble }
         let sorted =
             forecast.replicas.filter(\.outcome.isTrouble)
@@ -114,9 +117,9 @@ struct ForecastText {
         return lines
     }
 
-    private static var stillness: Line { Line("  No task moves.", .dim) }
+    private static var stillness: Line { Line("  No tasks move.", .dim) }
 
-    /// A reason may be long: it goes on below itself.
+    /// Wraps a long reason onto indented lines below the task.
     private static func wrapped(_ line: Line, _ width: Int) -> [Line] {
         guard line.width > width, let last = line.spans.last, line.spans.count > 1 else {
             return [line]
@@ -130,7 +133,7 @@ struct ForecastText {
     private func rest(_ replicas: ArraySlice<Forecast.Replica>) -> Line {
         let moved = replicas.count { $0.outcome == .running }
         let words: LocalizedText =
-            "  … and \(replicas.count) more, \(moved) of them running in the end"
+            "  … and \(replicas.count) more, of which \(moved) will run"
         return Line(words, .dim)
     }
 
@@ -149,18 +152,18 @@ struct ForecastText {
         case .complete: line += Span("completes", .ok)
         case .waiting:
             line += leaving
-            line += Span("✗ waits: ", .bad)
+            line += Span("✗ pending: ", .bad)
             line += Span(replica.outcome.trouble ?? "", .warn)
         case .underWay(let state):
             line += leaving
-            line += Span("on its way: \(word: state.word)", .progress)
+            line += Span("in progress: \(word: state.word)", .progress)
         case .failing(let error):
             line += leaving
-            line += Span("✗ fails again and again: ", .bad)
+            line += Span("✗ fails repeatedly: ", .bad)
             line += Span(error, .warn)
         case .failed(let error):
             line += leaving
-            line += Span("✗ fails for good: ", .bad)
+            line += Span("✗ fails permanently: ", .bad)
             line += Span(error, .warn)
         }
         return line
@@ -182,7 +185,7 @@ struct ForecastText {
     }
 
     private func serviceLines(_ forecast: Forecast, limit: Int) -> [Line] {
-        // Those whose number of replicas falls come first.
+        // List services that temporarily lose replicas first.
         let touched = forecast.services.filter { outlook in
             outlook.before != outlook.after || outlook.lowest < outlook.before
                 || outlook.update != nil || limit == .max
@@ -224,7 +227,7 @@ struct ForecastText {
         let after = forecast.managersAfter
         var lines: [Line] = []
         if before.total == 0 {
-            // A swarm that begins has lost nothing, and its leader has no name yet.
+            // A new swarm has no previous quorum to compare with, and its leader has no name yet.
             return [[Span("  quorum ", .dim), Span(Self.words(after), .manager)]]
         }
         if before.total != after.total || before.reachable != after.reachable {
@@ -235,7 +238,7 @@ struct ForecastText {
             ])
         } else {
             lines.append([
-                Span("  quorum ", .dim), Span("\(Self.words(before)), as before", .manager),
+                Span("  quorum ", .dim), Span("\(Self.words(before)) (unchanged)", .manager),
             ])
         }
         if before.leader != after.leader, let leader = after.leader {
@@ -244,13 +247,13 @@ struct ForecastText {
         if !after.hasQuorum {
             lines.append(
                 Line(
-                    "  ▲ no leader any more: nothing can be changed, and nothing is replaced",
+                    "  ▲ no leader: the swarm cannot accept changes or replace tasks",
                     .bad
                 )
             )
         } else if forecast.leaderless > .zero {
             let words: LocalizedText =
-                "  ▲ no leader for \(Self.length(forecast.leaderless)): nothing can be changed"
+                "  ▲ no leader for \(Self.length(forecast.leaderless)): the swarm cannot accept changes"
             lines.append(Line(words, .warn))
         }
         return lines
@@ -260,8 +263,8 @@ struct ForecastText {
         let loss: LocalizedText =
             managers.hasQuorum
             ? (managers.tolerance == 0
-                ? "survives no loss"
-                : "survives \(Amount.count(managers.tolerance, "loss", "losses"))") : "NO QUORUM"
+                ? "tolerates no failures"
+                : "tolerates \(Amount.count(managers.tolerance, "failure"))") : "NO QUORUM"
         return localized(
             "\(managers.reachable) of \(Amount.count(managers.total, "manager")), \(loss)"
         )
@@ -270,7 +273,7 @@ struct ForecastText {
     private func ending(_ forecast: Forecast) -> Line {
         if forecast.isCut {
             return Line(
-                "  ▲ looked ahead \(Self.length(span(forecast))) only: it is much work",
+                "  ▲ Only the first \(Self.length(span(forecast))) simulated: the change is too large",
                 .warn
             )
         }
@@ -278,22 +281,22 @@ struct ForecastText {
             let names = forecast.services.filter { $0.update?.isActive == true }.map(\.name)
             let length = Self.length(forecast.lastMove)
             return names.isEmpty
-                ? Line("  ▲ no task changes after \(length), though not all is at rest", .warn)
+                ? Line("  ▲ Stalls after \(length) without converging", .warn)
                 : Line(
-                    "  ▲ no task changes after \(length), but updates do not end: \(Amount.list(names))",
+                    "  ▲ Stalls after \(length) with unfinished updates: \(Amount.list(names))",
                     .warn
                 )
         }
         guard forecast.isSettled else {
-            return Line("  ▲ not at rest after \(Self.length(span(forecast)))", .warn)
+            return Line("  ▲ Does not converge within \(Self.length(span(forecast)))", .warn)
         }
         let length = Self.length(forecast.duration)
         let isJobAtWork = forecast.services.contains {
             $0.after > 0 && cluster.store.service($0.service)?.spec.mode.isJob == true
         }
         return isJobAtWork
-            ? Line("  all is begun after \(length); a job ends by itself", .ok)
-            : Line("  all at rest after \(length)", .ok)
+            ? Line("  All tasks start in about \(length); jobs run until they complete", .ok)
+            : Line("  Converges in about \(length)", .ok)
     }
 
     private func span(_ forecast: Forecast) -> Duration { forecast.end - forecast.start }
@@ -302,19 +305,19 @@ struct ForecastText {
         localized("after \(length(duration))").safe
     }
 
-    /// `3.2 s` up to a minute, then `2:03`.
+    /// Formats a duration as `3.2s` below one minute, and as `2:03` otherwise.
     static func length(_ duration: Duration) -> String {
-        duration < .seconds(60) ? Age.tenths(duration) + " s" : Age.clock(duration)
+        duration < .seconds(60) ? Age.tenths(duration) + "s" : Age.clock(duration)
     }
 }
 
 extension UpdateStatus.State {
     fileprivate var shortWord: LocalizedText {
         switch self {
-        case .updating: "goes on"
+        case .updating: "is in progress"
         case .completed: "completes"
         case .paused: "pauses on a failure"
-        case .rollbackStarted: "rolls back"
+        case .rollbackStarted: "starts a rollback"
         case .rollbackPaused: "rolls back and pauses"
         case .rollbackCompleted: "is rolled back"
         }

@@ -2,9 +2,9 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Why no node takes a task: what refuses it on how many nodes, and what helps against that.
+/// Summarizes which filters reject a task on how many nodes, and suggests a fix.
 struct PlacementObstacles {
-    /// Most nodes first.
+    /// The number of rejected nodes per filter, highest first.
     private let counts: [(filter: PlacementFilter, nodes: Int)]
 
     init(_ report: PlacementReport) {
@@ -15,7 +15,8 @@ struct PlacementObstacles {
         }.sorted { ($1.nodes, $0.filter.rawValue) < ($0.nodes, $1.filter.rawValue) }
     }
 
-    /// `too little CPU or memory on 3 nodes, not ready or not active on 2`.
+    /// The summary, such as `insufficient CPU or memory on 3 nodes and not ready or not active on
+    /// 2`.
     var words: String {
         Amount.list(
             counts.enumerated().map { index, count in
@@ -28,32 +29,33 @@ struct PlacementObstacles {
         )
     }
 
-    /// What helps where most nodes refuse.
+    /// The fix for the filter that rejects the most nodes.
     var help: LocalizedText {
         switch counts.first?.filter {
-        case .ready: "what helps: make a node active (a in the table of nodes), or add one"
-        case .resources: "what helps: smaller reservations (E on the service), or one more node"
-        case .plugins: "what helps: the plugin on a node, or another driver (E on the service)"
-        case .constraints: "what helps: a label on a node (L there), or other constraints (E)"
-        case .platform: "what helps: an image for that platform, or a node of another one"
-        case .hostPorts: "what helps: one more node, fewer replicas (s), or the routing mesh (E)"
-        case .maxReplicas: "what helps: one more node, or a higher limit on each (E on the service)"
+        case .ready: "to fix: activate a node (u in the node list), or add a node"
+        case .resources: "to fix: lower the reservations (E on the service), or add a node"
+        case .plugins:
+            "to fix: install the plugin on a node, or change the driver (E on the service)"
+        case .constraints: "to fix: label a node (L on the node), or change the constraints (E)"
+        case .platform: "to fix: use an image for the nodes' platform, or add a matching node"
+        case .hostPorts: "to fix: add a node, scale down (s), or use the routing mesh (E)"
+        case .maxReplicas: "to fix: add a node, or raise max replicas per node (E on the service)"
         case nil: ""
         }
     }
 }
 
 extension PlacementFilter {
-    /// What a node lacks that it refuses.
+    /// The reason that this filter rejects a node.
     fileprivate var obstacle: LocalizedText {
         switch self {
         case .ready: "not ready or not active"
-        case .resources: "too little CPU or memory"
-        case .plugins: "a plugin is missing"
-        case .constraints: "a constraint is not met"
-        case .platform: "the wrong platform"
-        case .hostPorts: "the port is taken"
-        case .maxReplicas: "as many replicas as allowed"
+        case .resources: "insufficient CPU or memory"
+        case .plugins: "missing plugin"
+        case .constraints: "constraints not satisfied"
+        case .platform: "unsupported platform"
+        case .hostPorts: "host port already in use"
+        case .maxReplicas: "max replicas reached"
         }
     }
 }

@@ -5,16 +5,16 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// Why a task waits or is where it is: a table of nodes against the scheduler's filters.
+/// Explains a task's placement with a table of the scheduler's filter results for each node.
 struct PlacementText {
     let cluster: ClusterState
     let question: PlacementQuestion
-    /// `nil` while it is being asked.
+    /// The scheduler's report, or `nil` while it is loading.
     let answer: Result<PlacementReport, EngineError>?
-    /// Why it cannot be asked; `nil` if it can.
+    /// The reason that no report is available, or `nil` if one can be requested.
     var whyUnanswered: LocalizedText?
     let width: Int
-    /// Whether the page has said already which task it is about.
+    /// Whether an earlier part of the page already identifies the task.
     var isSubjectKnown = false
 
     private static let titles: [LocalizedText] = [
@@ -22,7 +22,9 @@ struct PlacementText {
     ]
     private static let leastNodeWidth = 14
 
-    /// Long names are cut late, and later the more room there is.
+    /// Returns the width of the node column.
+    ///
+    /// Wider screens allow longer names.
     private func nodeWidth(_ report: PlacementReport) -> Int {
         let longest = report.rows.map { cluster.nodeName($0.node).width + 1 }.max() ?? 0
         let most = width >= 150 ? 40 : (width >= 110 ? 24 : 20)
@@ -42,34 +44,34 @@ struct PlacementText {
         if let whyUnanswered {
             text.line(Line("  \(whyUnanswered)", .dim))
         } else if case .failure(let error) = answer {
-            text.field("Refused", error.message, .bad)
+            text.field("Rejected", error.message, .bad)
         } else {
-            text.line(Line("  asking the scheduler …", .dim))
+            text.line(Line("  loading the placement …", .dim))
         }
         return text.lines(width: width)
     }
 
-    // MARK: - What it is about
+    // MARK: - Subject
 
     private func subject(into text: inout Description) {
         if isSubjectKnown { return }
         switch question {
         case .next(let id):
-            text.section(isGlobal ? "One task on each node" : "The next replica")
+            text.section(isGlobal ? "One task per node" : "Next replica")
             text.field("Service", cluster.name(of: .service(id)).string)
         case .task(let id):
             text.section("Task")
             guard let task = cluster.store.task(id) else {
-                return text.field("Task", "it is gone", .bad)
+                return text.field("Task", "no longer exists", .bad)
             }
             text.field("Task", "\(cluster.placeName(of: task)) · \(id.short)")
-            text.field("State", "\(task.state.word), wanted \(task.desiredState.word)")
+            text.field("State", "\(task.state.word), desired \(task.desiredState.word)")
             if let node = task.nodeID { text.field("Node", cluster.nodeName(node).string, .accent) }
             text.field("Error", task.status.error, .bad)
         }
     }
 
-    /// Whether it is about all tasks of a global service, whose nodes are never chosen.
+    /// Whether the page covers a global service, for which the scheduler does not choose nodes.
     private var isGlobal: Bool {
         guard case .next(let id) = question, let mode = cluster.store.service(id)?.spec.mode else {
             return false
@@ -77,29 +79,35 @@ struct PlacementText {
         return mode == .global || mode == .globalJob
     }
 
-    /// The answer itself, before what it was found by.
+    /// Writes the conclusion, which appears above the details.
     private func tell(
         _ report: PlacementReport,
         _ ranked: Ranked,
         into text: inout Description
     ) {
         if !cluster.snapshot.managers.hasQuorum {
-            text.answer("The managers have no quorum: nothing is placed until it is back", .bad)
+            text.answer(
+                "The swarm has no quorum and cannot schedule tasks until it is restored",
+                .bad
+            )
         } else if let task = unallocated, let network = fullNetwork(of: task) {
             text.answer(
-                "Network \(network.name) has no address left",
+                "Network \(network.name) has no free addresses",
                 .bad,
-                help: "what helps: fewer tasks on it, or a network with a larger subnet"
+                help: "to fix: run fewer tasks on the network, or use a larger subnet"
             )
         } else if unallocated != nil {
-            text.answer("No node is looked for until its networks have given it addresses", .warn)
+            text.answer(
+                "The task cannot be scheduled until its network addresses are allocated",
+                .warn
+            )
         } else if case .next = question, let rollout = rollout(report),
             !rollout.tracker.stranded.isEmpty,
             let obstacle = rollout.obstacle
         {
             text.answer(LocalizedText(named: obstacle), .bad, help: rollout.waysOut ?? "")
         } else if let (words, slot) = standstill(report) {
-            // A forced update places nothing either where no node takes the task.
+            // A forced update does not help if no node accepts the task.
             let needsUpdate = [WaitReason.passedOverWords, JobEnds.neverBegunWords]
                 .contains { $0.english == words.english }
             if needsUpdate, ranked.open.isEmpty {
@@ -120,7 +128,7 @@ struct PlacementText {
         text.list("Constraints", rules?.constraints ?? [])
         text.list("Spread over", report.preferences)
         if let task = unallocated { tellAllocation(of: task, into: &text) }
-        text.section(report.isEstimate ? "Nodes, an estimate" : "Nodes")
+        text.section(report.isEstimate ? "Nodes (estimate)" : "Nodes")
         let chosen = choice(report, ranked)
         if width >= 110 {
             table(report, ranked, chosen: chosen, into: &text)
@@ -131,7 +139,7 @@ struct PlacementText {
         for words in legend(report, chosen: chosen) { text.line(Line("  " + words.safe, .dim)) }
     }
 
-    /// The task, if the scheduler has not come to see it yet.
+    /// The task, if it has not reached the scheduler yet.
     private var unallocated: SwarmTask? {
         guard case .task(let id) = question, let task = cluster.store.task(id), task.isLive,
             task.state < .pending
@@ -145,7 +153,7 @@ struct PlacementText {
         }
     }
 
-    /// Why a task stays new: what its networks have left.
+    /// Writes the address usage of the task's networks, which explains why the task stays `new`.
     private func tellAllocation(of task: SwarmTask, into text: inout Description) {
         for network in WaitReason.networks(of: task, in: cluster.store) {
             guard let (used, total) = NetworkMembers(network, in: cluster).occupancy else {
@@ -156,14 +164,15 @@ struct PlacementText {
         }
     }
 
-    /// Why no node is looked for, whatever the nodes would say; `nil` if one is.
+    /// Returns the reason that scheduling is not attempted on any node, or `nil` if it is
+    /// attempted.
     private func standstill(_ report: PlacementReport) -> (LocalizedText, StyleRole)? {
         guard let service = cluster.store.service(report.service) else { return nil }
         switch question {
         case .next:
             let health = ServiceHealth(service, in: cluster)
             if health.isCompleteJob {
-                return ("The job is complete: an update runs it anew", .ok)
+                return ("The job is complete; any update reruns it", .ok)
             }
             if health.isNeverBegun { return (JobEnds.neverBegunWords, .bad) }
             if health.ended.cutOff > 0 { return (JobEnds.cutOffWords, .bad) }
@@ -183,15 +192,18 @@ struct PlacementText {
         }
     }
 
-    /// A task that waits for a node that has room for one, but not for a second beside the old one.
+    /// Reports a pending global task, such as one whose node has no room for it next to the old
+    /// task.
     private func standstill(ofGlobal service: Service) -> (LocalizedText, StyleRole)? {
         let waiting = cluster.store.tasks(of: service.id).first {
             $0.state == .pending && $0.desiredState <= .complete && !$0.status.error.isEmpty
         }
-        return waiting.map { ("\(cluster.placeName(of: $0)) waits: \($0.status.error)", .warn) }
+        return waiting.map {
+            ("\(cluster.placeName(of: $0)) is pending: \($0.status.error)", .warn)
+        }
     }
 
-    /// Whether nothing came after a task in its place.
+    /// Returns whether the task is the newest in its slot.
     private func isLast(_ task: SwarmTask) -> Bool {
         let place = cluster.store.shownPlace(of: task)
         return cluster.store.tasks(of: task.serviceID, shownIn: place).last?.id == task.id
@@ -205,35 +217,35 @@ struct PlacementText {
         guard let best = ranked.open.first else { return refusal(report, into: &text) }
         if isGlobal {
             let (count, total) = (ranked.open.count, report.rows.count)
-            if count == total { return text.answer("Every node takes one", .ok) }
+            if count == total { return text.answer("Every node is eligible", .ok) }
             let obstacles = PlacementObstacles(report).words
-            return text.answer("\(count) of \(total) nodes take one; \(obstacles)", .ok)
+            return text.answer("\(count) of \(total) nodes are eligible; \(obstacles)", .ok)
         }
         let bestName = cluster.nodeName(best.node)
         let bestReason = ranked.reason(for: best, cluster)
         guard let node = report.node else {
-            return text.answer("\(bestName) would take it: \(bestReason)", .ok)
+            return text.answer("The task would run on \(bestName): \(bestReason)", .ok)
         }
         guard let own = report.rows.first(where: { $0.node == node }) else {
-            return text.answer("Its node is not known any more", .warn)
+            return text.answer("The task's node no longer exists", .warn)
         }
         let name = cluster.nodeName(node)
         if own.refusal != nil {
             return text.answer(
-                "It is on \(name), which would not take it again: \(own.reason)",
+                "The task is on \(name), which is no longer eligible: \(own.reason)",
                 .warn
             )
         }
         let isBest = ranked.open.firstIndex { ranked.isEqual($0, own) } == 0
         text.answer(
             isBest
-                ? "It is on \(name): \(ranked.reason(for: own, cluster))"
-                : "It is on \(name); today \(bestName) would be chosen: \(bestReason)",
+                ? "The task is on \(name): \(ranked.reason(for: own, cluster))"
+                : "The task is on \(name); the scheduler would now choose \(bestName): \(bestReason)",
             .ok
         )
     }
 
-    /// No node takes the task now.
+    /// Writes the conclusion for a task that no node currently accepts.
     private func refusal(_ report: PlacementReport, into text: inout Description) {
         let soonest = report.rows.filter { $0.freeWithin != nil }
             .min { $0.freeWithin ?? .zero < $1.freeWithin ?? .zero }
@@ -241,32 +253,34 @@ struct PlacementText {
             let name = cluster.nodeName(soonest.node)
             let most = Age.tenths(time)
             return text.answer(
-                "\(name) takes it in \(most) s at most: what holds it is stopping",
+                "\(name) becomes eligible within \(most)s, after a stopping task exits",
                 .warn
             )
         }
         let obstacles = PlacementObstacles(report)
         text.answer(
-            "No node takes it: \(obstacles.words)",
+            "No suitable node: \(obstacles.words)",
             .bad,
             help: rollout(report)?.waysOut ?? obstacles.help
         )
     }
 
-    /// The service's, while one is under way: where it stands, other things help than a task alone.
+    /// Returns the service's rollout in progress.
+    ///
+    /// A stalled rollout needs different fixes than a single task.
     private func rollout(_ report: PlacementReport) -> RolloutProgress? {
         cluster.store.service(report.service).flatMap { RolloutProgress(underWay: $0, in: cluster) }
     }
 
-    /// The node that gets the task; `nil` where none is looked for, or none takes it.
+    /// Returns the node that would get the task, or `nil` if scheduling is not attempted or fails.
     private func choice(_ report: PlacementReport, _ ranked: Ranked) -> NodeID? {
         guard !isGlobal, report.node == nil, standstill(report) == nil else { return nil }
         return ranked.open.first?.node
     }
 
-    // MARK: - The table
+    // MARK: - Table
 
-    /// Every filter in a column of its own.
+    /// Writes the nodes with one column per filter.
     private func table(
         _ report: PlacementReport,
         _ ranked: Ranked,
@@ -291,7 +305,7 @@ struct PlacementText {
         }
     }
 
-    /// The filters as seven signs, for narrow screens.
+    /// Writes the nodes with the seven filters as adjacent symbols, for narrow screens.
     private func list(
         _ report: PlacementReport,
         _ ranked: Ranked,
@@ -370,33 +384,33 @@ struct PlacementText {
     private func legend(_ report: PlacementReport, chosen: NodeID?) -> [LocalizedText] {
         let signs: LocalizedText =
             if chosen != nil {
-                "✓ passes  ✗ refuses first  · not asked any more  → would be chosen"
+                "✓ passed  ✗ failed  · not checked  → would be chosen"
             } else if report.node != nil || isGlobal {
-                "✓ passes  ✗ refuses first  · not asked any more  ● is here"
+                "✓ passed  ✗ failed  · not checked  ● current node"
             } else {
-                "✓ passes  ✗ refuses first  · not asked any more"
+                "✓ passed  ✗ failed  · not checked"
             }
         var words: [LocalizedText] = [
             signs,
-            "OWN tasks of this service there, ALL active ones, FAIL failures in five minutes;",
+            "OWN: this service's tasks, ALL: all active tasks, FAIL: failures in 5 minutes",
             isGlobal
-                ? "a global service has a task on each node that passes"
-                : "ranked by failures from \(PlacementReport.countedFailures) on, then OWN, then ALL; "
-                    + "as things stand now, this task left out",
+                ? "a global service runs one task on each eligible node"
+                : "ranked by FAIL (if \(PlacementReport.countedFailures) or more), then "
+                    + "OWN, then ALL; current counts, excluding this task",
         ]
         if !report.preferences.isEmpty {
             words.append(
-                "first the branch with the fewest tasks of the service, then the node in it"
+                "the spread group with the fewest tasks of the service is chosen first"
             )
         }
         if report.isEstimate {
-            words.append("an estimate: worked out here from what the managers list")
+            words.append("estimate: skep calculated this from the state that the managers report")
         }
         return words
     }
 }
 
-/// Nodes in the scheduler's order: those that take the task first, the best one first.
+/// The nodes in the scheduler's order: eligible nodes come first, starting with the best.
 private struct Ranked {
     let open: [PlacementReport.Row]
     let inOrder: [PlacementReport.Row]
@@ -426,34 +440,34 @@ private struct Ranked {
         return (branch, counted, row.serviceTasks, row.activeTasks)
     }
 
-    /// Whether the scheduler would not tell the two apart.
+    /// Returns whether the scheduler ranks the two nodes equally.
     func isEqual(_ one: PlacementReport.Row, _ other: PlacementReport.Row) -> Bool {
         Self.key(one, branches) == Self.key(other, branches)
     }
 
-    /// Why a node comes before the others that would take the task.
+    /// Returns the reason that a node ranks above the other eligible nodes.
     func reason(for row: PlacementReport.Row, _ cluster: ClusterState) -> LocalizedText {
         let others = open.filter { $0.node != row.node }
-        guard !others.isEmpty else { return "no other node takes it" }
+        guard !others.isEmpty else { return "the only eligible node" }
         if usesBranches, let own = branches[row.branch],
             others.contains(where: { branches[$0.branch] ?? 0 > own })
         {
             let name = row.branch.map { $0.isEmpty ? "none" : $0 }.joined(separator: "/")
-            return "branch \(name) has the fewest tasks of the service, \(own)"
+            return "spread group \(name) has the fewest tasks of the service (\(own))"
         }
         if others.contains(where: { $0.recentFailures >= PlacementReport.countedFailures }),
             row.recentFailures < PlacementReport.countedFailures
         {
-            return "the service failed less often there"
+            return "fewer recent failures of the service"
         }
         if others.contains(where: { $0.serviceTasks > row.serviceTasks }),
             others.allSatisfy({ $0.serviceTasks >= row.serviceTasks })
         {
-            return "fewest tasks of the service, \(row.serviceTasks)"
+            return "fewest tasks of the service (\(row.serviceTasks))"
         }
         if others.contains(where: { $0.activeTasks > row.activeTasks }) {
-            return "fewest tasks in all, \(row.activeTasks), where the service has as many"
+            return "tied on tasks of the service, but fewest tasks overall (\(row.activeTasks))"
         }
-        return "as good as the others: equals take turns"
+        return "tied with other nodes, which are used in rotation"
     }
 }

@@ -4,18 +4,22 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
-    /// Opens a port of a task's container on this machine, and the page that lists them.
+    /// Forwards a local port to a task's container and opens the list of forwarded ports.
     mutating func open(
         _ forward: PortForward,
         of task: ForwardTarget
     ) throws(CommandRefusal) -> [ConsoleEffect] {
-        if past != nil { throw CommandRefusal("the past has no ports: F8 goes to the present") }
+        if past != nil {
+            throw CommandRefusal(
+                "cannot forward ports in the history: press F8 to return to the present"
+            )
+        }
         let taken = forwards.entries.first { entry in
             guard let port = forward.localPort else { return false }
             return (try? entry.state?.get())?.localPort == port
         }
         if let taken, let port = forward.localPort {
-            throw CommandRefusal("port \(port) of this machine leads to \(taken.name) already")
+            throw CommandRefusal("local port \(port) is already forwarded to \(taken.name)")
         }
         let id = takeNodeCallID()
         forwards.add(
@@ -47,12 +51,13 @@ extension ConsoleModel {
     ) {
         let port = entry.port
         switch result {
-        case .success(let open): toast("\(open.address) leads to \(entry.name):\(port)", .success)
+        case .success(let open):
+            toast("forwarding \(open.address) to \(entry.name):\(port)", .success)
         case .failure(let error): toast("\(entry.name):\(port): \(error.message)", .failure)
         }
     }
 
-    /// What the cursor is on, on the page of forwarded ports.
+    /// The selected entry in the list of forwarded ports.
     private var chosenForward: ForwardList.Entry? {
         guard case .text(let page) = pages.top.body, page.content == .forwards,
             let index = page.cursor, forwards.entries.indices.contains(index)
@@ -74,12 +79,12 @@ extension ConsoleModel {
     }
 }
 
-/// Keys of the page that lists forwarded ports.
+/// Key bindings for port forwarding.
 enum ForwardActions {
     static let all: [Action] = [
         Action(
             "task.forward",
-            "Open one of its ports on this machine",
+            "Forward a local port to the task",
             keys: [.character("f")],
             in: [.tasks],
             refusal: { $0.whyNoTask },
@@ -96,14 +101,14 @@ enum ForwardActions {
         ),
         Action(
             "forward.close",
-            "Close this port of this machine",
+            "Stop forwarding the port",
             hint: "close",
             keys: [.control("d")],
             in: [.forwards]
         ) { $0.closeForward() },
         Action(
             "forward.copy",
-            "Copy its address",
+            "Copy the address",
             hint: "copy",
             keys: [.enter],
             in: [.forwards]
@@ -111,12 +116,12 @@ enum ForwardActions {
     ]
 }
 
-/// Commands about forwarded ports.
+/// Commands for port forwarding.
 enum ForwardCommands {
     static let all: [Command] = [
         Command(
             "forward [TASK PORT [LOCALPORT]]",
-            "a port of a task's container on this machine, until it is closed; alone, those open",
+            "forward a local port to a task's container, or list the forwarded ports",
             aliases: ["forwards", "port-forward"],
             arguments: [.task, .text, .text],
             counts: 0...3
@@ -124,7 +129,7 @@ enum ForwardCommands {
             guard !call.words.isEmpty else { return model.openText(.forwards) }
             let task = try ForwardTarget(call.word(0), model.resolver())
             guard call.words.count > 1 else {
-                throw CommandRefusal("a port is missing: forward \(call.word(0)) PORT")
+                throw CommandRefusal("missing port: use forward \(call.word(0)) PORT")
             }
             let pair = try PortPair(call.word(1))
             var local = pair.localPort

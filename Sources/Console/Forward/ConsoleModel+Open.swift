@@ -2,12 +2,12 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Published ports of a simulated cluster in the user's browser.
+/// The command that opens a simulated cluster's published port in the browser.
 enum OpenCommands {
     static let all: [Command] = [
         Command(
             "open PORT",
-            "a published port on this machine, in the browser (simulated clusters)",
+            "open a published port in the browser (simulated clusters)",
             arguments: [.publishedPort],
             counts: 1...1
         ) { model, call throws(CommandRefusal) in
@@ -18,11 +18,15 @@ enum OpenCommands {
 }
 
 extension ConsoleModel {
-    /// Opens a published port on this machine unless it is open, and shows it.
+    /// Forwards a published port if it is not forwarded yet, and opens it in the browser.
     fileprivate mutating func openPublished(
         _ port: Int
     ) throws(CommandRefusal) -> [ConsoleEffect] {
-        if past != nil { throw CommandRefusal("the past has no ports: F8 goes to the present") }
+        if past != nil {
+            throw CommandRefusal(
+                "cannot forward ports in the history: press F8 to return to the present"
+            )
+        }
         let open = forwards.entries.first { $0.isPublished && $0.port == port }
         if let open {
             guard let state = open.state else { return [] }
@@ -40,7 +44,7 @@ extension ConsoleModel {
         return [.askNodes(.open(UInt32(port)), id)]
     }
 
-    /// Says where a published port is open, or why it is not, when that is news or was asked for.
+    /// Reports a published port's local address or error, if it is new or the user requested it.
     mutating func show(
         _ entry: ForwardList.Entry,
         _ state: Result<ForwardedPort, EngineError>,
@@ -50,7 +54,7 @@ extension ConsoleModel {
         case .success(let port):
             if !isAsked, case .success? = entry.state { return [] }
             let address = "http://\(port.address)"
-            toast("\(address) leads to \(entry.name)", .success)
+            toast("forwarding \(address) to \(entry.name)", .success)
             return [.browse(address)]
         case .failure(let error):
             if isAsked || entry.state == nil { toast(error.message.safe, .failure) }
@@ -60,7 +64,7 @@ extension ConsoleModel {
 }
 
 extension Store {
-    /// The ports that services publish for TCP, each with its service's name.
+    /// The published TCP ports, each with the name of its service.
     var publishedPorts: [(port: Int, service: String)] {
         services.flatMap { service in
             (service.endpoint?.ports ?? service.spec.endpoint?.ports ?? [])

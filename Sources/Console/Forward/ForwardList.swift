@@ -3,22 +3,24 @@ import Cells
 import ClusterSession
 import SwarmModel
 
-/// Ports of tasks' containers that this console has opened on this machine.
+/// The local ports that this console forwards to containers.
 struct ForwardList: Sendable {
     struct Entry: Sendable {
         let id: NodeCallID
-        /// The one over there.
+        /// The remote port.
         let port: Int
-        /// The one of this machine that was asked for; `nil` for one that is free.
+        /// The requested local port, or `nil` to use any free port.
         let localPort: Int?
-        /// `web.2`, which stays when the task has been replaced; `web` for a published port.
+        /// The slot name (`web.2`), which outlives the task, or the service name for a published
+        /// port.
         let name: SafeText
-        /// Whether any replica may answer, and a browser shows what it does.
+        /// Whether this is a published port, which any replica can serve and which opens in a
+        /// browser.
         var isPublished = false
-        /// `nil` while it is being opened.
+        /// The forwarded port or the error, or `nil` while the port is being opened.
         var state: Result<ForwardedPort, EngineError>?
 
-        /// What a browser takes; `nil` while nothing is open.
+        /// The local URL, or `nil` if the port is not open.
         var address: String? { (try? state?.get()).map { "http://\($0.address)" } }
     }
 
@@ -35,12 +37,12 @@ struct ForwardList: Sendable {
 
     mutating func remove(_ id: NodeCallID) { entries.removeAll { $0.id == id } }
 
-    // MARK: - As a page
+    // MARK: - Page
 
-    /// A line for each.
+    /// Returns one line per forwarded port.
     func lines() -> [Line] {
         guard !entries.isEmpty else {
-            return [Line("no port is open: forward TASK PORT opens one on this machine", .dim)]
+            return [Line("no forwarded ports: use forward TASK PORT to forward one", .dim)]
         }
         let width = entries.map { $0.name.width + "\($0.port)".count + 1 }.max() ?? 0
         return entries.map { $0.line(nameWidth: width) }
@@ -57,7 +59,7 @@ extension ForwardList.Entry {
             let local = "localhost:…".safe.padded(toWidth: Self.addressWidth)
             return [
                 Span("◐ ", .progress), Span(local, .dim), Span("→ \(target)"),
-                Span("looking for a way there …", .dim),
+                Span("connecting …", .dim),
             ]
         case .failure(let error):
             let local = "–".safe.padded(toWidth: Self.addressWidth)
@@ -66,7 +68,7 @@ extension ForwardList.Entry {
             ]
         case .success(let local):
             let words: LocalizedText =
-                "\(local.open) open, \(local.total) in all, by \(local.way)"
+                "\(local.open) open, \(local.total) total, via \(local.way)"
             var line: Line = [
                 Span("● ", local.trouble.isEmpty ? .ok : .warn),
                 Span(local.address.safe.padded(toWidth: Self.addressWidth), .accent),

@@ -3,13 +3,13 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// A port of a task's container that is wanted on this machine.
+/// A request to forward a local port to a task's container.
 ///
-/// It belongs to the task's place: once the task has ended, connections go to the one that came after it.
+/// The forward follows the task's slot. After the task ends, connections go to its replacement.
 package struct PortForward: Hashable, Sendable {
     package var task: TaskID
     package var port: Int
-    /// `nil` for one that is free.
+    /// The requested local port, or `nil` to use any free port.
     package var localPort: Int?
 
     package init(task: TaskID, port: Int, localPort: Int? = nil) {
@@ -18,10 +18,12 @@ package struct PortForward: Hashable, Sendable {
         self.localPort = localPort
     }
 
-    /// How many ports in a row are tried before any other one does.
+    /// The number of consecutive ports to try before falling back to any free port.
     private static let neighbors = 20
 
-    /// Which local ports are tried, where none is wished for: those below 1024 belong to root.
+    /// The local ports to try, in order.
+    ///
+    /// The default avoids ports below 1024, which require root.
     package var localPorts: [Int] {
         if let localPort { return [localPort] }
         let first = port < 1_024 ? port + 8_000 : port
@@ -29,15 +31,17 @@ package struct PortForward: Hashable, Sendable {
     }
 }
 
-/// How it goes with a port that is open on this machine.
+/// The status of a forwarded port.
 package struct ForwardedPort: Hashable, Sendable {
     package var localPort: Int
-    /// What hands the bytes on: `perl`, `ssh`, or that they are simulated.
+    /// The transport that relays the data: `perl`, `ssh` or the simulation.
     package var way: String
-    /// Connections that are open, and all that there were.
+    /// The number of open connections.
+    ///
+    /// `total` also counts closed connections.
     package var open: Int
     package var total: Int
-    /// What went wrong last; empty when nothing did.
+    /// The most recent error, or an empty string.
     package var trouble: String
 
     package init(localPort: Int, way: String) {
@@ -48,46 +52,46 @@ package struct ForwardedPort: Hashable, Sendable {
         trouble = ""
     }
 
-    /// Only this machine gets there.
+    /// The local address, which is reachable only from this machine.
     package var address: String { "localhost:\(localPort)" }
 }
 
-/// The ports of a command line: `80`, `8080:80` with the local one first, as docker's `-p` has them.
+/// A port argument: `80`, or `8080:80` with the local port first, as in `docker run -p`.
 package struct PortPair: Hashable, Sendable {
     package let port: Int
     package let localPort: Int?
 
-    /// - Throws: which port is none.
+    /// - Throws: An error that names the invalid port.
     package init(_ text: String) throws(CommandRefusal) {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
         guard (1...2).contains(parts.count) else {
-            throw CommandRefusal("\(text) is no port: it must be PORT or LOCALPORT:PORT")
+            throw CommandRefusal("invalid port \(text): use PORT or LOCALPORT:PORT")
         }
         port = try Self.number(parts[parts.count - 1])
-        // `:80` leaves the choice to skep.
+        // With `:80`, skep chooses the local port.
         localPort = parts.count == 2 && !parts[0].isEmpty ? try Self.number(parts[0]) : nil
     }
 
-    /// Reads a number of a port.
+    /// Parses a port number.
     package static func number(_ text: String) throws(CommandRefusal) -> Int {
         guard let number = Int(text), (1...65_535).contains(number) else {
-            throw CommandRefusal("\(text) is no port: it must be from 1 to 65535")
+            throw CommandRefusal("invalid port \(text): must be between 1 and 65535")
         }
         return number
     }
 }
 
-/// The task whose port is wanted, by what people call it.
+/// The task to forward a port to, resolved from a name.
 package struct ForwardTarget: Sendable {
     package let id: TaskID
-    /// `web.2`.
+    /// The display name, such as `web.2`.
     package let name: String
 
     /// - Parameters:
-    ///   - word: a task, or a service, of which the first task that runs is taken.
-    ///   - snapshot: the cluster.
-    ///   - now: the wall time.
-    /// - Throws: that there is none, or that none runs.
+    ///   - word: A task, or a service, which selects its first running task.
+    ///   - snapshot: The cluster state.
+    ///   - now: The current real time.
+    /// - Throws: An error if the task does not exist or the service has no running task.
     package init(
         _ word: String,
         in snapshot: ClusterSnapshot,
@@ -101,7 +105,7 @@ package struct ForwardTarget: Sendable {
         let task: SwarmTask
         if let service = try? resolver.service(word), service.name == word {
             let running = cluster.store.tasks(of: service.id).first { $0.state == .running }
-            guard let running else { throw CommandRefusal("no task of \(word) runs") }
+            guard let running else { throw CommandRefusal("service \(word) has no running task") }
             task = running
         } else {
             task = try resolver.task(word)

@@ -4,7 +4,7 @@ import ClusterSession
 import Lessons
 import SwarmModel
 
-// A lesson: what is told of it, and what becomes of that.
+// Handles lesson messages and tracks the learner's progress.
 extension ConsoleModel {
     mutating func handle(_ message: LessonMessage) -> [ConsoleEffect] {
         switch message {
@@ -17,7 +17,7 @@ extension ConsoleModel {
             self.lesson = LessonRun(lesson, step: step, in: snapshot, at: now)
             return followLesson()
         case .sent(let lesson, let step):
-            toast("your trainer goes on with step \(step + 1)", .information)
+            toast("your trainer moved on to step \(step + 1)", .information)
             return [.tab(.attach("lesson:\(lesson):\(step)"))]
         case .refused(let words):
             lesson?.refusal = words
@@ -42,7 +42,9 @@ extension ConsoleModel {
         }
     }
 
-    /// The present as lessons judge it: a cluster at rest sends no snapshots, but its time goes on.
+    /// The latest snapshot with the current time.
+    ///
+    /// An idle cluster sends no snapshots, but goals can depend on time.
     private var lessonGround: ClusterSnapshot? {
         guard let cluster = past?.present ?? cluster else { return nil }
         var snapshot = cluster.snapshot
@@ -63,11 +65,13 @@ extension ConsoleModel {
         return followLesson()
     }
 
-    /// Looks whether the goal is reached, after every change of the cluster.
+    /// Checks whether the goal is reached.
+    ///
+    /// This runs after every change in the cluster.
     mutating func followLesson() -> [ConsoleEffect] {
         let time = now
         guard past == nil else {
-            // As soon as the present is seen again.
+            // Check again as soon as the user returns from the history.
             lesson?.due = time
             return []
         }
@@ -76,10 +80,10 @@ extension ConsoleModel {
         return [.lesson(.note(step: run.step.name, of: run.lesson.name))]
     }
 
-    /// When the lesson has something to do by itself.
+    /// The time of the lesson's next scheduled action.
     var nextLessonStep: WallTime? {
         guard let lesson else { return nil }
-        // Nobody looks meanwhile, and a time that has come would wake the console without end.
+        // No check runs in these states, so an overdue time would wake the console in a busy loop.
         let look = past == nil && lesson.pending == nil ? lesson.due : nil
         return [
             lesson.script.isActive ? lesson.script.due : nil, look,
@@ -87,7 +91,7 @@ extension ConsoleModel {
         ].compactMap(\.self).min()
     }
 
-    /// Writes the strip's text anew, and presses the next key of a solution that is shown.
+    /// Refreshes the lesson panel and presses the next key of a solution that is playing.
     mutating func continueLesson() -> [ConsoleEffect] {
         guard lesson != nil else { return [] }
         var effects: [ConsoleEffect] = []
@@ -122,7 +126,7 @@ extension ConsoleModel {
         return handle(.key(key))
     }
 
-    /// Whether nothing is under way that the keys so far have asked for.
+    /// Whether all work that was started by the previous keys has finished.
     private var hasSettled: Bool {
         if lateDialog != nil { return false }
         let isAsking: Bool = if case .dialog = layer { true } else { false }
@@ -134,7 +138,8 @@ extension ConsoleModel {
         return !isRunning && !isPlanning && operations.inFlight == 0
     }
 
-    /// Notes what a learner must have been told to press a key here: `s`, or `:scale`.
+    /// Records the key or command that the lesson must have taught for this input, such as `s` or
+    /// `:scale`.
     private mutating func noteLessonWord(for key: Key) {
         switch layer {
         case nil:
@@ -150,19 +155,19 @@ extension ConsoleModel {
     }
 }
 
-// What learners ask of a lesson.
+// The learner's actions in a lesson.
 extension ConsoleModel {
-    /// Why nothing can be asked of a lesson now; `nil` if it can.
+    /// The reason that lesson actions are unavailable, or `nil` if they are available.
     private var whyNoLesson: LocalizedText? {
-        guard let lesson else { return "no lesson is open; skep learn lists them" }
+        guard let lesson else { return "no lesson is open; run skep learn to list the lessons" }
         return switch lesson.pending {
         case nil: nil
-        case .happen?: "a moment: it is still happening"
-        default: "a moment: the cluster is being made ready"
+        case .happen?: "please wait: the scenario is still running"
+        default: "please wait: preparing the cluster"
         }
     }
 
-    /// Does something with the lesson that is open, or says why not.
+    /// Runs an action on the open lesson, or shows why the action is unavailable.
     mutating func withLesson(
         _ body: (inout ConsoleModel, LessonRun) -> [ConsoleEffect]
     ) -> [ConsoleEffect] {
@@ -184,7 +189,7 @@ extension ConsoleModel {
     mutating func showHint() -> [ConsoleEffect] {
         withLesson { model, run in
             guard run.phase == .working, !run.step.hints.isEmpty else {
-                model.remark("there is no hint for this")
+                model.remark("no hint is available")
                 return []
             }
             model.lesson?.hints = run.hints % run.step.hints.count + 1
@@ -194,15 +199,15 @@ extension ConsoleModel {
         }
     }
 
-    /// Shows how it is done, from where the step began.
+    /// Plays the solution from the start of the step.
     mutating func showSolution() -> [ConsoleEffect] {
         withLesson { model, run in
             guard run.phase == .working || run.phase == .reached else {
-                model.remark("there is no step to be solved")
+                model.remark("no solution to show: the steps are finished")
                 return []
             }
             model.lesson?.playsSolution = true
-            // Who has done it alone may see how others would.
+            // Viewing the solution after completing the step does not count as help.
             if run.phase == .working { model.lesson?.clock.isHelped = true }
             return model.wish(.back(to: run.began))
         }
@@ -228,7 +233,9 @@ extension ConsoleModel {
         }
     }
 
-    /// The next step; one that is not reached is done for the learner.
+    /// Advances to the next step.
+    ///
+    /// If the goal is not reached, the solution is applied first.
     mutating func goOnInLesson() -> [ConsoleEffect] {
         withLesson { model, run in
             guard let snapshot = model.lessonGround else { return [] }
@@ -246,7 +253,7 @@ extension ConsoleModel {
                 return []
             case .finished:
                 guard let next = model.settings.lessons?.lesson(after: run.lesson.name) else {
-                    model.remark("that was the last lesson; skep learn lists them all")
+                    model.remark("this was the last lesson; run skep learn to list all lessons")
                     return []
                 }
                 return [.tab(.exchange("lesson:\(next)"))]
@@ -269,7 +276,7 @@ extension ConsoleModel {
         return [.lesson(.note(step: nil, of: run.lesson.name, took: run.clock.result))]
     }
 
-    /// Chooses an answer, and then lets it happen.
+    /// Selects an answer and runs the question's scenario.
     mutating func answerLesson(_ number: Int) -> [ConsoleEffect] {
         guard let run = lesson, let question = run.lesson.question, let snapshot = lessonGround,
             question.answers.indices.contains(number)
@@ -282,7 +289,7 @@ extension ConsoleModel {
 }
 
 extension ConsoleModel {
-    /// Takes a key that is the lesson's now; `nil` if it is the console's.
+    /// Handles a lesson key, or returns `nil` if the console should handle the key.
     mutating func handle(lessonKey key: Key) -> [ConsoleEffect]? {
         guard let run = lesson else { return nil }
         if run.isListening {
@@ -310,7 +317,7 @@ extension ConsoleModel {
         {
             return answerLesson(number - 1)
         }
-        // In the middle of a line, too: then a hint is wanted most.
+        // Lesson keys also work in prompts and dialogs, where hints are needed most.
         guard layer != nil, let action = settings.keymap.action(for: key, on: surface),
             action.id.hasPrefix("lesson.")
         else { return nil }

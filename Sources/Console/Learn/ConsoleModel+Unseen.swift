@@ -1,9 +1,9 @@
 import Cells
 package import Lessons
 
-// For who learns, or looks whether a lesson can be learned, without a terminal.
+// Supports running and verifying lessons without a terminal.
 extension ConsoleModel {
-    /// How far the step has come that is open.
+    /// The status of the current step.
     package enum LessonStanding: Hashable, Sendable {
         case none, working, reached, question, answered, finished
     }
@@ -19,25 +19,25 @@ extension ConsoleModel {
         }
     }
 
-    /// The wrong turn that is answered now, by its place in the step.
+    /// The index, within the step, of the mistake that the lesson is currently responding to.
     package var lessonWrongTurn: Int? { lesson?.wrongTurn }
 
-    /// How the cluster stands to the goal.
+    /// The result of the latest goal check.
     package var lessonVerdict: LessonVerdict { lesson?.verdict ?? LessonVerdict() }
 
-    /// Whether the lesson does something by itself now.
+    /// Whether the lesson is running an automatic action.
     package var isLessonAtWork: Bool {
         lesson.map { $0.pending != nil || $0.playsSolution || $0.script.isActive } ?? false
     }
 
-    /// Why the last line at the prompt could not be carried out.
+    /// The error from the last command at the prompt.
     package var promptError: String? {
         if case .prompt(let prompt) = layer { prompt.error } else { nil }
     }
 
-    /// Agrees to the box that is open, whatever it wants typed before.
+    /// Confirms the open dialog, entering the confirmation name if one is required.
     ///
-    /// - Returns: what is to be done; `nil` if no box is open.
+    /// - Returns: The resulting effects, or `nil` if no dialog is open.
     package mutating func agree() -> [ConsoleEffect]? {
         guard case .dialog(var dialog) = layer, let cluster else { return nil }
         if let name = dialog.contents.confirmName {

@@ -2,17 +2,19 @@ import Basics
 import Cells
 import Lessons
 
-/// Keys that are pressed by themselves, slowly enough to be followed.
+/// Plays key presses automatically, slowly enough for the learner to follow.
 struct KeyScript: Sendable {
     enum Item: Hashable, Sendable {
         case key(Key)
-        /// Time of the cluster.
+        /// A pause in cluster time.
         case pause(Duration)
     }
 
     private(set) var items: [Item] = []
     private var next = 0
-    /// When the next key is due, and how long it waits at most for what came of the last.
+    /// The time of the next key.
+    ///
+    /// `deadline` limits the wait for the previous key's result.
     private(set) var due = WallTime(nanoseconds: 0)
     private var deadline = WallTime(nanoseconds: 0)
 
@@ -40,14 +42,14 @@ struct KeyScript: Sendable {
         deadline = due + Self.patience
     }
 
-    /// The next key, if its time has come.
+    /// Returns the next key if it is due.
     ///
     /// - Parameters:
-    ///   - now: the wall's time.
-    ///   - isTyping: whether a text is being written, which goes faster.
-    ///   - isSettled: whether all has come that the keys before have asked for.
-    ///   - speed: how fast the cluster's time runs.
-    /// - Returns: the key; `nil` while it is not due.
+    ///   - now: The current real time.
+    ///   - isTyping: Whether text is being entered, which uses a shorter delay.
+    ///   - isSettled: Whether all work that was started by the previous keys has finished.
+    ///   - speed: The simulation speed.
+    /// - Returns: The key, or `nil` if none is due.
     mutating func take(
         at now: WallTime,
         isTyping: Bool,

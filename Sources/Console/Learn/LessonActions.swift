@@ -2,12 +2,12 @@ import Basics
 import Cells
 package import Lessons
 
-/// Keys of a lesson that is open.
+/// Key bindings for an open lesson.
 enum LessonActions {
     static let all: [Action] = [
         Action(
             "lesson.keys",
-            "A lesson's other keys: solution, undo, again, text, leave",
+            "More lesson keys: solution, undo, restart, text, quit",
             keys: [.function(2)],
             in: [.global]
         ) {
@@ -16,41 +16,42 @@ enum LessonActions {
                 return []
             }
         },
-        Action("lesson.hint", "A hint, and then a plainer one", keys: [.function(3)], in: [.global])
-        {
+        Action("lesson.hint", "Show the next hint", keys: [.function(3)], in: [.global]) {
             $0.showHint()
         },
         Action(
             "lesson.next",
-            "The lesson's next step; what is not reached is done for you",
+            "Go to the next step, solving this step if needed",
             keys: [.function(4)],
             in: [.global]
         ) { $0.goOnInLesson() },
     ]
 }
 
-/// Commands about lessons.
+/// Commands for lessons.
 enum LessonCommands {
     static let all: [Command] = [
         Command(
             "learn [LESSON]",
-            "a lesson in a tab of its own, by number or name; all lessons if none is named",
+            "open a lesson in a new tab by number or name, or list all lessons",
             aliases: ["lessons"],
             counts: 0...1
         ) { model, call throws(CommandRefusal) in
             guard !call.words.isEmpty else { return model.openText(.lessons) + [.listLessons] }
-            // Whoever opens it knows the lessons that were not read yet.
+            // The lesson list is not loaded yet, so the code that opens the tab resolves the name.
             guard let lessons = model.settings.lessons else {
                 return [.tab(.attach("lesson:\(call.word(0))"))]
             }
             guard let entry = lessons.lesson(called: call.word(0)) else {
-                throw CommandRefusal("there is no lesson \(call.word(0)); :lessons lists them")
+                throw CommandRefusal(
+                    "lesson \(call.word(0)) not found; use :lessons to list the lessons"
+                )
             }
             return [.tab(.attach("lesson:\(entry.name)"))]
         },
         Command(
             "lesson hint|solution|undo|again|next|from here [FILE]",
-            "what the keys of a lesson do; this cluster as the start of a lesson of your own",
+            "run a lesson action, or save this cluster as the start of your own lesson",
             arguments: [
                 .words(["again", "from", "hint", "next", "solution", "undo"]), .words(["here"]),
             ],
@@ -72,7 +73,7 @@ enum LessonCommands {
     ]
 }
 
-/// A lesson as the list shows it.
+/// An entry in the lesson list.
 package struct LessonEntry: Hashable, Sendable {
     package var name: String
     package var number: Int?
@@ -80,11 +81,11 @@ package struct LessonEntry: Hashable, Sendable {
     package var about: LessonText
     package var minutes: Int?
     package var steps: Int
-    /// How many steps were reached.
+    /// The number of completed steps.
     package var reached: Int
     package var isFinished: Bool
     package var isTrouble: Bool
-    /// The shortest time that somebody took who looked at the clock.
+    /// The best time among the attempts in which the timer was shown.
     package var best: Duration?
 
     package init(_ lesson: Lesson, reached: Int, isFinished: Bool, best: Duration? = nil) {
@@ -118,7 +119,7 @@ package enum LessonListText {
     private static let command = "  :learn "
 
     static func lines(_ lessons: [LessonEntry], language: String) -> [Line] {
-        if lessons.isEmpty { return [Line("there are no lessons here: skep learn has them", .dim)] }
+        if lessons.isEmpty { return [Line("no lessons are available here: run skep learn", .dim)] }
         let firstTrouble = lessons.first { $0.isTrouble }?.name
         return lessons.flatMap { entry in
             let (sign, slot): (String, StyleRole) =
@@ -134,12 +135,12 @@ package enum LessonListText {
             ]
             let title =
                 entry.name == firstTrouble
-                ? [Line(), Line("Broken clusters, for who knows all that", .heading)] : []
+                ? [Line(), Line("Troubleshooting challenges", .heading)] : []
             return title + [head, Line("      " + entry.about.text(in: language), .text)]
         }
     }
 
-    /// The same for a shell.
+    /// Returns the list as plain text for the command line.
     package static func text(_ lessons: [LessonEntry], language: String) -> String {
         lines(lessons, language: language).map { $0.text.string + "\n" }.joined()
             .replacing(command, with: "  skep learn ")

@@ -1,9 +1,9 @@
 import Basics
 
-/// How long a learner takes for a lesson, for who wants to know.
+/// An optional timer for a lesson.
 struct LessonClock: Sendable {
     var isShown = false
-    /// Whether a solution was shown, or a step done for the learner or left out: no time is kept.
+    /// Whether a solution was shown or a step was skipped, in which case no time is recorded.
     var isHelped = false
     private let startedAt: WallTime
     private var endedAt: WallTime?
@@ -14,14 +14,14 @@ struct LessonClock: Sendable {
 
     func taken(at now: WallTime) -> Duration { (endedAt ?? now) - startedAt }
 
-    /// What is kept as the learner's time; `nil` for who did not look at the clock, or was helped.
+    /// The time to record, or `nil` if the timer was hidden or the learner had help.
     var result: Duration? {
-        // The machine's clock may have been set back meanwhile.
+        // The system clock may have been set back during the lesson.
         guard isShown, !isHelped, let endedAt, endedAt >= startedAt else { return nil }
         return endedAt - startedAt
     }
 
-    /// When it shows another second.
+    /// Returns the time at which the displayed second changes.
     func nextTick(after now: WallTime) -> WallTime? {
         guard isShown, endedAt == nil else { return nil }
         return startedAt + .seconds(taken(at: now).components.seconds + 1)

@@ -4,41 +4,41 @@ import ClusterSession
 package import Lessons
 import SwarmModel
 
-/// What a console that teaches wants done beside it.
+/// A request from a lesson that is handled outside the console model.
 package enum LessonWish: Hashable, Sendable {
-    /// Remember that a step was reached; `nil` = the whole lesson.
+    /// Records a completed step, or the whole lesson if `step` is `nil`.
     ///
-    /// With the time that a learner took who has looked at the clock.
+    /// Includes the learner's time if the timer was shown.
     case note(step: String?, of: String, took: Duration? = nil)
-    /// Make a moment the present again; time goes on from there.
+    /// Rewinds the cluster to the given moment and continues from there.
     case back(to: Moment)
-    /// Take the last thing back that was done since a moment.
+    /// Undoes the last change that was made since the given moment.
     case undo(since: Moment)
-    /// Go back to a moment, and do these lines.
+    /// Rewinds to the given moment and applies the step's solution.
     case skip(step: Int, from: Moment)
-    /// Let something happen to the cluster.
+    /// Runs the given lines against the cluster.
     case happen([LessonLine])
-    /// Write the cluster as it is as the start of a lesson; the file's path.
+    /// Saves the current cluster to the given path as the start of a new lesson.
     case write(String)
 }
 
-/// What a console that teaches is told.
+/// A message to a console that runs a lesson.
 package enum LessonMessage: Sendable {
     case listed([LessonEntry])
     case begin(Lesson, step: Int)
-    /// The trainer sends everybody to a step.
+    /// The trainer moved all learners to a step.
     case sent(lesson: String, step: Int)
-    /// A wish was carried out, or why it could not be.
+    /// A request completed, with the error if it failed.
     case carriedOut(LessonWish, refusal: SafeText?)
-    /// Something that was done for the learner was refused.
+    /// A command that was run for the learner was rejected.
     case refused(String)
 }
 
-/// A lesson at this console, and how far the learner has come.
+/// An open lesson and the learner's progress in it.
 struct LessonRun: Sendable {
     enum Phase: Hashable, Sendable {
         case working, reached, question
-        /// The number of the answer that was chosen.
+        /// The index of the selected answer.
         case answered(Int)
         case finished
     }
@@ -48,25 +48,27 @@ struct LessonRun: Sendable {
     var phase = Phase.working
     private(set) var judge: LessonJudge
     private(set) var verdict = LessonVerdict()
-    /// The wrong turn that the learner has taken, while it is one.
+    /// The index of the mistake that the learner has made, while its conditions hold.
     private(set) var wrongTurn: Int?
     var hints = 0
-    /// Whether the next key is one of the strip's.
+    /// Whether the lesson panel handles the next key.
     var isListening = false
-    /// Whether the text makes room for the screen.
+    /// Whether the lesson text is collapsed.
     var isSmall = false
-    /// The first line of the text in sight.
+    /// The first visible line of the text.
     var top = 0
-    /// What is being carried out: keys wait for it.
+    /// The request in progress.
+    ///
+    /// Lesson keys are unavailable until it completes.
     var pending: LessonWish?
-    /// Whether the solution is to be played once the cluster is back where the step began.
+    /// Whether to play the solution after the cluster is rewound to the start of the step.
     var playsSolution = false
     var script = KeyScript()
-    /// When time alone may have changed the verdict.
+    /// The time at which the verdict can change without a new snapshot.
     var due: WallTime?
-    /// The text as it fits the strip.
+    /// The text, wrapped to the width of the lesson panel.
     var lines: [Line] = []
-    /// What the learner's last command was refused with; `nil` if it was not.
+    /// The error from the learner's last command, or `nil` if the command succeeded.
     var refusal: String?
     var clock: LessonClock
 
@@ -82,7 +84,9 @@ struct LessonRun: Sendable {
     var began: Moment { judge.began.now }
     var isLast: Bool { index + 1 >= lesson.steps.count }
 
-    /// Goes on to a step; everything since then counts for it.
+    /// Starts a step.
+    ///
+    /// Only changes after this snapshot count toward its goal.
     mutating func begin(step index: Int, in snapshot: ClusterSnapshot, at now: WallTime) {
         let old = self
         self = LessonRun(lesson, step: index, in: snapshot, at: now)
@@ -90,9 +94,9 @@ struct LessonRun: Sendable {
         clock = old.clock
     }
 
-    /// Looks at the cluster as it is now.
+    /// Checks the goal and the known mistakes against the snapshot.
     ///
-    /// - Returns: whether the goal has just been reached.
+    /// - Returns: Whether this check found the goal newly reached.
     mutating func look(at snapshot: ClusterSnapshot, now: WallTime) -> Bool {
         due = nil
         var pauses: [Duration?] = []

@@ -3,9 +3,9 @@ import Cells
 import Lessons
 import Localization
 
-/// The words of a lesson's strip, as they fit it.
+/// The text of the lesson panel, wrapped to its width.
 struct LessonStripText {
-    /// The title, how the goal stands, and the keys.
+    /// The rows for the title, the goal status and the key hints.
     static let fixedRows = 3
 
     private let run: LessonRun
@@ -20,7 +20,7 @@ struct LessonStripText {
         keymap = model.settings.keymap
     }
 
-    /// What the learner reads now, the newest first.
+    /// The text for the current phase, with the newest content first.
     var lines: [Line] {
         switch run.phase {
         case .working:
@@ -44,14 +44,14 @@ struct LessonStripText {
         case .finished:
             return [
                 Line(
-                    "That was the whole lesson. What you have learned is true of real swarms.",
+                    "Lesson complete. Everything you learned here also applies to real swarms.",
                     .ok
                 )
             ]
         }
     }
 
-    /// The lines and the keys that do it.
+    /// The Docker commands and the keys that solve the step.
     private var deeds: [Line] {
         let docker = run.step.solution.docker.compactMap { line -> String? in
             if case .shell(let line) = line { line } else { nil }
@@ -59,7 +59,7 @@ struct LessonStripText {
         let keys = run.step.solution.keys.compactMap { line -> String? in
             if case .keys(let keys) = line { keys } else { nil }
         }
-        // The same lines behind a colon, and enter in their boxes, are nothing new.
+        // Omit the keys if they only type the same Docker commands at the prompt and confirm them.
         let isSame = keys.allSatisfy { $0.hasPrefix(":docker ") || $0 == "<enter>" }
         return docker.flatMap { wrapped([Span("docker  ", .dim), Span($0, .accent)]) }
             + (isSame
@@ -68,7 +68,7 @@ struct LessonStripText {
 
     private func wrapped(_ line: Line) -> [Line] { line.wrapped(toWidth: width, indent: 2) }
 
-    /// Paragraphs, with what stands in backquotes set off.
+    /// Wraps paragraphs and highlights text in backticks.
     private func text(
         _ text: LessonText,
         _ slot: StyleRole = .text,
@@ -91,7 +91,7 @@ struct LessonStripText {
 }
 
 extension ConsoleModel {
-    /// How many rows the lesson's strip takes of a screen.
+    /// Returns the height of the lesson panel for a screen size.
     func lessonRows(of size: Size) -> Int {
         guard let lesson, size.rows >= 12 else { return 0 }
         let most = max(1, (size.rows - 4) / 2 - LessonStripText.fixedRows)
@@ -123,7 +123,7 @@ extension Painter {
         let place: LocalizedText =
             switch run.phase {
             case .working, .reached: "step \(run.index + 1) of \(run.lesson.steps.count)"
-            case .question, .answered: "the closing question"
+            case .question, .answered: "final question"
             case .finished: "done"
             }
         let clock = run.clock.isShown ? "  " + Age.clock(run.clock.taken(at: model.now)) : ""
@@ -133,24 +133,24 @@ extension Painter {
         ]
     }
 
-    /// Live: which parts of the goal hold.
+    /// Returns the status line, which shows the conditions of the goal that are met.
     private func state(of run: LessonRun) -> Line {
         switch run.pending {
         case nil: break
-        case .happen?: return Line("it is happening now: watch …", .progress)
-        default: return Line("the cluster is being made ready …", .progress)
+        case .happen?: return Line("running the scenario …", .progress)
+        default: return Line("preparing the cluster …", .progress)
         }
         if run.script.isActive {
-            return Line("this is how it is done; a key of yours stops it", .progress)
+            return Line("playing the solution; press any key to stop", .progress)
         }
         switch run.phase {
-        case .reached: return Line("✔ reached", .ok, .bold)
-        case .question: return Line("press the number of an answer, and see it happen", .key)
+        case .reached: return Line("✔ goal reached", .ok, .bold)
+        case .question: return Line("press the number of an answer to see what happens", .key)
         case .finished: return Line()
         case .working, .answered:
             let language = model.settings.language.rawValue
             var line = Line()
-            // What is missing comes first: the line may be cut.
+            // List unmet conditions first because the line may be truncated.
             for finding in run.verdict.findings.sorted(by: { !$0.holds && $1.holds }) {
                 let words = words(of: finding, in: language)
                 line += Span(finding.holds ? "✔ " : "◐ ", finding.holds ? .ok : .progress)
@@ -190,20 +190,20 @@ extension Painter {
                     line
                     + pair(
                         keymap.words(for: "lesson.next"),
-                        run.phase == .working ? "skip" : "go on"
+                        run.phase == .working ? "skip" : "next"
                     )
             }
             line += Span(keymap.words(for: "lesson.keys") + " ", .key)
         }
         var others: [(String, LocalizedText)] = [
-            ("s", "solution"), ("u", "undo"), ("a", "again"), ("t", "text"), ("q", "leave"),
+            ("s", "solution"), ("u", "undo"), ("a", "restart"), ("t", "text"), ("q", "quit"),
         ]
-        if run.lesson.kind == .trouble { others.insert(("c", "clock"), at: 3) }
+        if run.lesson.kind == .trouble { others.insert(("c", "timer"), at: 3) }
         if run.lines.count > room, !run.isSmall { others.insert(("F2", "more"), at: 0) }
         func width(_ others: [(String, LocalizedText)]) -> Int {
             others.reduce(line.width) { $0 + $1.0.count + $1.1.safe.width + 3 }
         }
-        // F2 alone lists them all, so clock and text can wait for that.
+        // The timer and text hints can be dropped because pressing F2 lists all keys.
         for key in ["c", "t"] where !run.isListening && width(others) - others.count - 1 > columns {
             others.removeAll { $0.0 == key }
         }
@@ -213,7 +213,7 @@ extension Painter {
             line += Span(then.localized + " ", .keyText)
             wide += then.safe.width + 1
         }
-        // Better a little crowded than without the way out.
+        // Use narrower gaps so that the quit key stays visible.
         let gap = wide - 2 > columns ? " " : "  "
         for (key, words) in others {
             line += Span(key, run.isListening ? .key : .accent)

@@ -5,7 +5,7 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
-    /// What the lines' tasks and nodes are called now.
+    /// The current names of the tasks and nodes in the log.
     var logNames: LogNames { LogNames(cluster: cluster) }
 
     mutating func openLogFilter() {
@@ -13,7 +13,7 @@ extension ConsoleModel {
         openPrompt(.logFilter(before: text), text: text)
     }
 
-    /// Shows only the lines that a filter keeps.
+    /// Shows only the lines that match a filter.
     mutating func applyLogFilter(_ text: String) {
         guard case .logs(var page) = pages.top.body, let stream = page.stream else { return }
         guard logs[stream]?.scan.filter.text != text else { return }
@@ -23,7 +23,8 @@ extension ConsoleModel {
         logs[stream]?.keep(page.filter, names: names)
         page.view.topRow = 0
         if page.filter.isEmpty {
-            // Among all lines the ones that were looked at are found again, with their neighbours.
+            // After the filter is cleared, keep the previously visible lines on screen with their
+            // context.
             page.view.top = seen.top
             page.view.found = seen.found
         } else {
@@ -34,7 +35,7 @@ extension ConsoleModel {
         pages.top.body = .logs(page)
     }
 
-    /// Narrows the log to each of its nodes by turns, and then to none.
+    /// Cycles the filter through each node in the log, and then clears the node filter.
     mutating func turnLogNode() -> [ConsoleEffect] {
         guard let buffer = logBuffer, let cluster else { return [] }
         let seen = Set(buffer.numbers.suffix(Self.nodeSample).compactMap { buffer[$0].line.node })
@@ -42,7 +43,7 @@ extension ConsoleModel {
             cluster.nodeName($0).string
         }
         guard !names.isEmpty else {
-            toast("no line says which node it is from", .information)
+            toast("these log lines have no node information", .information)
             return []
         }
         let words = CommandWords.split(buffer.scan.filter.text)
@@ -55,10 +56,10 @@ extension ConsoleModel {
         return []
     }
 
-    /// The lines whose nodes are offered.
+    /// The number of recent lines to scan for node names.
     private static let nodeSample = 10_000
 
-    /// JSON a member a line, then the chosen fields if there are any, then as it came.
+    /// Cycles the JSON display through pretty-printed, selected fields (if any) and raw.
     mutating func turnLogJSON() -> [ConsoleEffect] {
         let fields = logFields
         return changeLogs { _, view in
@@ -72,9 +73,11 @@ extension ConsoleModel {
         }
     }
 
-    /// Chooses the members of JSON lines that are shown; none = whole objects.
+    /// Selects the JSON fields to show.
+    ///
+    /// An empty list shows whole objects.
     mutating func chooseLogFields(_ names: [String]) throws(CommandRefusal) {
-        guard case .logs = pages.top.body else { throw CommandRefusal("there is no log here") }
+        guard case .logs = pages.top.body else { throw CommandRefusal("open a log first") }
         logFields = names
         _ = changeLogs { _, view in
             view.json = names.isEmpty ? .pretty : .fields(names)
@@ -82,7 +85,7 @@ extension ConsoleModel {
         }
     }
 
-    /// Asks for the lines from another time on.
+    /// Reloads the log with a different time range.
     mutating func openLogs(from span: LogSpan) -> [ConsoleEffect] {
         guard case .logs(var page) = pages.top.body, page.span != span else { return [] }
         page.span = span
@@ -95,7 +98,7 @@ extension ConsoleModel {
         return []
     }
 
-    /// Looks through a piece of what is left of the logs in sight.
+    /// Filters and searches the next chunk of each open log.
     mutating func goOnScanning() {
         let names = logNames
         for id in logs.keys.sorted() where logs[id]?.isScanning == true {
@@ -103,7 +106,7 @@ extension ConsoleModel {
         }
     }
 
-    /// The shown lines as a file's text, with their times and tasks.
+    /// Returns the displayed lines as file contents, with timestamps and task names.
     func logText(_ page: LogsPage, _ buffer: LogBuffer) -> String {
         let end = page.view.until.map { buffer.end(of: buffer.places, at: $0) }
         let places = buffer.places.lowerBound..<(end ?? buffer.places.upperBound)
@@ -114,7 +117,7 @@ extension ConsoleModel {
 }
 
 extension ConsoleModel {
-    /// Goes with the end of the log, or stays where it is now.
+    /// Toggles between following the log and staying at the current position.
     mutating func toggleLogFollowing() -> [ConsoleEffect] {
         guard case .logs(var page) = pages.top.body, let buffer = logBuffer else { return [] }
         if page.view.follows {
@@ -135,9 +138,9 @@ extension ConsoleModel {
 }
 
 extension LogView {
-    /// The number of the chosen match, and of the line at the top unless the end is followed.
+    /// Returns the line numbers of the selected match and, unless following, of the top line.
     ///
-    /// Where the match is on the screen, the top is so far above it as it is now.
+    /// If the match is visible, the top line keeps its current distance from the match.
     fileprivate func numbers(in buffer: LogBuffer?, rows: Int) -> (top: Int?, found: Int?) {
         guard let buffer else { return (nil, nil) }
         let number = { (place: Int) in

@@ -5,11 +5,11 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
-    /// How long the selection rests on a service before the deck shows its lines.
+    /// The time that a service must stay selected before the dashboard loads its log.
     private static let deckLogRest = Duration.milliseconds(300)
     private static let deckTail = 50
 
-    /// Opens and closes streams so that there is one for each log in sight or beneath.
+    /// Opens and closes streams so that each log in the page stack has exactly one.
     mutating func syncStreams() -> [ConsoleEffect] {
         var effects: [ConsoleEffect] = []
         var wanted: Set<LogStreamID> = []
@@ -72,7 +72,7 @@ extension ConsoleModel {
         )
     }
 
-    /// How many tasks of a node's log are followed, and of how many.
+    /// Returns the number of followed tasks in a node's log, and the total number of tasks.
     func followedTasks(of page: LogsPage) -> (followed: Int, all: Int)? {
         guard case .node(let node) = page.target, let stream = page.stream,
             let present = past?.present ?? cluster
@@ -81,9 +81,9 @@ extension ConsoleModel {
         return (nodeLogs.count(in: stream), all)
     }
 
-    /// Opens the streams of those tasks on a node that have none yet.
+    /// Opens a stream for each task on a node that does not have one yet.
     ///
-    /// An engine knows logs of tasks and services only, so a node's are those of its tasks.
+    /// The Engine API has logs only for tasks and services, so a node's log merges its tasks' logs.
     private mutating func followTasks(
         on node: NodeID,
         into buffer: LogStreamID,
@@ -101,7 +101,7 @@ extension ConsoleModel {
         return effects
     }
 
-    /// The deck's pane shows the selected service, once the selection has come to rest.
+    /// Streams the selected service's log to the dashboard pane after the selection stops moving.
     private mutating func syncDeckStream(_ wanted: inout Set<LogStreamID>) -> [ConsoleEffect] {
         guard case .deck(var deck) = pages.top.body,
             DeckLayout(deck, in: layout.content).isVisible(.logs), let service = deckLogTarget(deck)
@@ -143,7 +143,7 @@ extension ConsoleModel {
         return since + Self.deckLogRest
     }
 
-    // MARK: - The log screen
+    // MARK: - Log screen
 
     var logBuffer: LogBuffer? {
         guard case .logs(let page) = pages.top.body else { return nil }
@@ -220,7 +220,7 @@ extension ConsoleModel {
         case .deck, .table, .rollout: return []
         }
         if !isFound {
-            toast(logBuffer?.isScanning == true ? "still looking" : "not found", .information)
+            toast(logBuffer?.isScanning == true ? "still searching" : "not found", .information)
         }
         return []
     }
@@ -239,7 +239,7 @@ extension ConsoleModel {
 
     mutating func openPreviousLogs() -> [ConsoleEffect] {
         guard let cluster, let task = situation.task, let old = cluster.predecessor(of: task) else {
-            toast("no task of this slot was before it", .warning)
+            toast("this slot has no previous task", .warning)
             return []
         }
         return openLogs(.task(old.id))

@@ -1,19 +1,25 @@
 import Cells
 
-/// Keys of the log screen.
+/// Key bindings for the log screen.
 enum LogActions {
     static let all: [Action] =
         [
             Action(
                 "logs.follow",
-                "Follow the end",
+                "Follow new lines",
                 hint: "follow",
                 keys: [.character("s")],
                 in: [.logs]
             ) {
                 $0.toggleLogFollowing()
             },
-            Action("logs.pause", "Hold still", hint: "hold", keys: [.character(" ")], in: [.logs]) {
+            Action(
+                "logs.pause",
+                "Freeze or unfreeze the log",
+                hint: "freeze",
+                keys: [.character(" ")],
+                in: [.logs]
+            ) {
                 $0.changeLogs { $1.togglePause(in: $0) }
             },
             Action(
@@ -29,7 +35,7 @@ enum LogActions {
             },
             Action(
                 "logs.times",
-                "Times: local, UTC, ages, none",
+                "Timestamps: local, UTC, relative, none",
                 hint: "times",
                 keys: [.character("t")],
                 in: [.logs]
@@ -38,8 +44,8 @@ enum LogActions {
             },
             Action(
                 "logs.filter",
-                "Only lines: word, a|b, !word, -r PATTERN, node:NAME, task:N, stderr",
-                hint: "only",
+                "Filter: word, a|b, !word, -r PATTERN, node:NAME, task:N, stderr",
+                hint: "filter",
                 keys: [.character("f")],
                 in: [.logs]
             ) {
@@ -48,14 +54,14 @@ enum LogActions {
             },
             Action(
                 "logs.node",
-                "Only lines of one node, by turns",
+                "Filter by the next node",
                 hint: "node",
                 keys: [.character("o")],
                 in: [.logs]
             ) { $0.turnLogNode() },
             Action(
                 "logs.json",
-                "JSON: a member a line, the chosen fields, as it came",
+                "JSON format: pretty, selected fields, raw",
                 hint: "JSON",
                 keys: [.character("x")],
                 in: [.logs]
@@ -73,18 +79,18 @@ enum LogActions {
             Action("logs.next", "Next match", keys: [.character("n")], in: [.logs]) {
                 $0.goToMatch(forward: true)
             },
-            Action("logs.previous", "Match before", keys: [.character("N")], in: [.logs]) {
+            Action("logs.previous", "Previous match", keys: [.character("N")], in: [.logs]) {
                 $0.goToMatch(forward: false)
             },
-            Action("logs.left", "To the left", keys: [.left, .character("h")], in: [.logs]) {
+            Action("logs.left", "Scroll left", keys: [.left, .character("h")], in: [.logs]) {
                 $0.changeLogs { $1.left = max(0, $1.left - 10) }
             },
-            Action("logs.right", "To the right", keys: [.right], in: [.logs]) {
+            Action("logs.right", "Scroll right", keys: [.right], in: [.logs]) {
                 $0.changeLogs { $1.left += 10 }
             },
             Action(
                 "logs.task",
-                "Logs of the slot's task before",
+                "Logs of the slot's previous task",
                 keys: [.character("p")],
                 in: [.logs],
                 docker: "docker service logs TASK"
@@ -94,7 +100,7 @@ enum LogActions {
     private static let spans = LogSpan.allCases.map { span in
         Action(
             "logs.since.\(span)",
-            "From \(span.words)",
+            "Show \(span.words)",
             keys: [.character(span.key)],
             in: [.logs],
             docker: span.duration == nil ? "" : "docker service logs --since TIME SERVICE"

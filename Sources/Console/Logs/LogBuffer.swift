@@ -1,53 +1,55 @@
 import Basics
 import ClusterSession
 
-/// A log line as it was put in its place.
+/// A log line in a buffer.
 struct LogEntry: Sendable {
     let line: LogLine
-    /// Came after lines that are newer than it were shown already.
+    /// Whether the line arrived after newer lines were already displayed.
     let isLate: Bool
 }
 
-/// The newest lines of a stream, in order of time, and the old ones only counted.
+/// A bounded buffer of a stream's newest lines in time order.
 ///
-/// Lines of several tasks arrive out of order; they are held for a moment and then released in the
-/// order of their moments. What has been shown is never moved again: a line that comes later still
-/// is put at the end, and marked.
+/// Older lines are only counted.
 ///
-/// Each line has a number that counts from the stream's beginning. What is shown is counted by
-/// *places*: the numbers themselves, or places in what a filter keeps. Places do not change when
-/// lines are dropped, or when older ones are still being looked through.
+/// Lines from different tasks arrive out of order, so they are held briefly and released by
+/// timestamp. Displayed lines never move. A line that arrives even later is appended and marked as
+/// late.
+///
+/// Each line has a number, counted from the start of the stream. Displayed lines are addressed by
+/// index (`places`), which is the line number, or the position among the filtered lines. Indices
+/// stay stable when lines are dropped and while older lines are being scanned.
 struct LogBuffer: Sendable {
-    /// The most lines that are kept.
+    /// The maximum number of lines to keep.
     static let capacity = 1_000_000
-    /// The most bytes of text that are kept.
+    /// The maximum number of text bytes to keep.
     static let byteCapacity = 192 << 20
-    /// How long a line waits for older ones of other tasks.
+    /// The time that a line is held to wait for older lines from other tasks.
     static let watermark = Duration.milliseconds(400)
 
-    /// Lines that came together, and when.
+    /// Lines that arrived together, with their arrival time.
     private struct Batch: Sendable {
         var lines: [LogLine]
         let arrival: WallTime
     }
 
     private var lines: [LogLine] = []
-    /// Where the kept lines begin in ``lines``.
+    /// The index of the first retained line in ``lines``.
     private var start = 0
     private var bytes = 0
-    /// Numbers of kept lines that came too late for their place.
+    /// The numbers of retained lines that arrived too late to be sorted.
     private var late: Set<Int> = []
     private var held: [Batch] = []
-    /// How many lines are held; counting them for each that comes would cost what all of them do.
+    /// The number of held lines, cached to avoid recounting them for every new line.
     private(set) var heldCount = 0
     private var newest = Moment(nanoseconds: .min)
-    /// Whether lines of several tasks come together.
+    /// Whether the buffer merges lines from several tasks.
     private let merges: Bool
     private let capacity: Int
-    /// How many lines were forgotten; the number of the first one kept.
+    /// The number of dropped lines, which is also the number of the first retained line.
     private(set) var dropped = 0
     private(set) var isEnded = false
-    /// What the filter keeps, and where the searched text was found.
+    /// The filter and search results.
     var scan = LogScan()
 
     init(merges: Bool, capacity: Int = LogBuffer.capacity) {
@@ -56,16 +58,18 @@ struct LogBuffer: Sendable {
     }
 
     var count: Int { lines.count - start }
-    /// The number after the last line; numbers count from the stream's beginning.
+    /// The number after the last line, counted from the start of the stream.
     var endNumber: Int { dropped + count }
     var numbers: Range<Int> { dropped..<endNumber }
 
-    /// The line with a number in ``numbers``.
+    /// Returns the line with the given number, which must be in ``numbers``.
     subscript(number: Int) -> LogEntry {
         LogEntry(line: lines[start + number - dropped], isLate: late.contains(number))
     }
 
-    /// Takes lines in; they are seen at once, or after the watermark.
+    /// Adds lines.
+    ///
+    /// In a merging buffer, they become visible after the watermark delay.
     mutating func add(_ new: [LogLine], ended: Bool, at now: WallTime, names: LogNames = .none) {
         isEnded = isEnded || ended
         if !merges {
@@ -79,10 +83,10 @@ struct LogBuffer: Sendable {
         release(at: now, names: names)
     }
 
-    /// When held lines are due; `nil` if none are held.
+    /// The time at which held lines are next released, or `nil` if none are held.
     var nextRelease: WallTime? { held.first.map { $0.arrival + Self.watermark } }
 
-    /// Shows the held lines that have waited long enough, and all that are older than those.
+    /// Releases the lines whose delay has expired, along with all held lines that are older.
     mutating func release(at now: WallTime, names: LogNames = .none) {
         let isDue = { (batch: Batch) in now - batch.arrival >= Self.watermark }
         if isEnded || heldCount >= capacity || held.allSatisfy(isDue) {
@@ -128,7 +132,7 @@ struct LogBuffer: Sendable {
         return true
     }
 
-    /// Appends lines, ordered among themselves if several tasks' lines come together.
+    /// Appends lines, which must be sorted if the buffer merges several tasks.
     private mutating func append(_ new: [LogLine], _ names: LogNames) {
         let firstNew = endNumber
         if merges {
@@ -163,7 +167,7 @@ struct LogBuffer: Sendable {
         scan.drop(before: dropped)
     }
 
-    /// The words of a line without its colours.
+    /// Returns the text of a line without color codes.
     static func words(of line: LogLine) -> String {
         line.text.utf8.contains(0x1B) ? StyledText(sanitizing: line.text).text.string : line.text
     }

@@ -3,16 +3,16 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Log lines as a file's text: when, whose, and the words without their colours.
+/// Formats log lines for a file, with the timestamp, the task name and the text without colors.
 ///
-/// A million lines are put together while somebody waits for the next frame, so what neighbouring
-/// lines have in common, the second and the names, is written once and copied.
+/// Formatting up to a million lines blocks the next frame, so the formatted second and the task
+/// names are cached.
 struct LogFile {
     private let cluster: ClusterState?
-    /// Whether lines of several tasks stand in it.
+    /// Whether the file contains lines from several tasks.
     private let namesTasks: Bool
     private var bytes: [UInt8] = []
-    /// The second since 1970 that ``date`` stands for.
+    /// The Unix time, in seconds, that ``date`` represents.
     private var second = Int64.min
     private var date: [UInt8] = []
     private var names: [TaskID: [UInt8]] = [:]
@@ -39,7 +39,7 @@ struct LogFile {
         bytes.append(Self.newline)
     }
 
-    /// Date and time in UTC, to the millisecond, with a blank after them.
+    /// Appends the UTC date and time with milliseconds, followed by a space.
     private mutating func appendTime(of moment: Moment) {
         let wall = cluster?.snapshot.wallTime(of: moment).nanoseconds ?? moment.nanoseconds
         let rest = ((wall % Self.billion) + Self.billion) % Self.billion

@@ -3,14 +3,16 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Which lines of a log are shown: every term must hold.
+/// A filter for log lines.
 ///
-/// `word` must be there, `a|b` one of them, `!word` must not; `-r PATTERN` (in quotes if it has
-/// spaces) is a regular expression; `node:NAME`, `task:NAME`, `stderr` and `stdout` look at where
-/// a line comes from.
+/// A line must match every term.
+///
+/// `word` requires the word, `a|b` requires either word, and `!word` excludes it. `-r PATTERN` is a
+/// regular expression, quoted if it contains spaces. `node:NAME`, `task:NAME`, `stderr` and
+/// `stdout` match the line's source.
 struct LogFilter: Hashable, Sendable {
     private enum Test: Hashable, Sendable {
-        /// One of several texts.
+        /// Matches any of the given texts.
         case text([TextSearch])
         case node(String)
         case task(String)
@@ -22,10 +24,12 @@ struct LogFilter: Hashable, Sendable {
         let isInverse: Bool
     }
 
-    /// As it was typed.
+    /// The filter as the user typed it.
     let text: String
     private let terms: [Term]
-    /// What is wrong with it, in words; wrong terms are left out.
+    /// The first syntax error.
+    ///
+    /// Invalid terms are ignored.
     let problem: LocalizedText?
 
     static let none = LogFilter("")
@@ -63,7 +67,7 @@ struct LogFilter: Hashable, Sendable {
 
     var isEmpty: Bool { terms.isEmpty }
 
-    /// Whether a line stays; `names` tells what its task and node are called.
+    /// Returns whether a line matches, using `names` to resolve its task and node.
     func keeps(_ line: LogLine, words: String, names: LogNames) -> Bool {
         terms.allSatisfy { term in
             let holds =
@@ -78,13 +82,13 @@ struct LogFilter: Hashable, Sendable {
     }
 }
 
-/// What the tasks and nodes of a log's lines are called.
+/// Resolves the names of the tasks and nodes in a log.
 struct LogNames: Sendable {
     let cluster: ClusterState?
 
     func node(_ id: NodeID) -> String { cluster?.nodeName(id).string ?? id.short }
 
-    /// Whether a task is called so: `web.3`, `shop_web.3`, `3`, or the beginning of its id.
+    /// Returns whether a task matches a name: `web.3`, `shop_web.3`, `3` or an ID prefix.
     func isTask(_ id: TaskID, called name: String) -> Bool {
         if !name.isEmpty, id.description.hasPrefix(name) { return true }
         guard let cluster, let task = cluster.store.task(id) else { return false }

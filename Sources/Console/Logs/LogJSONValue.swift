@@ -1,13 +1,13 @@
 import Basics
 import Cells
 
-/// A line of a log that is a JSON object, for people to read.
+/// A JSON log line, parsed for display.
 ///
-/// Numbers and words are kept as they were written.
+/// Numbers and strings keep their original spelling.
 indirect enum LogJSONValue: Hashable, Sendable {
     case object([Member])
     case array([LogJSONValue])
-    /// What the quotes hold, with its escapes as they were written.
+    /// The contents of a string, with escape sequences intact.
     case string(Substring)
     /// A number, `true`, `false` or `null`.
     case word(Substring)
@@ -19,7 +19,7 @@ indirect enum LogJSONValue: Hashable, Sendable {
 
     private static let depthLimit = 64
 
-    /// Reads a line that is one object and nothing else; `nil` for any other.
+    /// Parses a line that consists of exactly one object, or returns `nil`.
     init?(object line: String) {
         var reader = JSONTextReader(line)
         guard let value = reader.value(depth: Self.depthLimit), reader.isAtEnd,
@@ -28,7 +28,9 @@ indirect enum LogJSONValue: Hashable, Sendable {
         self = value
     }
 
-    /// The value at a path such as `request.path`; a member's own name may have dots too.
+    /// Returns the value at a path such as `request.path`.
+    ///
+    /// Keys can also contain dots.
     func value(at path: String) -> LogJSONValue? {
         guard case .object(let members) = self else { return nil }
         if let member = members.first(where: { $0.name == path }) { return member.value }
@@ -38,7 +40,7 @@ indirect enum LogJSONValue: Hashable, Sendable {
             .value(at: String(path[path.index(after: dot)...]))
     }
 
-    /// The value as one line without the quotes of a text.
+    /// The value on one line, with strings unquoted.
     var brief: String {
         switch self {
         case .string(let text): Self.unescaped(text)
@@ -49,7 +51,9 @@ indirect enum LogJSONValue: Hashable, Sendable {
         }
     }
 
-    /// The object over several lines, a member each; small lists and objects stay on one line.
+    /// Formats the object with one member per line.
+    ///
+    /// Arrays and single-member objects stay on one line.
     func lines(indent: Int = 0) -> [Line] {
         guard case .object(let members) = self else { return [Line(brief)] }
         let space = String(repeating: " ", count: indent)
@@ -69,7 +73,9 @@ indirect enum LogJSONValue: Hashable, Sendable {
         }
     }
 
-    /// Escapes that are words become what they mean; control characters stay written out.
+    /// Unescapes quotes, slashes and backslashes.
+    ///
+    /// Other escape sequences stay as written.
     private static func unescaped(_ text: Substring) -> String {
         guard text.utf8.contains(UInt8(ascii: "\\")) else { return String(text) }
         var result = ""
@@ -90,7 +96,7 @@ indirect enum LogJSONValue: Hashable, Sendable {
     }
 }
 
-/// Reads JSON from bytes; strict enough that a line which only looks like it stays a line.
+/// A JSON parser that is strict enough to reject lines that only resemble JSON.
 private struct JSONTextReader {
     private let line: String
     private var place: String.UTF8View.Index

@@ -1,9 +1,9 @@
 import Basics
 import Cells
 
-/// One row of a log line on the screen: styled words, or words in meanings.
+/// One screen row of a log line, with either the line's own colors or the theme's styles.
 enum LogRow: Sendable {
-    /// The line's own text, with the colours its program gave it.
+    /// The line's original text, with the colors that the application set.
     case styled(StyledText)
     /// A member of a JSON object.
     case line(Line)
@@ -17,7 +17,7 @@ enum LogRow: Sendable {
 }
 
 extension LogView {
-    /// A line as it is written: one row, or several for an object in JSON.
+    /// Returns the rows for a line: one row, or several for a pretty-printed JSON object.
     func rows(of text: String) -> [LogRow] {
         let plain = { [LogRow.styled(StyledText(sanitizing: text))] }
         switch json {

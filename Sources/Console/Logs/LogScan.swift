@@ -1,33 +1,35 @@
 import Basics
 import ClusterSession
 
-/// How far a log was looked through for what a filter keeps and a search finds.
+/// The progress and results of filtering and searching a log.
 ///
-/// Lines that come are looked at as they come. Old ones are looked through from the newest back,
-/// a piece at a time, so that a million of them hold nobody up.
+/// New lines are scanned on arrival. Existing lines are scanned in chunks from newest to oldest, so
+/// that a million lines do not block the console.
 struct LogScan: Sendable {
     var filter = LogFilter.none
     var search = TextSearch(words: "")
-    /// Numbers of the lines that the filter keeps, ascending; unused without a filter.
+    /// The numbers of the lines that match the filter, in ascending order.
+    ///
+    /// Unused without a filter.
     fileprivate(set) var kept: [Int] = []
-    /// The place of the first of ``kept``.
+    /// The display index of the first element of ``kept``.
     fileprivate(set) var firstPlace = 0
-    /// Lines with smaller numbers are still to be filtered.
+    /// Lines with lower numbers have not been filtered yet.
     fileprivate(set) var filteredTo = 0
-    /// Places of shown lines with the searched text, ascending.
+    /// The display indices of the lines that match the search, in ascending order.
     fileprivate(set) var matches: [Int] = []
-    /// Places before this one are still to be searched.
+    /// Lower display indices have not been searched yet.
     fileprivate var searchedTo = 0
 
-    /// Bytes of text that are looked through at once.
+    /// The number of text bytes to scan per chunk.
     static let piece = 1 << 20
-    /// A pattern takes about so many times longer than words.
+    /// The approximate cost of a regular expression relative to a plain text search.
     private static let patternCost = 16
 
     fileprivate var costs: Int { filter.text.contains("-r") ? Self.patternCost : 1 }
     fileprivate var searchCosts: Int { search.isPattern ? Self.patternCost : 1 }
 
-    /// Forgets lines that the log has forgotten.
+    /// Removes the results for lines that the buffer has dropped.
     mutating func drop(before number: Int) {
         filteredTo = max(filteredTo, number)
         if let first = kept.first, first < number {
@@ -44,30 +46,30 @@ struct LogScan: Sendable {
 }
 
 extension LogBuffer {
-    /// The places of the lines that are shown.
+    /// The indices of the displayed lines.
     var places: Range<Int> {
         scan.filter.isEmpty
             ? numbers : scan.firstPlace..<scan.firstPlace + scan.kept.count
     }
 
-    /// The number of the line at one of ``places``.
+    /// Returns the line number for an index in ``places``.
     func number(at place: Int) -> Int {
         scan.filter.isEmpty ? place : scan.kept[place - scan.firstPlace]
     }
 
-    /// The line at one of ``places``.
+    /// Returns the line at an index in ``places``.
     func entry(at place: Int) -> LogEntry { self[number(at: place)] }
 
-    /// Places of lines with the searched text, ascending.
+    /// The display indices of the lines that match the search, in ascending order.
     var matches: [Int] { scan.matches }
 
-    /// Whether old lines are still to be looked through.
+    /// Whether older lines remain to be scanned.
     var isScanning: Bool {
         !scan.filter.isEmpty && scan.filteredTo > dropped
             || !scan.search.isEmpty && scan.searchedTo > places.lowerBound
     }
 
-    /// The share of lines that were looked through, in hundredths.
+    /// The percentage of lines that have been scanned.
     var scannedShare: Int {
         guard count > 0 else { return 100 }
         let left = scan.filter.isEmpty ? 0 : scan.filteredTo - dropped
@@ -75,7 +77,7 @@ extension LogBuffer {
         return 100 - min(100, max(left, unsearched) * 100 / count)
     }
 
-    /// Shows only what a filter keeps, from the newest lines back.
+    /// Applies a filter, starting with the newest lines.
     mutating func keep(_ filter: LogFilter, names: LogNames) {
         scan.filter = filter
         scan.kept = []
@@ -84,7 +86,7 @@ extension LogBuffer {
         find(scan.search, names: names)
     }
 
-    /// Looks for a text, from the newest lines back.
+    /// Starts a search, beginning with the newest lines.
     mutating func find(_ search: TextSearch, names: LogNames = .none) {
         scan.search = search
         scan.matches = []
@@ -92,7 +94,7 @@ extension LogBuffer {
         goOn(names: names)
     }
 
-    /// Looks through the next piece of what is left.
+    /// Scans the next chunk.
     mutating func goOn(names: LogNames) {
         filterOlder(names)
         searchOlder()
@@ -132,10 +134,10 @@ extension LogBuffer {
         if !found.isEmpty { scan.matches.insert(contentsOf: found.reversed(), at: 0) }
     }
 
-    /// Looks at lines that have just come.
+    /// Filters and searches newly appended lines.
     mutating func takeNew(from first: Int, _ names: LogNames) {
         guard !scan.filter.isEmpty || !scan.search.isEmpty else {
-            // Nothing was looked for yet: what comes later begins at the end.
+            // No filter or search is active. A later scan starts at the end.
             scan.filteredTo = endNumber
             scan.searchedTo = endNumber
             return

@@ -2,11 +2,11 @@ import Basics
 import Cells
 import ClusterSession
 
-/// Which rows of a log are seen, by the position that the user has and the width there is.
+/// Computes the visible rows of a log from the scroll position and the available width.
 ///
-/// Costs what is seen: heights are measured only for lines that are passed.
+/// The cost depends on the visible area, because heights are measured only for visited lines.
 struct LogWindow {
-    /// The place of a line, and how many of its rows are above the screen.
+    /// The index of a line, and the number of its rows that are scrolled off the top.
     struct Position: Hashable {
         var place: Int
         var row: Int
@@ -14,7 +14,7 @@ struct LogWindow {
 
     let buffer: LogBuffer
     let view: LogView
-    /// The columns left for the text, and the rows.
+    /// The number of columns that are available for the text.
     let columns: Int
     let rows: Int
 
@@ -25,12 +25,14 @@ struct LogWindow {
         rows = max(1, area.rows)
     }
 
-    /// The places that may be seen; a paused view ends where it was paused.
+    /// The indices that can be displayed.
+    ///
+    /// A frozen view ends at the line where it was frozen.
     var places: Range<Int> {
         let all = buffer.places
         let end = view.until.map { buffer.end(of: all, at: $0) } ?? all.upperBound
         guard let paused = view.pausedAt else { return all.lowerBound..<end }
-        // A filter may leave out any of the newer lines, of which there may be a million.
+        // Use binary search because a filter can exclude any of up to a million newer lines.
         var low = all.lowerBound
         var high = end
         while low < high {
@@ -40,7 +42,7 @@ struct LogWindow {
         return all.lowerBound..<low
     }
 
-    /// Where the screen begins.
+    /// The position at the top of the screen.
     var start: Position {
         let bottom = bottomStart
         guard !view.follows, let top = view.top else { return bottom }
@@ -51,7 +53,7 @@ struct LogWindow {
         return isBefore(bottom, wanted) ? bottom : wanted
     }
 
-    /// The rows of a line on the screen, and from where to where each shows its text.
+    /// Returns the screen rows of a line, each with the range of text columns that it shows.
     func rows(at place: Int) -> [(row: LogRow, columns: Range<Int>)] {
         view.rows(of: buffer.entry(at: place).line.text).flatMap { row in
             let starts = rowStarts(of: row.text)
@@ -62,7 +64,9 @@ struct LogWindow {
         }
     }
 
-    /// The columns at which a line's rows begin; a single one when lines are not wrapped.
+    /// Returns the starting column of each row of a line.
+    ///
+    /// An unwrapped line has one row.
     func rowStarts(of text: SafeText) -> [Int] {
         guard view.wraps else { return [0] }
         let width = text.width
@@ -83,7 +87,7 @@ struct LogWindow {
         return rows(at: place).count
     }
 
-    /// The position from which the last line is at the bottom.
+    /// The scroll position that puts the last line at the bottom.
     private var bottomStart: Position {
         var left = rows
         let places = places
@@ -101,9 +105,9 @@ struct LogWindow {
         (one.place, one.row) < (other.place, other.row)
     }
 
-    // MARK: - Moving
+    // MARK: - Scrolling
 
-    /// The view after scrolling; down to the last line at most.
+    /// Returns the view after scrolling, which stops at the last line.
     func scrolled(by rows: Int) -> LogView {
         var position = start
         if rows > 0 { forward(&position, rows) } else { backward(&position, -rows) }
@@ -113,7 +117,7 @@ struct LogWindow {
 
     func atTop() -> LogView { at(Position(place: places.lowerBound, row: 0)) }
 
-    /// The view with the next (or previous) match on the screen; `nil` if there is none.
+    /// Returns the view scrolled to the next or previous match, or `nil` if there is no match.
     func atMatch(forward isForward: Bool) -> LogView? {
         let matches = buffer.matches
         let places = places
@@ -170,9 +174,9 @@ struct LogWindow {
 }
 
 extension LogBuffer {
-    /// The place after the last line that is not after a moment.
+    /// Returns the index after the last line at or before the given moment.
     ///
-    /// Lines are in order of time, but for late ones, which stand where they came.
+    /// Lines are in time order, except for late lines, which are in arrival order.
     func end(of places: Range<Int>, at moment: Moment) -> Int {
         var low = places.lowerBound
         var high = places.upperBound
@@ -184,11 +188,11 @@ extension LogBuffer {
     }
 }
 
-/// What stands before the lines of a log: time and task.
+/// The layout of the timestamp and task name before each log line.
 struct LogPrefix: Hashable, Sendable {
-    /// 0 when all lines are one task's.
+    /// The width of the task name, or 0 if all lines come from one task.
     let nameWidth: Int
-    /// Whether all lines are of one node: then a global task is named by its service.
+    /// Whether all lines come from one node, in which case global tasks are labeled by service.
     var isOfNode = false
 
     func width(_ times: LogTimes) -> Int {
@@ -197,7 +201,9 @@ struct LogPrefix: Hashable, Sendable {
 }
 
 extension Array where Element == Int {
-    /// The index of the first element that holds, in an array in which all after it hold too.
+    /// Returns the index of the first matching element.
+    ///
+    /// All later elements must also match.
     func firstPlace(where holds: (Int) -> Bool) -> Int {
         var low = startIndex
         var high = endIndex

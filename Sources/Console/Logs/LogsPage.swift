@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Whose lines a log shows.
+/// The source of a log.
 enum LogTarget: Hashable, Sendable {
     case task(TaskID)
     case service(ServiceID)
@@ -18,26 +18,26 @@ enum LogTarget: Hashable, Sendable {
     }
 }
 
-/// The lines of a task, a service or a node, and where the user is in them.
+/// The log page of a task, service or node, with its scroll position.
 struct LogsPage: Sendable {
     let target: LogTarget
     var view = LogView()
-    /// From when on lines are asked for.
+    /// The time range to load.
     var span = LogSpan.tail
-    /// Which lines are shown.
+    /// The filter for the displayed lines.
     var filter = LogFilter.none
     /// Set while the stream is open.
     var stream: LogStreamID?
 }
 
-/// How much of what was written before is asked for.
+/// The amount of log history to load.
 enum LogSpan: Int, Hashable, Sendable, CaseIterable {
     case tail, all, minute, fiveMinutes, quarter, halfHour, hour
 
-    /// Old lines of each task that are asked for when it is not by time.
+    /// The number of lines to load per task if no time range is selected.
     static let tailLines = 1_000
 
-    /// The key that asks for it.
+    /// The key that selects this range.
     var key: Character { Character("\(rawValue)") }
 
     var duration: Duration? {
@@ -53,18 +53,18 @@ enum LogSpan: Int, Hashable, Sendable, CaseIterable {
 
     var words: LocalizedText {
         switch self {
-        case .tail: "the last \(Self.tailLines) of each task"
-        case .all: "all there is"
+        case .tail: "the last \(Self.tailLines) lines per task"
+        case .all: "the full log"
         case .minute: "the last minute"
         case .fiveMinutes: "the last 5 minutes"
         case .quarter: "the last 15 minutes"
-        case .halfHour: "the last half hour"
+        case .halfHour: "the last 30 minutes"
         case .hour: "the last hour"
         }
     }
 }
 
-/// Which times stand before the lines.
+/// The format of the timestamps before log lines.
 enum LogTimes: Hashable, Sendable, CaseIterable {
     case none, local, utc, relative
 
@@ -77,7 +77,7 @@ enum LogTimes: Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// Columns, with the space after it.
+    /// The width in columns, including the trailing space.
     var width: Int {
         switch self {
         case .none: 0
@@ -88,41 +88,43 @@ enum LogTimes: Hashable, Sendable, CaseIterable {
 
     var words: LocalizedText {
         switch self {
-        case .none: "no times"
-        case .local: "local times"
-        case .utc: "times in UTC"
-        case .relative: "ages"
+        case .none: "no timestamps"
+        case .local: "local time"
+        case .utc: "UTC time"
+        case .relative: "relative time"
         }
     }
 }
 
-/// How lines that are JSON objects are written.
+/// The display format for lines that are JSON objects.
 enum LogJSON: Hashable, Sendable {
     case raw
-    /// A member a line.
+    /// One member per line.
     case pretty
-    /// These members only, on one line.
+    /// Only the given members, on one line.
     case fields([String])
 }
 
-/// How log lines are looked at.
+/// The display settings and scroll position of a log.
 struct LogView: Sendable {
-    /// Stays at the end.
+    /// Whether the view scrolls to new lines.
     var follows = true
     var wraps = false
     var times = LogTimes.none
     var json = LogJSON.raw
-    /// Holds the picture still: nothing from this number of a line on is shown.
+    /// The first line number to hide while the view is frozen.
     var pausedAt: Int?
-    /// The moment of the past that is looked at: nothing after it is shown.
+    /// The selected moment in the history.
+    ///
+    /// Later lines are hidden.
     var until: Moment?
-    /// The place of the first line on the screen, when it does not follow.
+    /// The index of the top line while the view is not following.
     var top: Int?
-    /// Rows of that line that are above the screen.
+    /// The number of rows of the top line that are scrolled off the screen.
     var topRow = 0
     var left = 0
     var search = TextSearch(words: "")
     var searchText = ""
-    /// The place of the match that `n` has last gone to.
+    /// The index of the match that `n` last selected.
     var found: Int?
 }

@@ -1,18 +1,20 @@
 import Basics
 import SwarmModel
 
-/// The streams of single tasks that together are the log of a node.
+/// The per-task streams that make up the logs of nodes.
 struct NodeLogs: Sendable {
-    /// Tasks that are followed at most; a stream is a connection to a live engine.
+    /// The maximum number of followed tasks.
+    ///
+    /// Each stream uses a connection to a live engine.
     static let limit = 64
 
-    /// By the buffer that their lines go to.
+    /// The task streams, keyed by their destination buffer.
     private var streams: [LogStreamID: [TaskID: LogStreamID]] = [:]
     private var buffers: [LogStreamID: LogStreamID] = [:]
 
     mutating func begin(_ buffer: LogStreamID) { streams[buffer] = [:] }
 
-    /// Whether a task has no stream yet, and there is room for one.
+    /// Returns whether a task has no stream yet and the limit allows another stream.
     func wants(_ task: TaskID, in buffer: LogStreamID) -> Bool {
         guard let known = streams[buffer] else { return false }
         return known[task] == nil && known.count < Self.limit
@@ -23,15 +25,15 @@ struct NodeLogs: Sendable {
         buffers[stream] = buffer
     }
 
-    /// Where the lines of a stream go, if it is one of these.
+    /// Returns the destination buffer of a stream, or `nil` if it is not part of a node's log.
     func buffer(of stream: LogStreamID) -> LogStreamID? { buffers[stream] }
 
-    /// How many tasks are followed.
+    /// Returns the number of followed tasks.
     func count(in buffer: LogStreamID) -> Int { streams[buffer]?.count ?? 0 }
 
-    /// Forgets a node's log.
+    /// Removes a node's log.
     ///
-    /// - Returns: what closes its streams; `nil` if it is no node's.
+    /// - Returns: The effects that close its streams, or `nil` if the buffer is not a node's log.
     mutating func close(_ buffer: LogStreamID) -> [ConsoleEffect]? {
         guard let known = streams.removeValue(forKey: buffer) else { return nil }
         for stream in known.values { buffers[stream] = nil }

@@ -11,7 +11,7 @@ extension ConsoleModel {
         cluster?.nodeNames.values.prefix(64).reduce(0) { max($0, $1.width) } ?? 0
     }
 
-    /// What stands before the lines of the log that is seen.
+    /// The line prefix for the visible log.
     var logPrefix: LogPrefix {
         guard case .logs(let page) = pages.top.body else { return LogPrefix(nameWidth: 0) }
         return logPrefix(of: page.target)
@@ -48,19 +48,19 @@ extension Painter {
         drawLines(buffer, page.view, prefix: model.logPrefix(of: page.target), in: pane.inner)
     }
 
-    /// Draws the lines of a buffer as a view of it has them.
+    /// Draws a buffer's lines with the given view settings.
     mutating func drawLines(_ buffer: LogBuffer, _ view: LogView, prefix: LogPrefix, in area: Rect)
     {
         guard !area.isEmpty else { return }
         guard !buffer.places.isEmpty else {
-            // The first lines have come, and wait a moment for those of other tasks.
+            // The first lines have arrived but are still held for sorting.
             if buffer.count == 0, buffer.nextRelease != nil { return }
             let words: LocalizedText =
                 buffer.count > 0
-                ? "no line is kept by the filter; f changes it"
+                ? "no lines match the filter; press f to change it"
                 : model.replay != nil
-                    ? "no lines were recorded until now: those that a console showed are"
-                    : buffer.isEnded ? "no lines; 1 asks for all there is" : "no lines yet"
+                    ? "no lines recorded yet: a recording has only the lines that were displayed"
+                    : buffer.isEnded ? "no lines; press 1 to load the full log" : "no lines yet"
             grid.write(words.safe, row: area.row, column: area.column + 1, slot: .dim, in: area)
             return
         }
@@ -97,7 +97,7 @@ extension Painter {
         }
     }
 
-    /// Draws time and task of a line; returns where its text begins.
+    /// Draws a line's timestamp and task name, and returns the column where its text starts.
     private mutating func drawPrefix(
         _ entry: LogEntry,
         _ view: LogView,
@@ -171,23 +171,23 @@ extension Painter {
             line += Span(" · \(followed) of \(all) tasks", .warn)
         }
         if !buffer.scan.filter.text.isEmpty {
-            line += Span(" only \(buffer.scan.filter.text)", .match)
+            line += Span(" filter: \(buffer.scan.filter.text)", .match)
             if let problem = buffer.scan.filter.problem {
-                line += Span(" left out: \(problem)", .warn)
+                line += Span(" ignored: \(problem)", .warn)
             }
         }
         if !page.view.searchText.isEmpty {
             line += Span(" /" + page.view.searchText, .match)
             line += Span(" \(matchWords(page.view, buffer))", .dim)
         }
-        if buffer.isScanning { line += Span(" \(buffer.scannedShare)% looked through", .progress) }
+        if buffer.isScanning { line += Span(" \(buffer.scannedShare)% scanned", .progress) }
         if buffer.dropped > 0 { line += Span(" · \(buffer.dropped) dropped", .warn) }
         if let until = page.view.until {
             let wall = model.cluster?.snapshot.wallTime(of: until) ?? model.now
             let time = Age.timeOfDay(nanoseconds: wall.nanoseconds)
-            line += Span(" · THE PAST: lines until \(time)", .warn)
+            line += Span(" · HISTORY: lines until \(time)", .warn)
         } else if let paused = page.view.pausedAt {
-            line += Span(" · HELD, \(max(0, buffer.endNumber - paused)) newer", .warn)
+            line += Span(" · FROZEN, \(max(0, buffer.endNumber - paused)) newer", .warn)
         } else if buffer.isEnded, page.view.follows {
             line += Span(" · ended", .dim)
         } else {
@@ -204,7 +204,7 @@ extension Painter {
         return line
     }
 
-    /// `3 of 12 matches`, once a match was gone to.
+    /// Returns the match count, such as `3 of 12 matches` if a match is selected.
     private func matchWords(_ view: LogView, _ buffer: LogBuffer) -> String {
         let count = Amount.count(buffer.matches.count, "match", "matches")
         guard let found = view.found else { return count }
@@ -215,7 +215,7 @@ extension Painter {
 }
 
 extension ConsoleModel {
-    /// A line's time as it stands before it.
+    /// Formats the timestamp of a log line.
     func timeWords(of moment: Moment, _ times: LogTimes) -> String {
         let wall = cluster?.snapshot.wallTime(of: moment).nanoseconds ?? moment.nanoseconds
         switch times {
@@ -233,7 +233,7 @@ extension ConsoleModel {
 }
 
 extension SafeText {
-    /// The columns of the text before a UTF-8 offset.
+    /// Returns the display width of the text before a UTF-8 offset.
     func utf8Width(upTo offset: Int) -> Int {
         let index = string.utf8.index(string.utf8.startIndex, offsetBy: offset)
         return string[..<index].reduce(0) { $0 + DisplayWidth.of($1) }

@@ -4,13 +4,13 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What the embedded DNS answered last, and whether it is being asked again.
+/// The latest response from the embedded DNS server, and whether a new query is in progress.
 struct Lookup: Sendable {
     var answer: Result<NameAnswer, EngineError>?
     var isAsked = false
 }
 
-/// Requests that were sent together, and what became of them.
+/// A batch of requests and its result.
 struct RequestRun: Sendable {
     let target: RequestTarget
     let count: Int
@@ -21,14 +21,14 @@ struct RequestRun: Sendable {
 extension ConsoleModel {
     private static let runsLimit = 50
 
-    // MARK: - Names
+    // MARK: - DNS lookups
 
     mutating func openLookup(_ query: NameQuery) -> [ConsoleEffect] {
         lookups = lookups.filter { $0.key == query }
         return openText(.lookup(query)) + askAgain()
     }
 
-    /// Asks for the name on the screen that is seen, unless an answer is on its way.
+    /// Repeats the lookup on the visible page, unless a query is in progress.
     mutating func askAgain() -> [ConsoleEffect] {
         guard case .text(let page) = pages.top.body, case .lookup(let query) = page.content,
             lookups[query]?.isAsked != true
@@ -53,7 +53,7 @@ extension ConsoleModel {
         return openText(.requests(effects.id)) + effects.effects
     }
 
-    /// Sends the requests of the screen that is seen once more.
+    /// Resends the requests on the visible page.
     mutating func repeatRequests() -> [ConsoleEffect] {
         guard case .text(var page) = pages.top.body, case .requests(let id) = page.content,
             let run = requestRuns[id]
@@ -99,7 +99,8 @@ extension ConsoleModel {
         }
     }
 
-    /// Keeps what requests came to; says whether the operation was one of those.
+    /// Stores the result of a batch of requests, and returns whether the operation was such a
+    /// batch.
     mutating func record(
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
@@ -119,7 +120,9 @@ extension ConsoleModel {
         return openTable(.tasks(.network(id)))
     }
 
-    /// Types the command, ready for the name; the selected task is who asks.
+    /// Opens the prompt with `lookup` entered.
+    ///
+    /// The selected task is the client.
     mutating func openLookupPrompt() -> [ConsoleEffect] {
         openPrompt(.command, text: "lookup ")
         return []
@@ -133,7 +136,7 @@ extension ConsoleModel {
 }
 
 extension ClusterState {
-    /// `node2:8010`, `web:80 from shop_api.1`.
+    /// Formats a request target, such as `node2:8010` or `web:80 from shop_api.1`.
     func words(of target: RequestTarget) -> SafeText {
         switch target {
         case .published(let node, let port): return nodeName(node) + ":\(port)".safe

@@ -7,7 +7,7 @@ import SwarmStore
 extension Describer {
     private static let memberLimit = 500
 
-    /// A network with who is on it, at which addresses.
+    /// Describes a network, its members and their addresses.
     func lines(_ network: Network) -> [Line] {
         var text = Description()
         text.section("Network")
@@ -37,7 +37,7 @@ extension Describer {
 
     private func describeServices(of members: NetworkMembers, into text: inout Description) {
         text.section("Services (\(members.services.count))")
-        if members.services.isEmpty { text.line(Line("  no service", .dim)) }
+        if members.services.isEmpty { text.line(Line("  no services", .dim)) }
         for service in members.services {
             let ports = service.endpoint?.ports ?? service.spec.endpoint?.ports ?? []
             let names = members.aliases(of: service)
@@ -45,7 +45,7 @@ extension Describer {
                 Span("  " + service.name.safe.spaced(toWidth: 24), .text),
                 Span(" " + members.entry(of: service).safe.spaced(toWidth: 16), .accent),
             ]
-            if !names.isEmpty { line += Span("also \(names.joined(separator: ", "))  ", .dim) }
+            if !names.isEmpty { line += Span("aliases: \(names.joined(separator: ", "))  ", .dim) }
             if !ports.isEmpty { line += Span(ports.map(\.words).joined(separator: ", "), .text) }
             text.line(line)
         }
@@ -53,7 +53,7 @@ extension Describer {
 
     private func describeTasks(of members: NetworkMembers, into text: inout Description) {
         let tasks = members.tasks
-        text.section("Tasks (\(tasks.count) alive)")
+        text.section("Tasks (\(tasks.count) active)")
         for task in tasks.prefix(Self.memberLimit) {
             let state = RowReader.state(of: task)
             let node = task.nodeID.map { cluster.nodeName($0) } ?? "no node yet"
@@ -82,7 +82,7 @@ extension Describer {
     }
 }
 
-/// Who is on a network, and at which addresses.
+/// The services, tasks and nodes on a network, with their addresses.
 struct NetworkMembers {
     let network: Network
     private let cluster: ClusterState
@@ -92,7 +92,9 @@ struct NetworkMembers {
         self.cluster = cluster
     }
 
-    /// Services whose tasks join it, by name; those with a published port for the routing mesh.
+    /// The attached services, sorted by name.
+    ///
+    /// For the ingress network, the services that use the routing mesh.
     var services: [Service] {
         cluster.serviceOrder.compactMap { cluster.store.service($0) }.filter { service in
             network.spec.ingress
@@ -109,17 +111,17 @@ struct NetworkMembers {
         }.filter { task in task.isLive && task.networks.contains { $0.network == network.id } }
     }
 
-    /// The nodes' own addresses there, by name (ALC-24).
+    /// The nodes' load balancer addresses on the network, sorted by node name (ALC-24).
     var balancers: [(NodeID, String)] {
         cluster.nodeOrder.compactMap { node in
             cluster.snapshot.loadBalancers[node, network.id].map { (node, $0) }
         }
     }
 
-    /// How many addresses are in use, and how many there are; `nil` where no subnet is told of.
+    /// The number of used and total addresses, or `nil` if the subnet is unknown.
     ///
-    /// Of the first subnet, but for its own address, the gateway's and the highest one. A live
-    /// cluster does not tell the nodes' own addresses: there are some more in use then.
+    /// Covers the first subnet, excluding the network, gateway and broadcast addresses. A live
+    /// cluster does not report the nodes' addresses, so its actual usage is slightly higher.
     var occupancy: (used: Int, total: Int)? {
         guard let subnet = network.subnets.first,
             let range = InternetSubnet(subnet.range.isEmpty ? subnet.subnet : subnet.range),
@@ -137,7 +139,7 @@ struct NetworkMembers {
 
     func address(of task: SwarmTask) -> String { task.addressWords(on: network.id) }
 
-    /// The service's virtual address, or that it has none.
+    /// Returns the service's virtual IP, or a placeholder if it has none.
     func entry(of service: Service) -> String {
         if service.spec.endpoint?.mode == .dnsrr { return "dnsrr" }
         let address = service.endpoint?.virtualIPs.first { $0.network == network.id }?.address
@@ -151,7 +153,7 @@ struct NetworkMembers {
 }
 
 extension SwarmTask {
-    /// Its addresses on one network, or on all, without the lengths of the prefixes.
+    /// Returns the task's addresses on one network or on all networks, without prefix lengths.
     func addressWords(on network: NetworkID? = nil) -> String {
         networks.filter { network == nil || $0.network == network }.flatMap(\.addresses)
             .map { String($0.prefix { $0 != "/" }) }.joined(separator: ", ")

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What a name stands for, in words.
+/// Renders the result of a DNS lookup.
 struct LookupText {
     let cluster: ClusterState
     let query: NameQuery
@@ -12,24 +12,26 @@ struct LookupText {
 
     func lines() -> [Line] {
         var text = Description()
-        text.section("Question")
+        text.section("Query")
         text.field("Name", query.name)
-        text.field("Asked by", asker)
+        text.field("Client", asker)
         text.field("Networks", networks)
-        text.section("Answer")
+        text.section("Response")
         switch lookup?.answer {
-        case nil: text.line(Line("  asking …", .dim))
-        case .failure(let error): text.field("Refused", error.message, .bad)
+        case nil: text.line(Line("  resolving …", .dim))
+        case .failure(let error): text.field("Rejected", error.message, .bad)
         case .success(let answer): describe(answer, into: &text)
         }
         text.line(Line())
-        text.line(Line("  simulated: the embedded DNS at 127.0.0.11 of that container", .dim))
+        text.line(
+            Line("  simulated response of the container's embedded DNS server (127.0.0.11)", .dim)
+        )
         return text.lines
     }
 
     private var asker: String {
         guard let task = cluster.store.task(query.task) else {
-            return localized("a task that is gone")
+            return localized("a task that no longer exists")
         }
         let node = task.nodeID.map { localized(" on \(cluster.nodeName($0))") } ?? ""
         return "\(cluster.placeName(of: task))\(node)"
@@ -38,12 +40,12 @@ struct LookupText {
     private var networks: String {
         guard case .success(let answer)? = lookup?.answer else { return "" }
         let names = answer.searched.map { cluster.name(of: .network($0)).string }
-        return names.isEmpty ? localized("none with names") : names.joined(separator: ", ")
+        return names.isEmpty ? localized("none with DNS") : names.joined(separator: ", ")
     }
 
     private func describe(_ answer: NameAnswer, into text: inout Description) {
-        text.field("Found", found(answer), answer.kind == .unknown ? .bad : .ok)
-        text.field("Why", answer.note, .warn)
+        text.field("Result", found(answer), answer.kind == .unknown ? .bad : .ok)
+        text.field("Reason", answer.note, .warn)
         if answer.records.isEmpty { return }
         text.line(Line())
         for record in answer.records { text.line(line(record)) }
@@ -52,11 +54,11 @@ struct LookupText {
             let network = answer.network.map { cluster.name(of: .network($0)).string } ?? ""
             text.line(Line())
             text.line(
-                Line("  every connection to it goes to the next task on \(network), in turn", .dim)
+                Line("  connections are balanced round-robin across the tasks on \(network)", .dim)
             )
         case .roundRobin, .tasks:
             text.line(Line())
-            text.line(Line("  the DNS shuffles them for each answer", .dim))
+            text.line(Line("  the DNS server shuffles the addresses in each response", .dim))
         case .container, .reverse, .hostsFile, .unknown: break
         }
     }
@@ -64,13 +66,13 @@ struct LookupText {
     private func found(_ answer: NameAnswer) -> LocalizedText {
         let place = answer.network.map { localized(" on \(cluster.name(of: .network($0)))") } ?? ""
         return switch answer.kind {
-        case .virtualIP: "a service's virtual address\(place)"
-        case .roundRobin: "a service in endpoint mode dnsrr: all of its tasks\(place)"
+        case .virtualIP: "the virtual IP of a service\(place)"
+        case .roundRobin: "all tasks of a service in dnsrr endpoint mode\(place)"
         case .tasks: "all tasks\(place)"
-        case .container: "a container's own name\(place)"
-        case .reverse: "the name of an address\(place)"
+        case .container: "a container name\(place)"
+        case .reverse: "a reverse lookup\(place)"
         case .hostsFile: "an extra host in the container's /etc/hosts"
-        case .unknown: "nothing (NXDOMAIN)"
+        case .unknown: "not found (NXDOMAIN)"
         }
     }
 

@@ -1,7 +1,7 @@
 import Cells
 import SwarmModel
 
-/// Keys of networks, and of what looks into them.
+/// Key bindings for networks and network diagnostics.
 enum NetworkActions {
     static let all: [Action] = [
         Action(
@@ -14,7 +14,7 @@ enum NetworkActions {
         ) { $0.openTasksOfNetwork() },
         Action(
             "task.lookup",
-            "Look a name up as the task sees it (simulated clusters)",
+            "Resolve a DNS name from the task (simulated clusters)",
             hint: "lookup",
             keys: [.character("n")],
             in: [.tasks],
@@ -30,8 +30,8 @@ enum NetworkActions {
         ) { $0.openRequestPrompt() },
         Action(
             "requests.again",
-            "Send them again",
-            hint: "again",
+            "Resend the requests",
+            hint: "resend",
             keys: [.enter, .character("r")],
             in: [.requests],
             docker: "curl http://NODE:PORT/",

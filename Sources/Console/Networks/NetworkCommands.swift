@@ -3,12 +3,12 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Commands that look into the overlay networks.
+/// Commands for diagnosing overlay networks.
 enum NetworkCommands {
     static let all: [Command] = [
         Command(
             "lookup NAME [from TASK|SERVICE]",
-            "what a name stands for, as a task sees it",
+            "resolve a DNS name from inside a task",
             docker: "docker container exec CONTAINER getent ahosts NAME",
             arguments: [.service, .words(["from"]), .task],
             counts: 1...3
@@ -36,7 +36,7 @@ enum NetworkCommands {
     ]
 }
 
-/// The words of a command that may end with `from TASK`.
+/// The arguments of a command that accepts a trailing `from TASK`.
 private struct AskingWords {
     let own: [String]
     /// The task or service after `from`.
@@ -57,7 +57,8 @@ private struct AskingWords {
 }
 
 extension ConsoleModel {
-    /// Who asks: the task that was named, a service's first, the selected one, or one that can.
+    /// Returns the client task: the named task, a service's first task, the selection, or any
+    /// suitable task.
     fileprivate func asker(
         _ word: String?,
         of name: String
@@ -73,13 +74,13 @@ extension ConsoleModel {
         )
         if let task = resolver.anyTask(near: service) { return task.id }
         throw CommandRefusal(
-            "no task runs that could ask; say from which: lookup \(name) from TASK"
+            "no suitable running task; specify one with lookup \(name) from TASK"
         )
     }
 
     fileprivate func requestCount(_ word: String) throws(CommandRefusal) -> Int {
         guard let count = Int(word), count > 0 else {
-            throw CommandRefusal("\(word) is no number of requests")
+            throw CommandRefusal("invalid number of requests: \(word)")
         }
         return count
     }
@@ -95,13 +96,13 @@ extension ConsoleModel {
             let isService = (try? resolver.service(host)) != nil
             throw CommandRefusal(
                 isService
-                    ? "\(host) is a service: say which task asks, request \(word) from TASK, "
-                        + "or ask a node's published port"
+                    ? "\(host) is a service: use request \(word) from TASK, or send the "
+                        + "request to a node's published port"
                     : "node \(host) not found"
             )
         }
         guard let port else {
-            throw CommandRefusal("a port is missing: request \(host):PORT")
+            throw CommandRefusal("missing port: use request \(host):PORT")
         }
         return .published(node: node.id, port: port)
     }
@@ -112,7 +113,7 @@ extension ConsoleModel {
         guard let colon = word.lastIndex(of: ":") else { return (word, nil) }
         let digits = word[word.index(after: colon)...]
         guard let port = UInt32(digits), (1...65_535).contains(port) else {
-            throw CommandRefusal("\(digits) is no port: it must be from 1 to 65535")
+            throw CommandRefusal("invalid port \(digits): must be between 1 and 65535")
         }
         return (String(word[..<colon]), port)
     }
@@ -129,11 +130,13 @@ extension ConsoleModel {
 }
 
 extension NameResolver {
-    /// A task by its name, or the first running one of a service.
+    /// Resolves a task name, or a service name to its first running task.
     fileprivate func asker(_ word: String) throws(CommandRefusal) -> TaskID {
         if let service = try? service(word) {
             guard let task = firstTask(of: service) else {
-                throw CommandRefusal("service \(service.name) has no running task to ask from")
+                throw CommandRefusal(
+                    "service \(service.name) has no running task to use as the client"
+                )
             }
             return task.id
         }
@@ -146,7 +149,7 @@ extension NameResolver {
             .min { ($0.place, $0.id) < ($1.place, $1.id) }
     }
 
-    /// A running task that shares a network with a service, or is on one at all.
+    /// Returns a running task that shares a network with the service, or else has any network.
     fileprivate func anyTask(near service: Service?) -> SwarmTask? {
         let wanted = service?.spec.task.networks.map(\.target) ?? []
         for id in cluster.serviceOrder {

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Which way requests took, in words: hop by hop, then task by task.
+/// Renders the routes of a batch of requests, by task and by hop.
 struct RequestText {
     let cluster: ClusterState
     let run: RequestRun
@@ -18,40 +18,40 @@ struct RequestText {
         if let report = run.report {
             describe(report, into: &text)
         } else if let error = run.error {
-            text.field("Refused", error.message, .bad)
+            text.field("Rejected", error.message, .bad)
         } else {
-            text.line(Line("  on the way …", .dim))
+            text.line(Line("  sending …", .dim))
         }
         return Description.fitting(text.lines, width: width)
     }
 
-    /// What became of them in all.
+    /// Writes the overall result.
     private func tell(_ report: RequestReport, into text: inout Description) {
         if let failure = report.failure {
             let reason = LocalizedText(named: failure.reason)
-            return text.answer("No answer: \(failure.words)", .bad, help: reason)
+            return text.answer("No response: \(failure.words)", .bad, help: reason)
         }
         let failed = report.shares.filter { $0.failed > 0 }
         guard failed.isEmpty else {
             let count = failed.reduce(0) { $0 + $1.failed }
             let names = Amount.list(failed.map { cluster.name(of: .task($0.task)).string })
             return text.answer(
-                "\(count) of \(report.count) answered with an error, by \(names)",
+                "\(count) of \(report.count) requests returned an error from \(names)",
                 .warn
             )
         }
         let tasks = Amount.count(report.shares.count, "task")
-        text.answer("\(Amount.count(report.count, "request")) answered, by \(tasks)", .ok)
+        text.answer("\(Amount.count(report.count, "request")) served by \(tasks)", .ok)
     }
 
     private func describe(_ report: RequestReport, into text: inout Description) {
         if let service = report.service {
             text.field("Service", cluster.name(of: .service(service)).string)
         }
-        text.field("Way", way(report))
+        text.field("Route", way(report))
         guard report.failure == nil else { return }
         text.field("Request", "GET \(report.path) on port \(report.port) of the container")
-        text.section("Shares")
+        text.section("Distribution")
         for share in report.shares { text.line(line(share, of: report.count)) }
         text.section("Hops")
         let isWide = report.traces.allSatisfy { line($0, number: 1, report).width + 3 <= width }
@@ -67,10 +67,10 @@ struct RequestText {
         let network = report.network.map { cluster.name(of: .network($0)).string } ?? ""
         switch report.way {
         case .ingress:
-            return "routing mesh: any node's port, then the tasks in turn"
-        case .hostPort: return "host mode: a port that the node publishes for its own task"
-        case .virtualIP: return "virtual address on \(network), then the tasks in turn"
-        case .direct: return "a task's own address on \(network)"
+            return "routing mesh: a port on any node, then round-robin to tasks"
+        case .hostPort: return "host mode: a node's port, directly to its local task"
+        case .virtualIP: return "virtual IP on \(network), then round-robin to tasks"
+        case .direct: return "directly to a task's address on \(network)"
         case nil: return ""
         }
     }
@@ -84,12 +84,13 @@ struct RequestText {
             Span(bar, share.failed > 0 ? .warn : .ok),
             Span(" \(share.count)", .text),
         ]
-        if share.failed > 0 { line += Span(" · \(share.failed) with an error", .bad) }
+        if share.failed > 0 { line += Span(" · \(share.failed) failed", .bad) }
         return line
     }
 
-    /// `node2:8010 → ingress 10.0.0.3 → node4 10.0.0.7:80 web.3  200`; on a narrow screen without
-    /// the node that was asked, which is the same for all.
+    /// Formats a route, such as `node2:8010 → ingress 10.0.0.3 → node4 10.0.0.7:80 web.3  200`.
+    ///
+    /// Narrow screens omit the entry node, which is the same for all requests.
     private func line(
         _ trace: RequestReport.Trace,
         number: Int,

@@ -5,7 +5,7 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
-    /// Whose disks the screen tells of; `nil` where it tells of none.
+    /// The nodes whose disk usage the screen shows, or `nil` if it shows none.
     private var storageWish: StorageMemory.Wish? {
         guard past == nil, replay == nil, !isTrial, cluster != nil else { return nil }
         if case .dialog(let dialog) = layer, dialog.parts.count == 1,
@@ -25,7 +25,7 @@ extension ConsoleModel {
         }
     }
 
-    /// Asks the nodes that the screen tells of, and stops when it tells of others.
+    /// Loads disk usage for the nodes on the screen, and cancels the request when they change.
     mutating func syncNodeStorage() -> [ConsoleEffect] {
         if let cluster, cluster.held.edition != storage.held.edition {
             self.cluster?.held = storage.held
@@ -49,7 +49,7 @@ extension ConsoleModel {
         return effects + [.askNodes(.storage(.list(query)), call)]
     }
 
-    // MARK: - Answers
+    // MARK: - Responses
 
     mutating func handle(_ id: NodeCallID, _ reply: StorageReply) -> [ConsoleEffect] {
         defer { refreshText() }
@@ -67,7 +67,7 @@ extension ConsoleModel {
     private mutating func note(_ result: Result<NodeHoldings, EngineError>, of node: NodeID) {
         switch result {
         case .success(var holdings):
-            // What was measured a moment ago is better than nothing.
+            // Keep the previous size of each volume that was not measured this time.
             let known = storage.held.nodes[node]
             for index in holdings.volumes.indices where holdings.volumes[index].size == nil {
                 let name = holdings.volumes[index].name
@@ -97,7 +97,9 @@ extension ConsoleModel {
 
     // MARK: - Pulls
 
-    /// Has nodes pull an image; the update that waits for it is sent when all have it.
+    /// Pulls an image on nodes.
+    ///
+    /// A waiting update is sent after all nodes have the image.
     mutating func beginPull(
         _ order: PullOrder,
         origin: SafeText,
@@ -139,12 +141,13 @@ extension ConsoleModel {
         } else {
             let reasons = pull.run.failures.map { "\(names[$0.node] ?? ""): \($0.reason)" }
             let words =
-                reasons.first ?? localized("\(pull.run.done) of \(pull.run.total) nodes have it")
+                reasons.first
+                ?? localized("\(pull.run.done) of \(pull.run.total) nodes have the image")
             _ = operations.finish(pull.operation, .failed(words.safe), at: now)
-            toast("\(image) is not on all nodes: \(words)", .failure)
+            toast("could not pull \(image) on all nodes: \(words)", .failure)
         }
         guard var update, let cluster else { return [] }
-        // What has changed meanwhile, or is missing, is the user's to judge.
+        // Ask the user again if the service changed during the pull or the pull is incomplete.
         let before = update.notice
         update.check(against: cluster)
         if pull.run.isComplete, update.notice == before { return accept(update) }
@@ -158,7 +161,7 @@ extension ConsoleModel {
 
     // MARK: - Prunes
 
-    /// Asks all nodes what they have, to see what may go.
+    /// Loads disk usage from all ready nodes to plan a prune.
     mutating func beginPrune(volumes: [String]) -> [ConsoleEffect] {
         guard let cluster else { return [] }
         let nodes = cluster.nodeOrder.filter { cluster.store.node($0)?.status.state == .ready }
@@ -197,7 +200,7 @@ extension ConsoleModel {
         return []
     }
 
-    /// Takes away what the user has agreed to.
+    /// Removes the items that the user confirmed.
     mutating func carryOut(_ plan: PrunePlan, origin: SafeText) -> [ConsoleEffect] {
         let operation = operations.takeID()
         operations.add(
@@ -224,7 +227,7 @@ extension ConsoleModel {
     private mutating func endPrune() -> [ConsoleEffect] {
         guard let prune = storage.prune, prune.phase == .working else { return [] }
         storage.prune?.phase = .done
-        // What was read before is no longer so.
+        // The cached disk usage is now stale.
         storage.askedAt = WallTime(nanoseconds: 0)
         let freed = Amount.bytes(prune.outcomes.values.reduce(0) { $0 + $1.freed })
         let failures = prune.outcomes.values.flatMap(\.failures)
@@ -240,7 +243,9 @@ extension ConsoleModel {
         return []
     }
 
-    /// Begins nothing more; nodes that are at work end what they do.
+    /// Stops starting new work.
+    ///
+    /// Nodes that have already started finish their work.
     mutating func stopStorageWork() -> [ConsoleEffect] {
         defer { refreshText() }
         if let pull = storage.pull, !pull.run.isOver {
@@ -258,7 +263,7 @@ extension ConsoleModel {
 }
 
 extension ClusterState {
-    /// The nodes that are asked for a screen; those that are down have no engine to ask.
+    /// Returns the nodes to query for a screen, skipping nodes that are down.
     fileprivate func nodes(asked wish: StorageMemory.Wish) -> [NodeID] {
         let ids: [NodeID] =
             switch wish {
@@ -275,7 +280,7 @@ extension ClusterState {
 }
 
 extension Change {
-    /// The service that is to have another image; `nil` for all other changes.
+    /// The service whose image this change updates, or `nil` for other changes.
     fileprivate var serviceOfImage: ServiceID? {
         switch self {
         case .image(let id): id

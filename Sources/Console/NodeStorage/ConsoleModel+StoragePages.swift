@@ -3,7 +3,7 @@ import Cells
 import SwarmModel
 
 extension ConsoleModel {
-    /// Does what a box about the nodes' disks has asked.
+    /// Starts a confirmed pull or prune.
     mutating func begin(_ change: StorageChange, origin: SafeText) -> [ConsoleEffect] {
         switch change {
         case .pull(let order): beginPull(order, origin: origin)
@@ -11,7 +11,7 @@ extension ConsoleModel {
         }
     }
 
-    /// The lines of a page about the nodes' disks; `nil` where they are as they were.
+    /// Returns the lines of a storage page, or `nil` if they have not changed.
     mutating func storageLines(of view: StorageView, isEmpty: Bool) -> [Line]? {
         guard let cluster else { return nil }
         let width = layout.logArea.columns

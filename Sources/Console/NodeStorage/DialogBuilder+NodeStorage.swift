@@ -3,7 +3,7 @@ import Cells
 import SwarmModel
 import SwarmStore
 
-/// A change of what lies on the nodes' disks.
+/// A change to the data on the nodes' disks.
 enum StorageChange: Hashable, Sendable {
     case pull(PullOrder)
     case prune(PrunePlan)
@@ -24,14 +24,14 @@ extension DialogBuilder {
             verb: "Pull"
         )
         guard !order.nodes.isEmpty else {
-            contents.refusal = "no node takes tasks that could need it"
+            contents.refusal = "no eligible node needs this image"
             return contents
         }
         let names = Amount.list(order.nodes.map { cluster.nodeName($0).string })
         let count = Amount.count(order.nodes.count, "node")
         contents.say("On \(count), \(order.parallelism) at a time: \(names)")
         contents.say(
-            "Where an engine is out of reach, a task has the node pull, and runs nothing.",
+            "If a node's engine is unreachable, a no-op task pulls the image instead.",
             .dim
         )
         warnOfDisks(for: order.image, sizedLike: order.image, on: order.nodes, &contents)
@@ -59,19 +59,19 @@ extension DialogBuilder {
             ])
         }
         contents.say(
-            "\(Amount.bytes(plan.size)) are freed. What runs stays, and what a rollback needs."
+            "Frees \(Amount.bytes(plan.size)). Keeps everything that running tasks or rollbacks need."
         )
         let volumes = plan.volumeNames
         if !volumes.isEmpty {
-            contents.warn("the data in \(Amount.list(volumes)) is lost for good")
+            contents.warn("permanently deletes the data in \(Amount.list(volumes))")
             contents.confirmName = volumes.joined(separator: " ")
         }
         contents.action = .storage(.prune(plan))
         return contents
     }
 
-    /// Offers to pull a new image first, so that the gap of an update is the start alone, and warns of
-    /// disks that it would fill.
+    /// Offers to pull a new image before an update to shorten downtime, and warns about low disk
+    /// space.
     func tellPull(of image: String, for service: Service, _ contents: inout DialogContent) {
         let order = try? PullOrder(image, for: service, in: store)
         guard let order, !order.nodes.isEmpty else { return }
@@ -92,7 +92,7 @@ extension DialogBuilder {
         for shortage in shortages where places.contains(shortage.node) {
             let name = cluster.nodeName(shortage.node)
             let (free, size) = (Amount.bytes(shortage.free), Amount.bytes(shortage.size))
-            contents.warn("\(name) has \(free) left, and the image takes about \(size)")
+            contents.warn("\(name) has \(free) free, but the image needs about \(size)")
         }
     }
 }

@@ -3,11 +3,11 @@ import Cells
 import SwarmModel
 import SwarmStore
 
-/// What lies on the disks of the nodes, and how much room there is.
+/// Renders the disk usage and free space of nodes.
 struct DisksText {
     let cluster: ClusterState
     let storage: StorageMemory
-    /// The only node; `nil` = all.
+    /// The node to show, or `nil` for all nodes.
     let node: NodeID?
     let width: Int
 
@@ -22,7 +22,10 @@ struct DisksText {
         for line in table(of: nodes).lines { text.line(line) }
         if told.contains(where: { held.nodes[$0]?.disk == nil }) {
             text.line(
-                Line("  ? neither the engine nor a container there tells how full it is", .dim)
+                Line(
+                    "  ? free space is unknown: neither the engine nor a container reported it",
+                    .dim
+                )
             )
         }
         let images = table(ofImagesOn: told)
@@ -44,15 +47,18 @@ struct DisksText {
         if !scarce.isEmpty {
             let names = Amount.list(scarce.map { cluster.nodeName($0).string })
             text.answer(
-                "Less than a tenth of the disk is free: \(names)",
+                "Less than 10% of disk space is free: \(names)",
                 .warn,
-                help: "what helps: prune shows what nobody needs, and removes it"
+                help: "to fix: use prune to review and remove unused images and containers"
             )
         } else if told.isEmpty {
-            text.answer(storage.call == nil ? "No node has told" : "Asking the nodes …", .dim)
+            text.answer(
+                storage.call == nil ? "No node reported its disk usage" : "Loading disk usage …",
+                .dim
+            )
         } else {
             text.answer(
-                "\(told.count) of \(Amount.count(nodes.count, "node")) have told: "
+                "\(told.count) of \(Amount.count(nodes.count, "node")) reported: "
                     + "\(Amount.bytes(size)) of images",
                 told.count == nodes.count ? .ok : .text
             )
@@ -61,7 +67,7 @@ struct DisksText {
 
     private func table(of nodes: [NodeID]) -> TextColumns {
         var table = TextColumns(
-            ["NODE", "FREE", "OF", "IMAGES", "SIZE", "VOLUMES", "SIZE", "CACHE"],
+            ["NODE", "FREE", "TOTAL", "IMAGES", "SIZE", "VOLUMES", "SIZE", "CACHE"],
             trailing: [1, 2, 3, 4, 5, 6]
         )
         for (index, id) in nodes.enumerated() {
@@ -85,12 +91,14 @@ struct DisksText {
         return table
     }
 
-    /// Why a node has told nothing.
+    /// Returns the reason that a node has no disk usage data.
     private func silence(of id: NodeID, at index: Int) -> SafeText {
         if let refusal = storage.refusals[id] { return refusal }
-        if cluster.store.node(id)?.status.state != .ready { return localized("it is down").safe }
+        if cluster.store.node(id)?.status.state != .ready {
+            return localized("the node is down").safe
+        }
         if index >= StorageMemory.mostNodes {
-            return localized("not asked: disks NODE asks it").safe
+            return localized("not loaded: use disks NODE").safe
         }
         return "…"
     }
@@ -108,7 +116,7 @@ struct DisksText {
             guard let node = held.nodes[id] else { continue }
             let users = Dictionary(grouping: node.containers, by: \.image)
             for image in node.images {
-                // One image may have several names, and other ones on each node.
+                // An image can have several tags, and the tags can differ between nodes.
                 for name in image.tags.isEmpty ? [image.name] : image.tags {
                     var row = rows[name] ?? Row()
                     row.size = max(row.size, image.size)
@@ -153,7 +161,7 @@ struct DisksText {
                             Span(volume.size.map { Amount.bytes($0) } ?? "…"),
                             Span(cluster.nodeName(id), .accent),
                             users.isEmpty
-                                ? Span("nobody", .dim) : Span(Amount.list(users.sorted())),
+                                ? Span("unused", .dim) : Span(Amount.list(users.sorted())),
                         ]
                     )
                 )

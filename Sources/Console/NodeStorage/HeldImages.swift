@@ -1,16 +1,16 @@
 import Basics
 import SwarmModel
 
-/// Which nodes have which image, and how full their disks are, as far as their engines were asked.
+/// The images and disk usage of the nodes whose engines have responded.
 struct HeldImages: Sendable {
-    /// Another number after each answer.
+    /// A version number that increases with each response.
     private(set) var edition = 0
-    /// Nodes that have told, and what they said.
+    /// The disk usage of each node that has responded.
     private(set) var nodes: [NodeID: NodeHoldings] = [:]
     private var holders: [String: Set<NodeID>] = [:]
     private var sizes: [String: Int64] = [:]
 
-    /// O(images of the node).
+    /// Records a node's response in O(number of images on the node).
     mutating func note(_ holdings: NodeHoldings?, of node: NodeID) {
         edition += 1
         for name in Self.names(nodes[node]) { holders[name]?.remove(node) }
@@ -25,23 +25,23 @@ struct HeldImages: Sendable {
         (holdings?.images ?? []).flatMap { $0.tags + $0.digests }
     }
 
-    /// The nodes that have an image, as services name it.
+    /// Returns the nodes that have an image, given its reference in a service spec.
     func holders(of image: String) -> Set<NodeID> {
         ImageReference(image).flatMap { holders[$0.listedName] } ?? []
     }
 
-    /// What an image takes on a disk; `nil` where none of the nodes has it.
+    /// Returns the size of an image on disk, or `nil` if no node has it.
     func size(of image: String) -> Int64? {
         guard !holders(of: image).isEmpty else { return nil }
         return ImageReference(image).flatMap { sizes[$0.listedName] }
     }
 
-    /// Nodes that have too little room for an image that they do not have yet.
+    /// Returns the nodes that lack both the image and the space to pull it.
     ///
     /// - Parameters:
-    ///   - image: the new image.
-    ///   - old: one that is taken to be as large where nobody has the new one.
-    /// - Returns: each with what is free there, and the size that was reckoned with.
+    ///   - image: The new image.
+    ///   - old: The image whose size is used as an estimate if no node has the new image.
+    /// - Returns: Each node with its free space and the assumed image size.
     func shortages(
         for image: String,
         sizedLike old: String

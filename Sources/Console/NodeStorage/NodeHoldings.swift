@@ -1,16 +1,16 @@
 package import Basics
 package import SwarmModel
 
-/// What one node's engine keeps on its disk.
+/// The disk usage of one node's engine.
 package struct NodeHoldings: Hashable, Sendable {
     package struct Image: Hashable, Sendable {
         package var id: String
-        /// `REPOSITORY:TAG`, as the engine has them.
+        /// The tags, as `REPOSITORY:TAG`.
         package var tags: [String]
-        /// `REPOSITORY@sha256:…`, as somebody pulled it.
+        /// The digests that the image was pulled by, as `REPOSITORY@sha256:…`.
         package var digests: [String]
         package var size: Int64
-        /// What no other image has, too: so much is freed with it.
+        /// The size of the layers that no other image shares, which removing the image frees.
         package var ownSize: Int64
 
         package init(
@@ -27,7 +27,7 @@ package struct NodeHoldings: Hashable, Sendable {
             self.ownSize = ownSize ?? size
         }
 
-        /// What people know it by; the beginning of its id where it has no name.
+        /// The display name, which falls back to the short ID for an untagged image.
         package var name: String {
             if let tag = tags.first { return tag }
             let digits = id.split(separator: ":").last.map { String($0.prefix(12)) } ?? ""
@@ -39,17 +39,17 @@ package struct NodeHoldings: Hashable, Sendable {
     package struct Container: Hashable, Sendable {
         package var id: String
         package var name: String
-        /// The id of its image.
+        /// The image ID.
         package var image: String
-        /// In the engine's words: `running`, `exited`.
+        /// The state as the engine reports it, such as `running` or `exited`.
         package var state: String
-        /// What it has written beside its volumes.
+        /// The size of the writable layer, excluding volumes.
         package var size: Int64
-        /// The task of the swarm that it is, or was.
+        /// The swarm task that the container belongs or belonged to.
         package var task: TaskID?
-        /// The named volumes that it mounts.
+        /// The named volumes that the container mounts.
         package var volumes: [String]
-        /// Images that it mounts as it would a volume, by the names that it was given.
+        /// The references of the images that the container uses as image mounts.
         package var mountedImages: [String] = []
 
         package init(
@@ -70,13 +70,13 @@ package struct NodeHoldings: Hashable, Sendable {
             self.volumes = volumes
         }
 
-        /// Whether docker's own prune would take it: it does not run, and is in nobody's hands.
+        /// Whether the container is stopped, so that `docker container prune` would remove it.
         package var isStopped: Bool { ["created", "exited", "dead"].contains(state) }
     }
 
     package struct Volume: Hashable, Sendable {
         package var name: String
-        /// `nil` where it was not measured.
+        /// The size, or `nil` if it was not measured.
         package var size: Int64?
 
         package init(name: String, size: Int64? = nil) {
@@ -86,13 +86,13 @@ package struct NodeHoldings: Hashable, Sendable {
     }
 
     package var images: [Image]
-    /// What all images take together, layers that several have counted once.
+    /// The total size of all images, with shared layers counted once.
     package var imageSize: Int64
     package var containers: [Container]
     package var volumes: [Volume]
-    /// What the builder keeps, and no build uses.
+    /// The size of the unused build cache.
     package var cacheSize: Int64
-    /// The disk that all of it lies on; `nil` = nothing there tells.
+    /// The space on the engine's disk, or `nil` if it is unknown.
     package var disk: DiskSpace?
 
     package init(
@@ -113,13 +113,13 @@ package struct NodeHoldings: Hashable, Sendable {
 
     package var volumeSize: Int64 { volumes.reduce(0) { $0 + ($1.size ?? 0) } }
 
-    /// The names of the containers that mount a volume, running or not.
+    /// Returns the names of the running and stopped containers that mount a volume.
     package func users(ofVolume name: String) -> [String] {
         containers.filter { $0.volumes.contains(name) }.map(\.name)
     }
 }
 
-/// How full a disk is, in bytes.
+/// The total and free space of a disk, in bytes.
 package struct DiskSpace: Hashable, Sendable {
     package var total: Int64
     package var free: Int64
@@ -129,18 +129,18 @@ package struct DiskSpace: Hashable, Sendable {
         self.free = free
     }
 
-    /// Whether less than a tenth is left.
+    /// Whether less than 10% is free.
     package var isScarce: Bool { free < total / 10 }
 }
 
 extension ImageReference {
-    /// What an engine lists the image by: its digest where it is pinned, else its tag.
+    /// The name under which an engine lists the image: the digest if it is pinned, or else the tag.
     package var listedName: String {
         guard let digest else { return familiar }
         return "\(familiarRepository)@\(digest)"
     }
 
-    /// The repository alone, without what goes without saying.
+    /// The repository without the tag, the digest and Docker Hub's default prefixes.
     package var familiarRepository: String {
         var name = familiar[...]
         if let digest { name = name.dropLast(digest.count + 1) }

@@ -3,12 +3,12 @@ import Cells
 import SwarmModel
 import SwarmStore
 
-/// Commands about images, volumes and disks of the nodes.
+/// Commands for the images, volumes and disks of nodes.
 enum NodeStorageCommands {
     static let all: [Command] = [
         Command(
             "disks [NODE]",
-            "images, volumes and free space of all nodes, or of one",
+            "show the images, volumes and free space of all nodes or one node",
             docker: "docker system df",
             arguments: [.node],
             counts: 0...1
@@ -20,7 +20,7 @@ enum NodeStorageCommands {
         },
         Command(
             "pull [IMAGE [SERVICE]]",
-            "have the nodes that may run it pull an image, before an update; shows one begun",
+            "pull an image on all eligible nodes before an update, or show progress",
             docker: "docker pull IMAGE",
             arguments: [.image, .service],
             counts: 0...2
@@ -39,7 +39,7 @@ enum NodeStorageCommands {
         },
         Command(
             "prune [VOLUME …]",
-            "remove what nobody needs from all nodes, after showing it; volumes by name only",
+            "review and remove unused data on all nodes; volumes are removed only by name",
             docker: "docker system prune --all",
             arguments: [.volume],
             counts: 0...20
@@ -53,16 +53,16 @@ enum NodeStorageCommands {
     ]
 }
 
-/// Keys of the pages about them.
+/// Key bindings for the storage pages.
 enum NodeStorageActions {
     static let all: [Action] = [
         Action(
             "disks.stop",
-            "Stop a pull or a prune: nodes that have not begun do not begin",
+            "Stop the pull or prune on nodes that have not started",
             hint: "stop",
             keys: [.character("x")],
             in: [.disks],
-            refusal: { $0.isStorageAtWork ? nil : "nothing is under way" }
+            refusal: { $0.isStorageAtWork ? nil : "no pull or prune is in progress" }
         ) { $0.stopStorageWork() }
     ]
 }

@@ -3,14 +3,14 @@ import Operations
 import SwarmModel
 package import SwarmStore
 
-/// What nobody on the nodes needs any more, and how much it frees.
+/// The unused data on each node, and the space that removing it frees.
 ///
-/// Images of running services stay, and those that a rollback goes back to; so does the container of
-/// each place's last failure, which tells why. Volumes go only when they are asked for by name.
+/// The plan keeps the images of running services and of rollback targets. It also keeps each slot's
+/// last failed container for diagnosis. Volumes are removed only if they are named.
 package struct PrunePlan: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable {
         case container, image, volume
-        /// The builder's cache.
+        /// The build cache.
         case cache
     }
 
@@ -19,12 +19,12 @@ package struct PrunePlan: Hashable, Sendable {
         package var id: String
         package var name: String
         package var size: Int64
-        /// All names of an image.
+        /// All tags of an image.
         package var tags: [String] = []
-        /// Those by which it is pinned.
+        /// All digests of an image.
         package var digests: [String] = []
 
-        /// Why a service needs it by now; `nil` = none does.
+        /// Returns the reason that a service now needs the item, or `nil` if none does.
         package func need(_ images: NeededImages, in store: Store) -> LocalizedText? {
             switch kind {
             case .image:
@@ -35,7 +35,7 @@ package struct PrunePlan: Hashable, Sendable {
         }
     }
 
-    /// What would go but for that reason.
+    /// An unused item that is kept, with the reason.
     package struct Spared: Hashable, Sendable {
         package var name: String
         package var reason: LocalizedText
@@ -49,33 +49,35 @@ package struct PrunePlan: Hashable, Sendable {
         package var size: Int64 { items.reduce(0) { $0 + $1.size } }
     }
 
-    /// By the nodes' names; those with nothing to say are not among them.
+    /// The plan for each node, sorted by name.
+    ///
+    /// Nodes with nothing to report are omitted.
     package private(set) var shares: [Share] = []
-    /// The volumes that were asked for.
+    /// The volumes that the user named.
     package let volumes: [String]
-    /// Those of them that no node has.
+    /// The named volumes that exist on no node.
     package private(set) var missing: [String] = []
-    /// So many nodes are cleaned at the same time.
+    /// The number of nodes to prune at the same time.
     package var parallelism = PullOrder.standardParallelism
 
     package var size: Int64 { shares.reduce(0) { $0 + $1.size } }
     package var count: Int { shares.reduce(0) { $0 + $1.items.count } }
     package var isEmpty: Bool { count == 0 }
-    /// Nodes on which something goes.
+    /// The nodes that have items to remove.
     package var nodes: [NodeID] { shares.filter { !$0.items.isEmpty }.map(\.node) }
 
-    /// The volumes that go.
+    /// The volumes to remove.
     package var volumeNames: [String] {
         shares.flatMap(\.items).filter { $0.kind == .volume }.map(\.name).uniqued()
     }
 
-    /// A size as the console writes it: `1.5G`.
+    /// Formats a size as the console does, such as `1.5G`.
     package static func words(forSize size: Int64) -> String { Amount.bytes(size) }
 
     /// - Parameters:
-    ///   - holdings: what the nodes have, as far as they have told.
-    ///   - volumes: the volumes that may go, by name.
-    ///   - store: the cluster.
+    ///   - holdings: The disk usage of the nodes that responded.
+    ///   - volumes: The names of the volumes that can be removed.
+    ///   - store: The cluster state.
     package init(
         _ holdings: [NodeID: NodeHoldings],
         volumes: [String] = [],
@@ -116,7 +118,10 @@ package struct PrunePlan: Hashable, Sendable {
             if let task, failures.contains(task.id) {
                 staying.append(container)
                 share.spared.append(
-                    Spared(name: container.name, reason: "it tells why the task failed last")
+                    Spared(
+                        name: container.name,
+                        reason: "needed to diagnose the slot's last failure"
+                    )
                 )
             } else {
                 share.items.append(
@@ -173,7 +178,7 @@ package struct PrunePlan: Hashable, Sendable {
         return share
     }
 
-    /// The last task that failed in each place on a node.
+    /// Returns the last failed task of each slot on a node.
     private static func lastFailures(on node: NodeID, _ store: Store) -> Set<TaskID> {
         struct Place: Hashable {
             let service: ServiceID
@@ -195,28 +200,31 @@ package struct PrunePlan: Hashable, Sendable {
         _ store: Store
     ) -> LocalizedText? {
         if let user = staying.first(where: { $0.volumes.contains(volume) }) {
-            return "\(user.name) has it mounted"
+            return "mounted by \(user.name)"
         }
         return need(ofVolume: volume, needed, in: store)
     }
 
-    /// The service that mounts a volume, or does so after a rollback; `nil` = none does.
+    /// Returns the reason that a service needs a volume now or after a rollback, or `nil`.
     ///
-    /// A task may come back to any node, and to its data. Nor does it matter where that lies: with
-    /// the volume goes the way to it, and some drivers delete it.
+    /// The node does not matter, because a task can return to any node and use its data. The
+    /// storage location does not matter either: removing a volume removes access to the data, and
+    /// some drivers delete the data.
     fileprivate static func need(ofVolume name: String, _ needed: NeededImages, in store: Store)
         -> LocalizedText?
     {
         if let user = store.services.first(where: { $0.spec.mounts(name) }) {
-            return "service \(user.name) mounts it"
+            return "mounted by service \(user.name)"
         }
         let former = needed.rollbackSpecs.first { $0.mounts(name) }
-        return former.map { "service \($0.name) goes back to it with a rollback" }
+        return former.map { "needed to roll back service \($0.name)" }
     }
 }
 
 extension ServiceSpec {
-    /// Whether tasks may mount a volume; of a name with a template only its ends are compared.
+    /// Returns whether tasks can mount a volume.
+    ///
+    /// Templated names are matched by prefix and suffix.
     fileprivate func mounts(_ volume: String) -> Bool {
         task.container.mounts.contains { mount in
             guard mount.kind == .volume else { return false }
@@ -228,7 +236,7 @@ extension ServiceSpec {
     }
 }
 
-/// The images that services run, or go back to with a rollback.
+/// The images that services currently use or need for a rollback.
 package struct NeededImages: Sendable {
     private var reasons: [String: LocalizedText] = [:]
 
@@ -241,14 +249,16 @@ package struct NeededImages: Sendable {
             return [service.previousSpec, history.previousGood?.spec].compactMap(\.self)
         }
         for spec in rollbackSpecs {
-            note(spec.task.container.image, "service \(spec.name) goes back to it with a rollback")
+            note(spec.task.container.image, "needed to roll back service \(spec.name)")
         }
         for service in store.services {
-            note(service.spec.task.container.image, "service \(service.name) runs it")
+            note(service.spec.task.container.image, "used by service \(service.name)")
         }
     }
 
-    /// A pinned image is kept by its tag, too: it is rather kept in vain than missed.
+    /// Marks an image as needed.
+    ///
+    /// To be safe, a pinned image is also kept by its tag.
     private mutating func note(_ image: String, _ reason: LocalizedText) {
         guard let reference = ImageReference(image) else { return }
         reasons[reference.listedName] = reason

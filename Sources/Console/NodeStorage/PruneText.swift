@@ -2,13 +2,15 @@ import Basics
 import Cells
 import SwarmModel
 
-/// What a prune takes away, node by node, and what it came to.
+/// Renders a prune's plan and result for each node.
 struct PruneText {
     let prune: StorageMemory.Prune
     let storage: StorageMemory
     let cluster: ClusterState
 
-    /// So many things of one node are named, but for those that the user is asked about.
+    /// The maximum number of items to list per node.
+    ///
+    /// All items are listed before confirmation.
     private static let shown = 40
 
     func lines() -> [Line] {
@@ -16,19 +18,19 @@ struct PruneText {
         let told = prune.asked.count { storage.held.nodes[$0] != nil }
         guard let plan = prune.plan else {
             text.answer(
-                "Asking: \(told) of \(Amount.count(prune.asked.count, "node")) have told",
+                "Loading: \(told) of \(Amount.count(prune.asked.count, "node")) reported",
                 .progress
             )
             return text.lines
         }
         answer(plan, into: &text)
         for name in plan.missing {
-            text.line(Line("  no node has a volume \(name)", .warn))
+            text.line(Line("  volume \(name) not found on any node", .warn))
         }
         for share in plan.shares { write(share, into: &text) }
         let silent = prune.asked.filter { storage.held.nodes[$0] == nil }
         if !silent.isEmpty {
-            text.section("Nodes that did not tell")
+            text.section("Nodes that did not respond")
             for node in silent {
                 let reason = storage.refusals[node] ?? ""
                 let name = cluster.nodeName(node)
@@ -43,10 +45,10 @@ struct PruneText {
         let count = Amount.count(plan.nodes.count, "node")
         switch prune.phase {
         case .asking: break
-        case .planned where plan.isEmpty: text.answer("Nothing is there that nobody needs", .ok)
+        case .planned where plan.isEmpty: text.answer("Nothing to prune", .ok)
         case .planned: text.answer("\(size) can be freed on \(count)", .text)
         case .working:
-            text.answer("Removing: \(prune.outcomes.count) of \(count) are done", .progress)
+            text.answer("Removing: \(prune.outcomes.count) of \(count) done", .progress)
         case .done:
             let freed = Amount.bytes(prune.outcomes.values.reduce(0) { $0 + $1.freed })
             let isWhole = prune.outcomes.values.allSatisfy { $0.failures.isEmpty }
@@ -77,7 +79,7 @@ struct PruneText {
         if more > 0 { text.line(Line("  … and \(more) more", .dim)) }
         for spared in share.spared.prefix(Self.shown) {
             text.line([
-                Span("  " + localized("stays").safe.padded(toWidth: 18), .dim),
+                Span("  " + localized("kept").safe.padded(toWidth: 18), .dim),
                 Span(spared.name.safe + "  "), Span(spared.reason, .dim),
             ])
         }

@@ -2,26 +2,28 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// An image on its way to several nodes.
+/// The progress of an image pull on several nodes.
 package struct PullRun: Sendable {
     package let order: PullOrder
     package private(set) var steps: [NodeID: PullStep] = [:]
-    /// Whether nobody tells of it any more.
+    /// Whether the pull has ended and no more progress will be reported.
     package private(set) var isOver = false
 
     package init(_ order: PullOrder) { self.order = order }
 
     package mutating func note(_ step: PullStep, of node: NodeID) { steps[node] = step }
 
-    /// Notes that it has ended; whoever has not got the image by then does not.
+    /// Marks the pull as ended.
+    ///
+    /// Unfinished nodes count as not having the image.
     package mutating func end() { isOver = true }
 
-    /// Nodes that have the image.
+    /// The number of nodes that have the image.
     package var done: Int {
         steps.values.count { if case .there = $0 { true } else { false } }
     }
 
-    /// Nodes that are to have it.
+    /// The number of nodes that need the image.
     package var total: Int {
         order.nodes.count - steps.values.count { if case .passedOver = $0 { true } else { false } }
     }
@@ -36,15 +38,14 @@ package struct PullRun: Sendable {
 }
 
 extension PullOrder {
-    /// Nodes on which tasks of a placement may run, by name: those that take tasks and meet its
-    /// constraints.
+    /// Returns the nodes that accept tasks and satisfy the placement constraints, sorted by name.
     package static func nodes(for placement: Placement?, in store: Store) -> [NodeID] {
         let rules = placement?.parsedConstraints ?? []
         return store.nodes.filter { $0.acceptsNewTasks && rules.allMatch($0) }
             .sorted { NaturalOrder.isLess($0.displayName, $1.displayName) }.map(\.id)
     }
 
-    /// The services that an image may be meant for: those that run another one of its repository.
+    /// Returns the services that use an image from the same repository.
     package static func services(for image: ImageReference, in store: Store) -> [Service] {
         store.services.filter { service in
             let present = ImageReference(service.spec.task.container.image)
@@ -52,15 +53,15 @@ extension PullOrder {
         }.sorted { NaturalOrder.isLess($0.name, $1.name) }
     }
 
-    /// An order for the nodes that may need an image.
+    /// Creates a pull request for the nodes that may need an image.
     ///
     /// - Parameters:
-    ///   - image: what to pull.
-    ///   - service: whom it is for; `nil` = the services that run another image of its repository, and
-    ///     all nodes where there is none.
-    ///   - parallelism: how many nodes pull at the same time.
-    ///   - store: the cluster.
-    /// - Throws: that this is no image.
+    ///   - image: The image to pull.
+    ///   - service: The service that needs the image. If `nil`, uses the services with an image
+    ///     from the same repository, or all nodes if there are none.
+    ///   - parallelism: The number of nodes that pull at the same time.
+    ///   - store: The cluster state.
+    /// - Throws: An error if the image reference is invalid.
     package init(
         _ image: String,
         for service: Service? = nil,
@@ -68,7 +69,7 @@ extension PullOrder {
         in store: Store
     ) throws(CommandRefusal) {
         guard let reference = ImageReference(image) else {
-            throw CommandRefusal("\(image) is no image: invalid reference format")
+            throw CommandRefusal("invalid reference format: \(image)")
         }
         let services = service.map { [$0] } ?? Self.services(for: reference, in: store)
         let places = services.map { Self.nodes(for: $0.spec.task.placement, in: store) }

@@ -2,7 +2,7 @@ import Basics
 import Cells
 import SwarmModel
 
-/// How far the nodes are with an image.
+/// Renders the progress of an image pull on each node.
 struct PullText {
     let pull: StorageMemory.Pull
     let cluster: ClusterState
@@ -13,14 +13,16 @@ struct PullText {
         var text = Description()
         let image = run.order.image
         if run.isComplete {
-            text.answer("All nodes have \(image): an update need not wait for it", .ok)
+            text.answer("All nodes have \(image), so an update will not wait for a pull", .ok)
         } else {
             text.answer(
                 "\(run.done) of \(Amount.count(run.total, "node")) have \(image)",
                 run.isOver ? .bad : .progress
             )
         }
-        if pull.update != nil { text.line(Line("  The update begins when all have it.", .accent)) }
+        if pull.update != nil {
+            text.line(Line("  The update starts when all nodes have the image.", .accent))
+        }
         text.section("Nodes")
         var table = TextColumns(["NODE", "IMAGE"])
         for node in run.order.nodes {
@@ -33,18 +35,18 @@ struct PullText {
 
     private func words(for step: PullStep?) -> (LocalizedText, StyleRole) {
         switch step {
-        case nil: (run.isOver ? "not pulled" : "waits for its turn", .dim)
-        case .pulling(_, 0)?: ("begins", .progress)
+        case nil: (run.isOver ? "not pulled" : "queued", .dim)
+        case .pulling(_, 0)?: ("starting", .progress)
         case .pulling(let done, let total)?:
             (
                 "\(done * 100 / total)% of \(Amount.bytes(total))",
                 .progress
             )
         case .byTask(let reason)?:
-            ("a task pulls, as the engine is out of reach: \(reason)", .progress)
+            ("pulling with a task because the engine is unreachable: \(reason)", .progress)
         case .there(isNew: true)?: ("pulled", .ok)
-        case .there(isNew: false)?: ("there already", .ok)
-        case .passedOver(let reason)?: ("not needed: \(reason)", .dim)
+        case .there(isNew: false)?: ("already present", .ok)
+        case .passedOver(let reason)?: ("skipped: \(reason)", .dim)
         case .failed(let reason)?: (LocalizedText(named: reason), .bad)
         }
     }

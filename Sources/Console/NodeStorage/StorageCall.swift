@@ -1,21 +1,21 @@
 package import Basics
 package import SwarmModel
 
-/// What is asked of the images, volumes and disks of nodes.
+/// A request about the images, volumes and disks of nodes.
 package enum StorageCall: Hashable, Sendable {
-    /// What is there, node by node.
+    /// Lists the disk usage of each node.
     case list(StorageQuery)
     case pull(PullOrder)
-    /// What a plan says is taken away; nothing else.
+    /// Removes exactly the items in the plan.
     case prune(PrunePlan)
 }
 
-/// What is to be told of which nodes.
+/// The nodes and options of a disk usage request.
 package struct StorageQuery: Hashable, Sendable {
     package var nodes: [NodeID]
-    /// Whether volumes are measured, too, for which an engine reads through all that is in them.
+    /// Whether to measure volumes, which makes the engine scan all of their contents.
     package var measuresVolumes: Bool
-    /// Whether a running container may be asked for the free space (`df`) where nothing else tells.
+    /// Whether to run `df` in a running container if the free space is otherwise unknown.
     package var runsCommands: Bool
 
     package init(nodes: [NodeID], measuresVolumes: Bool = true, runsCommands: Bool = true) {
@@ -25,14 +25,16 @@ package struct StorageQuery: Hashable, Sendable {
     }
 }
 
-/// An image that nodes are to have before anything needs it.
+/// A request to pull an image on nodes before a task needs it.
 package struct PullOrder: Hashable, Sendable {
-    /// So many nodes pull at the same time, unless somebody says otherwise.
+    /// The default number of nodes that pull at the same time.
     package static let standardParallelism = 4
 
     package var image: String
     package var nodes: [NodeID]
-    /// The service that it is for: nodes that the scheduler refuses to it for good are passed over.
+    /// The service that needs the image.
+    ///
+    /// Nodes that can never run the service are skipped.
     package var service: ServiceID?
     package var parallelism: Int
 
@@ -49,14 +51,14 @@ package struct PullOrder: Hashable, Sendable {
     }
 }
 
-/// How far one node is with an image.
+/// The progress of an image pull on one node.
 package enum PullStep: Hashable, Sendable {
-    /// Bytes that have come, of those that are known of.
+    /// The number of downloaded bytes, and the total that is known so far.
     case pulling(done: Int64, total: Int64)
-    /// Its engine cannot be reached, so that a task of the swarm has it pull; why.
+    /// A swarm task pulls the image because the engine is unreachable for the given reason.
     case byTask(String)
     case there(isNew: Bool)
-    /// No task of the service may run there; why.
+    /// The service cannot run on the node for the given reason.
     case passedOver(String)
     case failed(String)
 
@@ -68,11 +70,11 @@ package enum PullStep: Hashable, Sendable {
     }
 }
 
-/// What a prune has come to on one node.
+/// The result of a prune on one node.
 package struct PruneOutcome: Hashable, Sendable {
     package var freed: Int64
     package var removed: Int
-    /// What stayed all the same, with the engine's reasons.
+    /// The engine's errors for the items that could not be removed.
     package var failures: [String]
 
     package init(freed: Int64 = 0, removed: Int = 0, failures: [String] = []) {
@@ -82,11 +84,11 @@ package struct PruneOutcome: Hashable, Sendable {
     }
 }
 
-/// What came of it, or a piece of that.
+/// A complete or partial response to a ``StorageCall``.
 package enum StorageReply: Sendable {
     case holdings(NodeID, Result<NodeHoldings, EngineError>)
     case pull(NodeID, PullStep)
     case pruned(NodeID, PruneOutcome)
-    /// Nothing comes any more.
+    /// No more responses will follow.
     case ended
 }

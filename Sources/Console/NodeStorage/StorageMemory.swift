@@ -1,28 +1,28 @@
 import Basics
 import SwarmModel
 
-/// What the console is about with images, volumes and disks of nodes.
+/// The console's state for disk usage, pulls and prunes.
 struct StorageMemory: Sendable {
-    /// Whose disks the screen tells of.
+    /// The nodes whose disk usage the screen shows.
     enum Wish: Hashable, Sendable {
         case all
         case node(NodeID)
-        /// The nodes on which its tasks may run.
+        /// The nodes that can run the service's tasks.
         case service(ServiceID)
     }
 
-    /// A prune, from the first question to what came of it.
+    /// The state of a prune, from loading disk usage to the result.
     struct Prune: Sendable {
         enum Phase: Hashable, Sendable {
-            /// The nodes are asked what they have.
+            /// Disk usage is loading.
             case asking
-            /// The user is asked, or has said no.
+            /// The plan is waiting for confirmation or was declined.
             case planned
             case working
             case done
         }
 
-        /// The call that is under way, or was last.
+        /// The current or most recent call.
         var call: NodeCallID
         let begunAt: WallTime
         let origin: SafeText
@@ -34,30 +34,30 @@ struct StorageMemory: Sendable {
         var operation: OperationID?
     }
 
-    /// A pull, and what is to be done with the image then.
+    /// A pull and the update that follows it.
     struct Pull: Sendable {
         let call: NodeCallID
         let begunAt: WallTime
         var run: PullRun
         var operation: OperationID
-        /// The update that waits for it.
+        /// The update to send after the pull.
         var update: Dialog?
     }
 
-    /// More nodes than that are not asked for one screen.
+    /// The maximum number of nodes to query for one screen.
     static let mostNodes = 200
-    /// How old an answer may be while it is looked at.
+    /// The refresh interval for disk usage that is on screen.
     static let rest = Duration.seconds(30)
 
     var held = HeldImages()
-    /// Why nodes have told nothing.
+    /// The error for each node that failed to report.
     var refusals: [NodeID: SafeText] = [:]
     var wish: Wish?
     var call: NodeCallID?
     var askedAt = WallTime(nanoseconds: 0)
     var pull: Pull?
     var prune: Prune?
-    /// What the page of disks was last written from, so that a snapshot alone costs nothing.
+    /// The inputs of the last rendered disks page, used to avoid rendering it for every snapshot.
     var drawn: DrawnDisks?
 
     var isAtWork: Bool {
@@ -65,7 +65,7 @@ struct StorageMemory: Sendable {
     }
 }
 
-/// All that the page of disks depends on.
+/// The inputs of the disks page.
 struct DrawnDisks: Hashable, Sendable {
     let node: NodeID?
     let edition: Int
@@ -74,9 +74,9 @@ struct DrawnDisks: Hashable, Sendable {
     let width: Int
 }
 
-/// Which page about the nodes' disks is looked at.
+/// A storage page.
 enum StorageView: Hashable, Sendable {
-    /// All nodes, or one with all that it has.
+    /// The disk usage of one node, or of all nodes.
     case disks(NodeID?)
     case pull
     case prune

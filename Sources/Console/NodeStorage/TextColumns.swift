@@ -1,12 +1,12 @@
 import Basics
 import Cells
 
-/// Rows of a page of text whose columns are as wide as their widest cell.
+/// A text table whose columns are as wide as their widest cell.
 struct TextColumns {
     private static let gap = 2
     private static let widest = 44
 
-    /// Columns with numbers, whose cells end below each other.
+    /// The right-aligned columns, used for numbers.
     var trailing: Set<Int> = []
     private var rows: [[Span]] = []
 
@@ -22,7 +22,7 @@ struct TextColumns {
     var lines: [Line] {
         let count = rows.map(\.count).max() ?? 0
         let widths = (0..<count).map { column in
-            // The last column may be as long as it likes.
+            // The last cell of a row has no width limit.
             rows.reduce(0) { width, row in
                 guard column < row.count - 1 else { return width }
                 return max(width, min(Self.widest, row[column].text.width))

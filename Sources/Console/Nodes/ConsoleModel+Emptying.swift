@@ -2,17 +2,20 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// A node that was told to drain, until nothing runs there any more.
+/// A draining node that still has running tasks.
 struct EmptyingNode: Sendable {
-    /// What the user asked for.
+    /// The title of the user's operation.
     let title: SafeText
-    /// Whether it was seen to be drained: the answer may come before the snapshot.
+    /// Whether a snapshot has shown the node as drained.
+    ///
+    /// The response can arrive before the snapshot.
     var isSeen = false
 }
 
-// Swarm's own drain: it is accepted at once, and done when nothing runs on the node any more.
+// Tracks a standard drain, which Swarm accepts immediately but completes only when the node is
+// empty.
 extension ConsoleModel {
-    /// Whether an operation that was accepted is a drain of a node that still runs something.
+    /// Starts tracking an accepted drain if the node still has tasks, and returns whether it does.
     mutating func awaitsEmptyNode(_ operation: Operation) -> Bool {
         guard case .availability(let id, let availability)? = operation.change else { return false }
         emptying[id] = nil
@@ -20,11 +23,11 @@ extension ConsoleModel {
             return false
         }
         emptying[id] = EmptyingNode(title: operation.title)
-        toast("\(operation.title): \(Amount.count(left, "task")) to stop there", .information)
+        toast("\(operation.title): waiting for \(Amount.count(left, "task")) to stop", .information)
         return true
     }
 
-    /// Tells of nodes that are empty now.
+    /// Reports the draining nodes that have become empty.
     mutating func tellEmptyNodes() {
         guard !emptying.isEmpty, let cluster else { return }
         for (id, node) in emptying.sorted(by: { $0.key < $1.key }) {
@@ -41,7 +44,7 @@ extension ConsoleModel {
 }
 
 extension ClusterState {
-    /// Tasks on a node whose containers are there, or may be.
+    /// Returns the number of tasks on a node that may have a container.
     func runningTasks(on node: NodeID) -> Int {
         store.tasks(on: node).count { $0.isLive && $0.state >= .assigned }
     }

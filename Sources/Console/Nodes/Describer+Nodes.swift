@@ -10,7 +10,7 @@ extension Describer {
     func lines(_ node: Node) -> [Line] {
         var text = Description()
         text.section("Node")
-        text.field("Host name", node.description.hostname)
+        text.field("Hostname", node.description.hostname)
         let status = RowReader.status(of: node)
         text.field("Status", status.text.string, status.slot)
         text.field("", node.status.message)
@@ -54,7 +54,7 @@ extension Describer {
     private func describeTasks(on node: Node, into text: inout Description) {
         let tasks = store.tasks(on: node.id).filter(\.isLive)
             .sorted { NaturalOrder.isLess($0.rowName, $1.rowName) }
-        text.section("Tasks (\(tasks.count) alive)")
+        text.section("Tasks (\(tasks.count) active)")
         let reserved = tasks.reduce(into: (cpu: Int64(0), memory: Int64(0))) { sum, task in
             sum.cpu += task.spec.value.resources.reservations.nanoCPUs
             sum.memory += task.spec.value.resources.reservations.memoryBytes

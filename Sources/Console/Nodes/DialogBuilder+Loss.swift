@@ -3,13 +3,14 @@ import SwarmModel
 import SwarmStore
 
 extension DialogBuilder {
-    /// Names the services of which nothing takes over from some nodes.
+    /// Lists the services whose tasks are not replaced when nodes are lost.
     ///
     /// - Parameters:
-    ///   - nodes: those that are lost.
-    ///   - areRemoved: whether they go for good; a job waits for one that is only down (JOB-2).
-    ///   - contents: the box's.
-    /// - Returns: how many tasks are replaced elsewhere.
+    ///   - nodes: The lost nodes.
+    ///   - areRemoved: Whether the nodes are removed. A job waits for a node that is only down
+    ///     (JOB-2).
+    ///   - contents: The dialog content to add to.
+    /// - Returns: The number of tasks that are replaced on other nodes.
     @discardableResult
     func tellLoss(of nodes: [NodeID], areRemoved: Bool, _ contents: inout DialogContent) -> Int {
         var (replicas, global, jobs) = ([SwarmTask](), Set<String>(), Set<String>())
@@ -23,14 +24,14 @@ extension DialogBuilder {
             }
         }
         if !jobs.isEmpty {
-            contents.warn("tasks of jobs are not replaced: \(Amount.list(jobs.sorted()))")
+            contents.warn("job tasks are not replaced: \(Amount.list(jobs.sorted()))")
         }
         if !global.isEmpty {
             contents.say(
                 "Global tasks stop here and are not replaced: \(Amount.list(global.sorted()))"
             )
         }
-        // A job fills a place by itself, too (JOB-8).
+        // A job refills its slots regardless of the restart policy (JOB-8).
         let unreplaced = UnreplacedTasks(replicas.filter { $0.jobIteration == nil }, in: store)
         unreplaced.warn(&contents)
         return replicas.count { !unreplaced.never.contains($0.serviceName) }

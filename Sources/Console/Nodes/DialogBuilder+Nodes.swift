@@ -31,18 +31,18 @@ extension DialogBuilder {
         spec.availability = availability
         contents.action = .command(.updateNode(node.id, version: node.meta.version, spec: spec))
         if node.spec.availability == availability {
-            contents.refusal = "its availability is \(availability.rawValue) already"
+            contents.refusal = "the node's availability is already \(availability.rawValue)"
             return contents
         }
         switch availability {
         case .active:
-            contents.say("New tasks may come here again.")
+            contents.say("The node can receive new tasks again.")
             contents.say(
-                "Nothing moves back by itself: rebalance moves the fewest tasks that level the nodes.",
+                "Existing tasks do not move back. Use rebalance to spread them evenly.",
                 .dim
             )
         case .pause:
-            contents.say("Running tasks stay; no new ones come here (cordon).")
+            contents.say("Running tasks stay, but the node receives no new tasks (cordon).")
         case .drain:
             let estimate = DrainEstimate(node, in: cluster, leaving: leaving)
             estimate.describe(&contents)
@@ -51,7 +51,7 @@ extension DialogBuilder {
                 let names = Amount.list(estimate.stopFirst.map(\.service.name))
                 contents.say(
                     names.isEmpty
-                        ? "Safe drain is skep's own: each replacement runs before its task stops."
+                        ? "skep's safe drain starts each replacement before it stops the old task."
                         : "Safe drain starts replacements first, except for \(names).",
                     .dim
                 )
@@ -70,13 +70,14 @@ extension DialogBuilder {
         reading.tellTasks(&contents, stopsFirst: false)
         contents.say(
             reading.stopFirst.isEmpty
-                ? "Each replacement starts before its task stops, \(parallelism) at a time per service."
-                : "For all other services, each replacement starts before its task stops."
+                ? "Each replacement starts before the old task stops, \(parallelism) at a time per service."
+                : "For all other services, each replacement starts before the old task stops."
         )
         contents.say("skep pauses the node and changes each service's spec temporarily.", .dim)
         contents.action = .safeDrain(node.id, parallelism: parallelism)
         if node.spec.availability == .drain {
-            contents.refusal = "its availability is \(NodeAvailability.drain.rawValue) already"
+            contents.refusal =
+                "the node's availability is already \(NodeAvailability.drain.rawValue)"
         }
         return contents
     }
@@ -98,7 +99,7 @@ extension DialogBuilder {
             verb: isPromotion ? "Promote" : "Demote"
         )
         guard node.spec.role != role else {
-            contents.refusal = "it is a \(word: role.rawValue) already"
+            contents.refusal = "the node is already a \(word: role.rawValue)"
             return contents
         }
         var spec = node.spec
@@ -111,8 +112,8 @@ extension DialogBuilder {
         contents.describe(quorum)
         contents.say(
             isPromotion
-                ? "It takes part in the managers' decisions; its tasks stay."
-                : "It becomes a worker; its tasks stay."
+                ? "The node becomes a voting manager. Its tasks keep running."
+                : "The node becomes a worker. Its tasks keep running."
         )
         return contents
     }
@@ -132,25 +133,25 @@ extension DialogBuilder {
         if node.spec.role == .manager || node.manager != nil {
             contents.describe(QuorumImpact.losing(node, from: cluster.snapshot.managers))
             contents.refusal =
-                "it is a manager: demote it first (the engine refuses, even with --force)"
+                "demote the node first: a manager cannot be removed, even with --force"
         }
         let live = tellLoss(of: [node.id], areRemoved: true, &contents)
         if live > 0 {
             let count = Amount.count(live, "task")
             contents.say(
                 live == 1
-                    ? "\(count) here become orphaned; it is replaced elsewhere."
-                    : "\(count) here become orphaned; they are replaced elsewhere."
+                    ? "\(count) on this node becomes orphaned and is replaced elsewhere."
+                    : "\(count) on this node become orphaned and are replaced elsewhere."
             )
         }
         if isReady {
             contents.warn(
-                "the node is ready: it is removed by force; drain it and let it leave first"
+                "this force-removes a ready node; drain it and make it leave the swarm first"
             )
         }
         let volumes = store.volumes.count { $0.node == node.id }
         if volumes > 0 {
-            contents.warn("\(Amount.count(volumes, "volume")) on it cannot be reached any more")
+            contents.warn("you lose access to \(Amount.count(volumes, "volume")) on this node")
         }
         return contents
     }
@@ -175,7 +176,7 @@ extension DialogBuilder {
         let moved = servicesLeaving(node, labels: labels)
         if !moved.isEmpty {
             contents.warn(
-                "constraints of \(Amount.list(moved)) no longer hold: their tasks leave at once"
+                "the node no longer meets the constraints of \(Amount.list(moved)): their tasks here stop immediately"
             )
         }
         contents.docker = LabelText.docker("node", node.displayName, node.spec.labels, to: labels)
@@ -183,7 +184,7 @@ extension DialogBuilder {
         return contents
     }
 
-    /// Services with tasks here whose constraints the other labels break.
+    /// Returns the services on this node whose constraints the new labels violate.
     private func servicesLeaving(_ node: Node, labels: [String: String]) -> [String] {
         var changed = node
         changed.spec.labels = labels
@@ -197,21 +198,21 @@ extension DialogBuilder {
     func addContents(_ role: NodeRole, zone: String, name: String) -> DialogContent {
         let trimmed = name.isEmpty ? nextNodeName : name
         var contents = DialogContent(
-            title: "Join a \(word: role.rawValue)",
+            title: "Add a \(word: role.rawValue)",
             docker: "docker swarm join --token TOKEN ADDRESS",
             verb: "Join"
         )
-        contents.fieldLabel = "host name (empty: \(nextNodeName))"
+        contents.fieldLabel = "hostname (default: \(nextNodeName))"
         if cluster.nodeNames.values.contains(trimmed.safe) {
-            contents.fieldError = "there is a node \(trimmed) already"
+            contents.fieldError = "node \(trimmed) already exists"
         }
         contents.say(
             "A simulated machine with 4 cores and 8 GiB joins as a \(word: role.rawValue)."
         )
         if cluster.snapshot.topology.zones.contains(where: { $0.name == zone }) {
-            contents.say("It stands in zone \(zone).", .dim)
+            contents.say("The node is in zone \(zone).", .dim)
         } else {
-            contents.say("It stands in zone \(zone), the first one there.", .dim)
+            contents.say("The node is the first in zone \(zone).", .dim)
         }
         if role == .manager { contents.describe(.gaining(from: cluster.snapshot.managers)) }
         contents.action = .command(.addNode(NewNode(hostname: trimmed, role: role, zone: zone)))
@@ -227,7 +228,7 @@ extension DialogBuilder {
 }
 
 extension DialogContent {
-    /// Says what becomes of the quorum, and refuses what would lose it.
+    /// Describes the effect on the quorum, and rejects a change that would lose it.
     mutating func describe(_ quorum: QuorumImpact) {
         lines.append([Span("quorum ", .dim), Span(quorum.words, .manager)])
         for warning in quorum.warnings { warn(warning) }

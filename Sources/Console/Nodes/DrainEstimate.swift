@@ -4,13 +4,13 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// What a drain of a node would do: an estimate from the cluster as it is.
+/// An estimate of the effects of draining a node, based on the current cluster state.
 struct DrainEstimate: Sendable {
-    /// What becomes of one service's tasks on the node.
+    /// The tasks of one service on the node.
     struct Share: Sendable {
         let service: Service
         let count: Int
-        /// What keeps them from moving.
+        /// The limit that prevents the tasks from moving.
         var limit = RoomElsewhere.Limit.constraints
     }
 
@@ -18,9 +18,9 @@ struct DrainEstimate: Sendable {
     private(set) var moving: [Share] = []
     private(set) var stuck: [Share] = []
     private(set) var stopping: [Share] = []
-    /// Of jobs, at which Swarm does not look when a node changes (JOB-2).
+    /// Job tasks, which Swarm does not reconcile when a node changes (JOB-2).
     private(set) var staying: [Share] = []
-    /// Named volumes here that tasks on this node use.
+    /// The named local volumes that tasks on this node use.
     private(set) var volumes: [String] = []
     /// Services that even a safe drain stops before their replacements start.
     private(set) var stopFirst: [(service: Service, data: DataUse)] = []
@@ -65,19 +65,19 @@ struct DrainEstimate: Sendable {
     func describe(_ contents: inout DialogContent) {
         tellTasks(&contents, stopsFirst: true)
         tellManager(&contents)
-        contents.say("Old tasks stop first: drain does not wait for their replacements.", .dim)
+        contents.say("A drain stops tasks without waiting for their replacements to start.", .dim)
     }
 
-    /// Which tasks move, which cannot, and what stays behind.
+    /// Describes the tasks that move, the tasks that cannot move and the volumes that stay behind.
     ///
     /// - Parameters:
-    ///   - contents: the box's.
-    ///   - stopsFirst: whether tasks stop before their replacements run, as in Swarm's own drain.
+    ///   - contents: The dialog content to add to.
+    ///   - stopsFirst: Whether tasks stop before their replacements run, as in a standard drain.
     func tellTasks(_ contents: inout DialogContent, stopsFirst: Bool) {
         if moving.isEmpty, stuck.isEmpty, stopping.isEmpty, staying.isEmpty {
-            contents.say("No tasks run here; nothing moves.")
+            contents.say("No tasks run on this node.")
         }
-        // A safe drain replaces by an update, which does not ask the restart policy.
+        // A safe drain replaces tasks through an update, which ignores the restart policy.
         if stopsFirst { unreplaced.warn(&contents) }
         let moving = moving.filter { !stopsFirst || !unreplaced.never.contains($0.service.name) }
         if !moving.isEmpty {
@@ -94,7 +94,7 @@ struct DrainEstimate: Sendable {
         let single = (moving + stuck).filter { $0.service.spec.mode.replicas == 1 }
         if stopsFirst, !single.isEmpty {
             let names = Amount.list(single.map(\.service.name))
-            contents.warn("interrupted, with one replica only: \(names)")
+            contents.warn("single-replica services will be down until replaced: \(names)")
         }
         for (service, data) in stopFirst where !stopsFirst {
             contents.warn(Self.downtimeWords(service, data))
@@ -113,11 +113,11 @@ struct DrainEstimate: Sendable {
     private func tellJobs(_ contents: inout DialogContent) {
         guard !staying.isEmpty else { return }
         let names = Amount.list(staying.map(\.service.name))
-        contents.warn("tasks of jobs are not moved, the node is empty when they end: \(names)")
+        contents.warn("job tasks do not move and stay on the node until they finish: \(names)")
         let global = staying.filter { $0.service.spec.mode == .globalJob }.map(\.service.name)
         guard !global.isEmpty else { return }
         contents.warn(
-            "stopped here, done or not, when it ends on another node: \(Amount.list(global))"
+            "global job tasks here are stopped, even if unfinished, when the job finishes on another node: \(Amount.list(global))"
         )
     }
 
@@ -125,7 +125,7 @@ struct DrainEstimate: Sendable {
         guard let manager = node.manager else { return }
         let role: LocalizedText = manager.isLeader ? "leader" : "manager"
         contents.say(
-            "It stays a \(role) and keeps its vote: drain does not touch the quorum.",
+            "The node remains a \(role) and keeps its vote. The quorum is unaffected.",
             .manager
         )
     }
@@ -134,31 +134,33 @@ struct DrainEstimate: Sendable {
         let mounts = Amount.list(data.localVolumes + data.sharedMounts)
         let reason: LocalizedText =
             service.spec.labels[DataUse.overlapLabel] == nil
-            ? "it writes to \(mounts)" : "its label \(DataUse.overlapLabel) forbids an overlap"
+            ? "it writes to \(mounts)"
+            : "its label \(DataUse.overlapLabel) forbids overlapping tasks"
         return service.spec.mode.replicas == 1
-            ? "\(service.name): will be down until its replacement starts, because \(reason)"
+            ? "\(service.name) will be down until its replacement starts, because \(reason)"
             : "\(service.name): each task stops before its replacement starts, because \(reason)"
     }
 
     static func stuckWords(_ share: Share, others: Int) -> LocalizedText {
         let count = Amount.count(share.count, "task")
         if others == 0 {
-            return "\(share.service.name): no other node takes tasks, \(count) will wait"
+            return
+                "\(share.service.name): \(count) will stay pending because no other node is available"
         }
         let rules = share.service.spec.task.placement.constraints.joined(separator: ", ")
         let reason: LocalizedText =
             switch share.limit {
-            case .constraints: "no other node meets \(rules)"
-            case .resources: "the other nodes have too little CPU or memory left"
-            case .replicasPerNode: "its limit per node is reached"
-            case .port(let port): "port \(port) is taken on the other nodes"
+            case .constraints: "no other node satisfies \(rules)"
+            case .resources: "the other nodes have insufficient CPU or memory"
+            case .replicasPerNode: "the other nodes have reached max replicas per node"
+            case .port(let port): "port \(port) is in use on the other nodes"
             }
-        return "\(share.service.name): \(count) cannot move, \(reason)"
+        return "\(share.service.name): \(count) cannot move because \(reason)"
     }
 }
 
 extension Array where Element: Hashable {
-    /// Each element once, in the order of the first.
+    /// Returns the elements without duplicates, in order of first occurrence.
     func uniqued() -> [Element] {
         var seen: Set<Element> = []
         return filter { seen.insert($0).inserted }

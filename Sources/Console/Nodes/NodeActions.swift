@@ -1,7 +1,7 @@
 import Cells
 import SwarmModel
 
-/// Keys of nodes.
+/// Key bindings for nodes.
 enum NodeActions {
     static let all: [Action] = [
         Action(
@@ -14,7 +14,7 @@ enum NodeActions {
         ) { $0.openTasksOfNode() },
         availability(
             "node.drain",
-            "Drain: move its tasks away",
+            "Drain: move tasks to other nodes",
             "drain",
             "r",
             .drain
@@ -28,14 +28,14 @@ enum NodeActions {
         ),
         availability(
             "node.activate",
-            "Activate (uncordon): take tasks again",
+            "Activate (uncordon): accept new tasks",
             "activate",
             "u",
             .active
         ),
         Action(
             "node.role",
-            "Promote or demote, with the quorum before and after",
+            "Promote or demote, with a quorum preview",
             hint: "role",
             keys: [.character("M")],
             in: [.nodes],
@@ -72,7 +72,7 @@ enum NodeActions {
         },
         Action(
             "node.logs",
-            "Logs of all tasks on the node, in order of time",
+            "Merged logs of all tasks on the node",
             hint: "logs",
             keys: [.character("l")],
             in: [.nodes],
@@ -100,7 +100,7 @@ enum NodeActions {
                 else {
                     return nil
                 }
-                return "its availability is \(availability.rawValue) already"
+                return "the node's availability is already \(availability.rawValue)"
             },
             perform: { model in
                 model.askAboutMarked { $0.node.map { .availability($0, availability) } }

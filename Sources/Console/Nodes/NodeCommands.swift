@@ -1,23 +1,39 @@
 import Basics
 import SwarmModel
 
-/// Commands about nodes.
+/// Commands for nodes.
 enum NodeCommands {
     static let all: [Command] = [
-        onNode("drain", "move its tasks away", "docker node update --availability drain NODE") {
+        onNode(
+            "drain",
+            "move a node's tasks to other nodes",
+            "docker node update --availability drain NODE"
+        ) {
             .availability($0, .drain)
         },
-        onNode("pause", "no new tasks (cordon)", "docker node update --availability pause NODE") {
+        onNode(
+            "pause",
+            "stop scheduling new tasks on a node (cordon)",
+            "docker node update --availability pause NODE"
+        ) {
             .availability($0, .pause)
         },
-        onNode("activate", "take tasks again", "docker node update --availability active NODE") {
+        onNode(
+            "activate",
+            "resume scheduling tasks on a node",
+            "docker node update --availability active NODE"
+        ) {
             .availability($0, .active)
         },
-        onNode("promote", "make it a manager", "docker node promote NODE") { .role($0, .manager) },
-        onNode("demote", "make it a worker", "docker node demote NODE") { .role($0, .worker) },
+        onNode("promote", "promote a node to manager", "docker node promote NODE") {
+            .role($0, .manager)
+        },
+        onNode("demote", "demote a node to worker", "docker node demote NODE") {
+            .role($0, .worker)
+        },
         Command(
             "join worker|manager [NAME [ZONE]]",
-            "a new simulated machine joins",
+            "add a simulated node to the swarm",
             docker: "docker swarm join --token TOKEN ADDRESS",
             arguments: [.words(["manager", "worker"]), .text, .zone],
             counts: 1...3

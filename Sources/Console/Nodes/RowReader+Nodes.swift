@@ -53,7 +53,7 @@ extension RowReader {
         }
     }
 
-    /// LIF-64, and a change of role that is under way.
+    /// Returns the manager status (LIF-64), or the role change that is in progress.
     static func manager(of node: Node) -> CellText {
         if node.spec.role != node.role {
             return CellText(node.spec.role == .manager ? "promoting" : "demoting", .progress)

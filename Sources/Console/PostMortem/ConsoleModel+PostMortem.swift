@@ -3,19 +3,19 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What is asked of a node for the page that explains a task.
+/// A request to a node for the details on a task's `why` page.
 struct PostMortemInquiry: Sendable {
     let question: PlacementQuestion
-    /// The cluster in which was looked whose end it is about.
+    /// The cluster version from which the task was selected.
     var version: UInt64
-    /// `nil` where nobody has died.
+    /// The task to inspect, or `nil` if no task has ended.
     var task: TaskID?
     var call: NodeCallID?
     var answer: PostMortem?
 }
 
 extension ConsoleModel {
-    /// Asks the node of the task that is explained, and nobody once the page is left.
+    /// Loads the details from the task's node, and cancels the request when the page closes.
     mutating func syncPostMortem() -> [ConsoleEffect] {
         guard case .text(let page) = pages.top.body, case .why(let question) = page.content,
             let cluster
@@ -35,7 +35,7 @@ extension ConsoleModel {
             next.call = id
             effects.append(.askNodes(.postMortem(task), id))
         } else if task != nil {
-            let words = localized("nodes tell of now only: F8 goes there")
+            let words = localized("not available in the history: press F8 to return to the present")
             let error = EngineError(status: 409, message: words)
             next.answer = PostMortem(container: .failure(error), log: .failure(error))
         }
@@ -58,12 +58,12 @@ extension ConsoleModel {
 }
 
 extension ClusterState {
-    /// Whose end answers a question; `nil` where none does.
+    /// Returns the ended task that is relevant to a question, or `nil` if there is none.
     func deceased(of question: PlacementQuestion) -> SwarmTask? {
         switch question {
         case .task(let id): return deceased(of: id)
         case .next(let id):
-            // A place that is empty since its task died.
+            // Find a slot that has had no running task since a failure.
             return store.tasks(of: id).last { task in
                 task.hasFailed
                     && !store.tasks(of: id, in: task.place).contains { $0.state == .running }
@@ -71,9 +71,10 @@ extension ClusterState {
         }
     }
 
-    /// Its own end, else that of the one before it in its place.
+    /// Returns the task if it has ended, or else the failed task that preceded it in its slot.
     ///
-    /// One that is about to start is told of itself: its health check may hold it up.
+    /// Falls back to the task itself if it is starting, because its health check may be blocking
+    /// it.
     private func deceased(of id: TaskID) -> SwarmTask? {
         guard let task = store.task(id) else { return nil }
         if task.isDead { return task }

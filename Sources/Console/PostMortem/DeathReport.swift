@@ -5,14 +5,14 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// Why a task ended: what the swarm knows, put together with what its node's engine tells.
+/// Explains why a task ended, using the swarm state and the container details from its node.
 struct DeathReport {
-    /// What brought it to its end.
+    /// The reason that a task ended.
     enum Cause: String {
         case done, killedForMemory, unhealthy, stopped, notStarted, lost, exit, alive
     }
 
-    /// Ends of one kind that came before in the same place.
+    /// Earlier failures in the same slot that share a reason.
     struct EarlierEnds: Hashable {
         let reason: String
         var count: Int
@@ -20,12 +20,12 @@ struct DeathReport {
 
     let task: SwarmTask
     let cluster: ClusterState
-    /// `nil` while the node is asked.
+    /// The details from the node, or `nil` while they are loading.
     let postMortem: PostMortem?
 
     var remains: ContainerRemains? { try? postMortem?.container.get() }
 
-    /// Of the process; `nil` where none has ended.
+    /// The exit code, or `nil` if no process has exited.
     var exitCode: Int32? {
         guard task.isDead else { return nil }
         if let remains, remains.start != nil || remains.exitCode != 0 { return remains.exitCode }
@@ -45,12 +45,14 @@ struct DeathReport {
         case .rejected: return .notStarted
         default: break
         }
-        // A container that was made and never ran tells so by its start.
+        // A container that was created but never ran has no start time.
         if let remains, remains.start == nil { return .notStarted }
         return exitCode == nil ? .notStarted : .exit
     }
 
-    /// How long it ran; an engine's own times before those that a manager saw.
+    /// The task's run time.
+    ///
+    /// The engine's timestamps take precedence over the manager's.
     var lifetime: Duration? {
         if let known = remains?.lifetime { return known }
         guard task.isDead, cause != .notStarted, let start = task.milestones.running,
@@ -59,13 +61,13 @@ struct DeathReport {
         return max(.zero, end - start)
     }
 
-    // MARK: - The place that it was in
+    // MARK: - Slot history
 
     private var place: [SwarmTask] {
         cluster.store.tasks(of: task.serviceID, shownIn: cluster.store.shownPlace(of: task))
     }
 
-    /// What Swarm remembers of those before it that failed, the newest kind first.
+    /// The earlier failures in the slot's task history, grouped by reason, newest first.
     var earlier: [EarlierEnds] {
         var ends: [EarlierEnds] = []
         for task in place.prefix(while: { $0.id != task.id }).reversed() where task.hasFailed {
@@ -79,34 +81,35 @@ struct DeathReport {
         return ends
     }
 
-    /// What came in its place.
+    /// The newest replacement task in the slot.
     var successor: SwarmTask? {
         guard let last = place.last, last.id != task.id else { return nil }
         return last
     }
 
-    /// What the restart policy makes of its end.
+    /// Describes how the restart policy handles the end of the task.
     var restart: LocalizedText {
         if let restartEnd { return restartEnd }
         let policy = task.spec.value.restart ?? RestartPolicy()
         let delay = Age.tenths(policy.delay ?? .seconds(5))
         let words: LocalizedText =
             switch policy.condition {
-            case .none: "none: nothing takes its place"
-            case .onFailure: "on-failure: replaced after \(delay) s if it failed"
-            case .any: "any: replaced after \(delay) s, however it ended"
+            case .none: "none: the task is not replaced"
+            case .onFailure: "on-failure: replaced after \(delay)s if the task fails"
+            case .any: "any: replaced after \(delay)s regardless of the exit code"
             }
         guard policy.maxAttempts > 0, policy.condition != .none else { return words }
-        var limit: LocalizedText = "\(words); \(policy.maxAttempts) attempts at most"
+        var limit: LocalizedText = "\(words); at most \(policy.maxAttempts) attempts"
         if let window = policy.window, window > .zero {
-            limit = "\(limit), counted within \(Age.tenths(window)) s"
+            limit = "\(limit) within \(Age.tenths(window))s"
         }
         if policy.neverAddsUp { return "\(limit), \(RestartPolicy.neverAddsUpWords)" }
         return task.jobIteration == nil
-            ? limit : "\(limit); then the job fills its place when another task of it ends"
+            ? limit
+            : "\(limit); after that, the job refills the slot when another of its tasks ends"
     }
 
-    /// That its restart policy has nothing left to ask for; `nil` while it has.
+    /// The reason that the restart policy starts no more tasks, or `nil` if it still does.
     var restartEnd: LocalizedText? {
         guard successor == nil, let end = RestartEnd(task) else { return nil }
         return end != .complete && JobEnds.fillsAnew(task, in: cluster.store)
@@ -115,11 +118,11 @@ struct DeathReport {
 }
 
 extension SwarmTask {
-    /// Whether it ended, or never came up, though it was not told to.
+    /// Whether the task stopped unexpectedly or failed to start.
     var hasFailed: Bool { [.failed, .rejected, .orphaned].contains(state) }
 }
 
-// MARK: - In words
+// MARK: - Messages
 
 extension DeathReport {
     private var name: SafeText { cluster.placeName(of: task) }
@@ -128,24 +131,24 @@ extension DeathReport {
         remains.map(\.memoryLimit) ?? task.spec.value.resources.limits.memoryBytes
     }
 
-    /// What happened, in a sentence.
+    /// A one-sentence summary.
     var headline: LocalizedText {
         let time = lifetime.map { Self.text($0) }
         switch cause {
-        case .alive: return "\(name) has not come up yet"
-        case .done: return "\(name) has done its work and ended well"
-        case .stopped: return "\(name) was stopped by the swarm: it was not wanted any more"
+        case .alive: return "\(name) is still starting"
+        case .done: return "\(name) completed successfully"
+        case .stopped: return "\(name) was shut down by Swarm because it was no longer needed"
         case .lost: return "\(name) was lost with its node \(nodeName)"
         case .notStarted: return "\(name) never started"
         case .killedForMemory:
             return memoryLimit > 0
-                ? "\(name) was killed: it wanted more than its \(Amount.bytes(memoryLimit)) of memory"
-                : "\(name) was killed: its node had no memory left"
+                ? "\(name) was killed: it exceeded its memory limit of \(Amount.bytes(memoryLimit))"
+                : "\(name) was killed: its node ran out of memory"
         case .unhealthy: return "\(name) was stopped: its health check failed"
         case .exit:
             let code = exitCode ?? 0
-            guard let time else { return "\(name) died with exit code \(code)" }
-            return "\(name) died after \(time) with exit code \(code)"
+            guard let time else { return "\(name) exited with code \(code)" }
+            return "\(name) exited with code \(code) after \(time)"
         }
     }
 
@@ -157,23 +160,23 @@ extension DeathReport {
         }
     }
 
-    /// What could be done about it; empty where nothing need be.
+    /// The suggested fix, or an empty string if no action is needed.
     var help: LocalizedText {
         let service = task.serviceName
         switch cause {
         case .done, .stopped: return ""
-        case .alive: return "Swarm waits for its health check to succeed"
+        case .alive: return "Swarm is waiting for the health check to pass"
         case .lost:
             return
-                "another one takes its place on a node that is left; :node shows what became of it"
+                "Swarm replaces the task on another node; use :node to check the lost node"
         case .killedForMemory:
             let more = Amount.bytes(min(max(memoryLimit, 32 << 20), Int64.max / 2) * 2)
             return memoryLimit > 0
-                ? "docker service update --limit-memory \(more) \(service), or let it take less"
-                : "limits keep tasks from taking all: docker service update --limit-memory \(more) \(service)"
+                ? "reduce memory usage, or raise the limit: docker service update --limit-memory \(more) \(service)"
+                : "set a memory limit to protect the node: docker service update --limit-memory \(more) \(service)"
         case .unhealthy:
             return
-                "its check's words are below; one that starts slowly needs time: docker service update --health-start-period 60s \(service)"
+                "see the health check output below; if the task starts slowly, run docker service update --health-start-period 60s \(service)"
         case .notStarted: return startHelp(service)
         case .exit: return exitHelp(service)
         }
@@ -183,30 +186,30 @@ extension DeathReport {
         let error = task.status.error + (remains?.error ?? "")
         if error.contains("No such image") {
             return
-                "the image is not to be had on \(nodeName): see its name, and docker service update --with-registry-auth \(service)"
+                "\(nodeName) cannot pull the image: check the image name, or run docker service update --with-registry-auth \(service)"
         }
         if error.contains("bind source path does not exist") {
-            return "make that folder on \(nodeName), or use a volume"
+            return "create the directory on \(nodeName), or use a volume"
         }
         if error.contains("executable file not found") || error.contains("no such file") {
-            return "its command is not in the image: see --entrypoint and --args"
+            return "the command was not found in the image: check --entrypoint and --args"
         }
-        return "the error says what is in the way on \(nodeName)"
+        return "see the error from \(nodeName) below"
     }
 
     private func exitHelp(_ service: String) -> LocalizedText {
         switch exitCode {
-        case 126, 127: "see the command that it is started with: --entrypoint and --args"
+        case 126, 127: "check the task's command: --entrypoint and --args"
         case 137:
-            "docker kill does this, and a kernel without memory: dmesg on \(nodeName) would say so"
-        case 132: "the image may be made for another processor"
-        case 255: "see whether \(nodeName) was started anew at that time"
-        default: "its last lines mostly say why"
+            "usually caused by docker kill or the kernel's OOM killer: check dmesg on \(nodeName)"
+        case 132: "the image may be built for a different CPU"
+        case 255: "check whether \(nodeName) rebooted at that time"
+        default: "check the last log lines for the cause"
         }
     }
 
-    /// `3.2 s`, `12m`.
+    /// Formats a duration, such as `3.2s` or `12m`.
     static func text(_ time: Duration) -> String {
-        time < .seconds(60) ? "\(Age.tenths(time)) s" : Age.text(time)
+        time < .seconds(60) ? "\(Age.tenths(time))s" : Age.text(time)
     }
 }

@@ -1,11 +1,11 @@
 package import Basics
 package import SwarmModel
 
-/// What the engine of its node tells of a task's container, dead or alive.
+/// The details of a task's running or stopped container, as reported by its node's engine.
 package struct PostMortem: Hashable, Sendable {
-    /// What `docker inspect` says; else why nothing can be had.
+    /// The result of `docker inspect`, or the error.
     package var container: Result<ContainerRemains, EngineError>
-    /// The last lines that it wrote; else why there are none.
+    /// The last log lines, or the error.
     package var log: Result<[String], EngineError>
 
     package init(
@@ -17,31 +17,33 @@ package struct PostMortem: Hashable, Sendable {
     }
 }
 
-/// The `State` of a container, with the limit that it had.
+/// A container's `State` and its memory limit.
 package struct ContainerRemains: Hashable, Sendable {
-    /// One run of its health check.
+    /// The result of one health check.
     package struct Probe: Hashable, Sendable {
         package var end: WallTime?
         package var exitCode: Int64
         package var output: String
     }
 
-    /// `exited`, `running`, `created`.
+    /// The container status, such as `exited`, `running` or `created`.
     package var status: String
     package var exitCode: Int32
     package var wasKilledForMemory: Bool
-    /// Why the engine could not start it.
+    /// The engine's error if the container failed to start.
     package var error: String
     package var start: WallTime?
     package var end: WallTime?
     package var memoryLimit: Int64
-    /// `healthy`, `unhealthy`, `starting`; empty without a check.
+    /// `healthy`, `unhealthy` or `starting`, or empty if there is no health check.
     package var health: String
     package var failingStreak: Int64
-    /// The newest one last; the engine keeps five.
+    /// The recent health checks, oldest first.
+    ///
+    /// The engine keeps five.
     package var probes: [Probe]
 
-    /// Reads what an engine answers.
+    /// Parses the engine's inspect response.
     ///
     /// - Source: moby: api/types/container/state.go, api/types/container/health.go.
     package init(inspection: JSONValue) {
@@ -70,7 +72,7 @@ package struct ContainerRemains: Hashable, Sendable {
 
     package var isRunning: Bool { status == "running" || status == "paused" }
 
-    /// How long its process ran; `nil` where it runs, or never did.
+    /// The process's run time, or `nil` if it is still running or never started.
     package var lifetime: Duration? {
         guard !isRunning, let start, let end, end >= start else { return nil }
         return end - start

@@ -3,7 +3,7 @@ import Cells
 import ClusterSession
 import SwarmModel
 
-/// Why a task died, as a part of the page that explains it.
+/// Renders the part of the `why` page that explains why a task ended.
 struct PostMortemText {
     let report: DeathReport
     let width: Int
@@ -18,7 +18,7 @@ struct PostMortemText {
         var text = Description()
         text.answer(report.headline, report.severity, help: report.help)
         if task.hasFailed, let end = report.restartEnd { text.line(Line(end, .warn)) }
-        text.section(task.isDead ? "Its end" : "Its start")
+        text.section(task.isDead ? "Termination" : "Startup")
         text.field("Task", "\(cluster.placeName(of: task)) · \(task.id.short)")
         if let node = task.nodeID { text.field("Node", cluster.nodeName(node).string, .accent) }
         tellEnd(into: &text)
@@ -39,20 +39,20 @@ struct PostMortemText {
                 text.field("Engine", remains.error, .bad)
             }
             if remains.wasKilledForMemory {
-                text.field("Memory", "the kernel killed it for memory (OOMKilled)", .bad)
+                text.field("Memory", "out of memory, killed by the kernel (OOMKilled)", .bad)
             }
         }
         if let lifetime = report.lifetime {
-            text.field("Lived", DeathReport.text(lifetime))
+            text.field("Ran for", DeathReport.text(lifetime))
         }
         if task.isDead {
             let ago = Age.text(cluster.snapshot.now - task.status.timestamp)
             text.field("Ended", "\(ago) ago")
         }
         switch report.postMortem?.container {
-        case nil: text.field("Container", "asking its node …", .dim)
+        case nil: text.field("Container", "loading from the node …", .dim)
         case .failure(let error):
-            text.field("Container", "cannot be asked: \(error.message)", .warn)
+            text.field("Container", "cannot be inspected: \(error.message)", .warn)
         case .success: break
         }
     }
@@ -60,20 +60,20 @@ struct PostMortemText {
     private func tellPlace(into text: inout Description) {
         for (index, ends) in report.earlier.enumerated() {
             let words: LocalizedText = "\(ends.count) × \(ends.reason)"
-            text.field(index == 0 ? "Before it" : "", words, .warn)
+            text.field(index == 0 ? "Earlier failures" : "", words, .warn)
         }
         guard task.isDead else { return }
         text.field("Restart policy", report.restart)
         guard let next = report.successor else { return }
         let place = next.nodeID.map { cluster.nodeName($0).string } ?? "–"
-        text.field("After it", "\(next.state.word) · \(next.id.short) · \(place)")
+        text.field("Replacement", "\(next.state.word) · \(next.id.short) · \(place)")
     }
 
     private func tellHealth(into text: inout Description) {
         guard let remains = report.remains, !remains.health.isEmpty,
             remains.health != "healthy" || report.cause == .unhealthy
         else { return }
-        text.section("Its health check")
+        text.section("Health check")
         text.field(
             "Status",
             "\(remains.health), failed \(remains.failingStreak) times in a row"
@@ -93,21 +93,21 @@ struct PostMortemText {
 
     private func tellLog(into text: inout Description) {
         guard let log = report.postMortem?.log else { return }
-        text.section("Its last lines")
+        text.section("Last log lines")
         switch log {
         case .failure(let error): text.line(Line("  \(error.message)", .warn))
         case .success(let lines) where lines.isEmpty:
-            text.line(Line("  it wrote nothing", .dim))
+            text.line(Line("  no output", .dim))
         case .success(let lines):
             for line in lines { text.line(Line("  ".safe + StyledText(sanitizing: line).text)) }
         }
     }
 }
 
-// MARK: - For programs
+// MARK: - JSON
 
 extension DeathReport {
-    /// The same as data.
+    /// The report as JSON.
     var json: JSONValue {
         let container = postMortem?.container
         var missing: [String] = []

@@ -4,11 +4,11 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The whole answer to `why`: how a task ended, then what the scheduler says.
+/// Renders the `why` page: the reason that a task ended, followed by its placement.
 struct WhyText {
     let cluster: ClusterState
     let question: PlacementQuestion
-    /// Whose end belongs to the answer, and what its node tells of it.
+    /// The ended task to explain, if any.
     var deceased: TaskID?
     var postMortem: PostMortem?
     var placement: Result<PlacementReport, EngineError>?
@@ -31,11 +31,11 @@ struct WhyText {
         guard let report else { return text.lines() }
         text.isSubjectKnown = question == .task(report.task.id)
         let death = PostMortemText(report: report, width: width).lines()
-        if isWaiting { return text.lines() + [Line(), Line("Before that", .heading)] + death }
-        return death + [Line(), Line("What the scheduler says", .heading)] + text.lines()
+        if isWaiting { return text.lines() + [Line(), Line("Previous task", .heading)] + death }
+        return death + [Line(), Line("Placement", .heading)] + text.lines()
     }
 
-    /// Who finds no node now is not helped by what another died of.
+    /// Whether a task cannot be scheduled, which is more urgent than an earlier task's failure.
     private var isWaiting: Bool {
         let tasks =
             switch question {

@@ -1,5 +1,5 @@
 extension ConsoleModel {
-    /// Hands a reply of nodes to the screens that asked for it.
+    /// Routes a node's response to the screen that requested it.
     mutating func handle(_ id: NodeCallID, _ reply: NodeReply) -> [ConsoleEffect] {
         switch reply {
         case .reach(let node, let answer):

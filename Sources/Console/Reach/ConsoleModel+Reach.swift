@@ -2,23 +2,23 @@ import Basics
 import Cells
 import SwarmModel
 
-/// What was last heard of the ways to nodes.
+/// The latest results of the node connection tests.
 struct ReachMemory: Sendable {
     var answers: [NodeID: ReachReport.Answer] = [:]
-    /// The question that is still open.
+    /// The test in progress.
     var call: NodeCallID?
 }
 
-/// What a page about reaching nodes shows.
+/// The subject of a node access page.
 enum ReachTopic: Hashable, Sendable {
     case node(NodeID)
     case everyNode
-    /// Commands in containers that were left running.
+    /// Detached shells and commands in containers.
     case shells
 }
 
 extension ConsoleModel {
-    /// Tests the ways to a node, or to all, and shows what comes of it.
+    /// Tests the connection to one node or all nodes, and shows the results.
     mutating func testReach(_ topic: ReachTopic) -> [ConsoleEffect] {
         let nodes = self.nodes(of: topic)
         for node in nodes { reach.answers[node] = nil }
@@ -43,7 +43,7 @@ extension ConsoleModel {
         refreshText()
     }
 
-    /// Nobody is asked for a page that is closed.
+    /// Cancels the connection test when its page is closed.
     mutating func syncReach() -> [ConsoleEffect] {
         guard let call = reach.call else { return [] }
         let isSeen = pages.path.contains { page in
@@ -55,7 +55,7 @@ extension ConsoleModel {
         return [.stopAsking(call)]
     }
 
-    /// The lines of a page about reaching nodes.
+    /// Returns the lines of a node access page.
     func lines(about topic: ReachTopic) -> [Line] {
         let width = layout.logArea.columns
         if topic == .shells {

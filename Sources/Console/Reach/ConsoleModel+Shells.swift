@@ -3,17 +3,21 @@ import Cells
 import SwarmModel
 
 extension ConsoleModel {
-    /// Takes in which commands are left running in containers, and says what is new about that.
+    /// Updates the list of detached shells, and reports those that were just detached or have
+    /// ended.
     mutating func handle(shells new: [LeftShell], ended: LeftShell?) {
         for shell in new where !shells.contains(shell) {
-            toast("\(name(of: shell)) goes on: :shells \(shell.number) comes back", .information)
+            toast(
+                "\(name(of: shell)) is still running: use :shells \(shell.number) to reattach",
+                .information
+            )
         }
         if let ended { toast("\(name(of: ended)) has ended", .information) }
         shells = new
         refreshText()
     }
 
-    /// `sh in web.1`.
+    /// Returns a shell's display name, such as `sh in web.1`.
     private func name(of shell: LeftShell) -> String {
         let task = cluster?.name(of: .task(shell.task)).string ?? "\(shell.task)"
         return localized("\(shell.command.joined(separator: " ")) in \(task)")
@@ -21,7 +25,7 @@ extension ConsoleModel {
 
     func linesOfShells() -> [Line] {
         guard !shells.isEmpty else {
-            return [Line("no shell was left running: ctrl-p ctrl-q leaves one", .dim)]
+            return [Line("no detached shells: press ctrl-p ctrl-q in a shell to detach", .dim)]
         }
         return shells.map { shell in
             [
@@ -31,11 +35,11 @@ extension ConsoleModel {
         }
     }
 
-    /// Goes back to a command that was left running.
+    /// Reattaches to a detached shell.
     mutating func comeBack(toShell number: Int) throws(CommandRefusal) -> [ConsoleEffect] {
         if let reason = situation.standstill(needsQuorum: false) { throw CommandRefusal(reason) }
         guard shells.contains(where: { $0.number == number }) else {
-            throw CommandRefusal("there is no shell \(number): :shells lists those left running")
+            throw CommandRefusal("shell \(number) not found: use :shells to list detached shells")
         }
         return [.askNodes(.shell(number), takeNodeCallID())]
     }

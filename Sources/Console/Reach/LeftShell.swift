@@ -1,8 +1,8 @@
 package import Basics
 
-/// A command in a task's container that was left running, and can be come back to.
+/// A detached command in a task's container that the user can reattach to.
 package struct LeftShell: Hashable, Sendable {
-    /// By which it is called.
+    /// The number that selects the shell in `:shells N`.
     package let number: Int
     package let task: TaskID
     package let command: [String]

@@ -1,30 +1,34 @@
 package import Basics
 package import SwarmModel
 
-/// Something that nodes' own engines are asked, since no manager tells it.
+/// A request to the engines of individual nodes, for data that managers do not provide.
 ///
-/// It goes on until it has ended, or nobody wants it any more.
+/// A call runs until it completes or is canceled.
 package enum NodeCall: Hashable, Sendable {
-    /// Whether nodes' engines can be reached, and by which ways; each is answered by itself.
+    /// Tests the connections to the nodes' engines.
+    ///
+    /// Each node gets a separate response.
     case reach([NodeID])
-    /// The terminal for a shell that was left running, by its number.
+    /// Attaches the terminal to the detached shell with the given number.
     case shell(Int)
-    /// How a task's container ended.
+    /// Loads the exit details of a task's container.
     case postMortem(TaskID)
-    /// A port of a task's container, opened on this machine.
+    /// Forwards a local port to a task's container.
     case forward(PortForward)
-    /// A published port of a simulated cluster, opened on this machine; answered as a forwarded one.
+    /// Forwards a local port to a simulated cluster's published port.
+    ///
+    /// The reply is the same as for `forward`.
     case open(UInt32)
-    /// What containers and nodes use, time after time.
+    /// Streams the resource usage of containers and nodes.
     case usage(UsageCall)
     /// Images, volumes and disks.
     case storage(StorageCall)
 }
 
-/// What came of a ``NodeCall``, or a piece of it.
+/// A complete or partial response to a ``NodeCall``.
 package enum NodeReply: Sendable {
     case reach(NodeID, Result<ReachedNode, UnreachedNode>)
-    /// All shells that are left running now, and the one that has just ended by itself.
+    /// All detached shells, and the shell that has just exited, if any.
     case shells([LeftShell], ended: LeftShell?)
     case postMortem(PostMortem)
     case forward(Result<ForwardedPort, EngineError>)
@@ -32,7 +36,7 @@ package enum NodeReply: Sendable {
     case storage(StorageReply)
 }
 
-/// Names one call that nodes are asked, so that its replies find it.
+/// Identifies a node call so that its responses can be matched to it.
 package struct NodeCallID: Hashable, Comparable, Sendable {
     package let number: Int
     package init(number: Int) { self.number = number }

@@ -1,15 +1,15 @@
-/// How a node is reached, where the user's configuration says so.
+/// The connection settings for a node from the user's configuration.
 package struct NodeSettings: Hashable, Sendable {
-    /// The name that stands for all nodes without settings of their own.
+    /// The wildcard name for all nodes without their own settings.
     package static let everyNode = "*"
 
-    /// A host, to be reached in the usual ways, or an engine's whole address.
+    /// A host to connect to with the default transports, or a full engine address.
     package var address: String?
-    /// Whom `ssh` logs in as.
+    /// The SSH user.
     package var user: String?
-    /// Hosts on the way there, as `ssh -J` takes them.
+    /// The jump hosts, in the format of `ssh -J`.
     package var jump: String?
-    /// A docker context that has the way.
+    /// The Docker context to connect with.
     package var context: String?
 
     package init(

@@ -1,11 +1,11 @@
 import SwarmModel
 
-/// Commands about the ways to nodes, and about shells that were left there.
+/// Commands for node connections and detached shells.
 enum ReachCommands {
     static let all: [Command] = [
         Command(
             "reach [NODE]",
-            "how a node's own engine is reached, or why not and what helps; all without a name",
+            "test the connection to the engine of one node or all nodes, and suggest fixes",
             arguments: [.node],
             counts: 0...1
         ) { model, call throws(CommandRefusal) in
@@ -15,7 +15,7 @@ enum ReachCommands {
         },
         Command(
             "shells [N]",
-            "shells and commands that ctrl-p ctrl-q has left running; with a number back to one",
+            "list the shells that you detached with ctrl-p ctrl-q, or reattach to shell N",
             arguments: [.text],
             counts: 0...1
         ) { model, call throws(CommandRefusal) in

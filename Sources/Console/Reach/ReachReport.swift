@@ -1,11 +1,11 @@
 import Basics
 import Cells
 
-/// The ways to nodes' engines as a page: which one led there, or why none does and what helps.
+/// Renders node connection tests: the connection that worked, or the errors and suggested fixes.
 package struct ReachReport: Sendable {
     package typealias Answer = Result<ReachedNode, UnreachedNode>
 
-    /// A node, and what came of asking it; `nil` while it is asked.
+    /// A node and its test result, which is `nil` while the test is running.
     package struct Entry: Sendable {
         package let name: String
         package let answer: Answer?
@@ -20,7 +20,7 @@ package struct ReachReport: Sendable {
 
     package init(_ entries: [Entry]) { self.entries = entries }
 
-    /// The page for programs without a screen.
+    /// Returns the page for command-line output.
     package func page(width: Int) -> [PageLine] { lines(width: width).map { PageLine($0) } }
 
     func lines(width: Int) -> [Line] {
@@ -38,32 +38,32 @@ package struct ReachReport: Sendable {
     private func describe(_ entry: Entry, into text: inout Description) {
         let name = entry.name
         switch entry.answer {
-        case nil: text.line(Line("asking \(name) …", .dim))
+        case nil: text.line(Line("connecting to \(name) …", .dim))
         case .success(let node):
-            text.answer("\(name) was reached in \(Age.milliseconds(node.took))", .ok)
-            text.field("Way", node.address)
+            text.answer("connected to \(name) in \(Age.milliseconds(node.took))", .ok)
+            text.field("Connection", node.address)
             text.field("Engine", node.version)
-            text.field("Answers in", Age.milliseconds(node.answeredIn))
+            text.field("Response time", Age.milliseconds(node.answeredIn))
             if let lead = node.clockLead {
                 text.field("Clock", Self.words(forClock: lead), Self.role(ofClock: lead))
             }
             guard !node.tried.isEmpty else { return }
-            text.section("Tried before")
+            text.section("Failed attempts")
             for way in node.tried { write(way, .dim, into: &text) }
         case .failure(let failure):
-            text.answer("\(name) cannot be reached", .bad)
+            text.answer("\(name) is unreachable", .bad)
             for way in failure.ways { write(way, .text, into: &text) }
         }
     }
 
     private func write(_ way: FailedWay, _ role: StyleRole, into text: inout Description) {
         text.line(Line())
-        if !way.address.isEmpty { text.field("Way", way.address, role) }
-        text.field("Why", way.reason, role)
-        if !way.help.isEmpty { text.field("Way out", way.help, .accent) }
+        if !way.address.isEmpty { text.field("Connection", way.address, role) }
+        text.field("Reason", way.reason, role)
+        if !way.help.isEmpty { text.field("Fix", way.help, .accent) }
     }
 
-    // MARK: - Several
+    // MARK: - Several nodes
 
     private func list(into text: inout Description, width: Int) {
         let failed = entries.filter { if case .failure = $0.answer { true } else { false } }
@@ -74,11 +74,11 @@ package struct ReachReport: Sendable {
         let waiting = entries.count - failed.count - reached.count
         let counts = "\(reached.count)/\(entries.count)"
         if waiting > 0 {
-            text.line(Line("asking: \(counts) nodes were reached so far", .dim))
+            text.line(Line("connecting: \(counts) nodes reachable so far", .dim))
         } else if failed.isEmpty {
-            text.answer("every node was reached", .ok)
+            text.answer("all nodes are reachable", .ok)
         } else {
-            text.answer("\(counts) nodes were reached", .warn)
+            text.answer("\(counts) nodes are reachable", .warn)
         }
         for entry in failed {
             guard case .failure(let failure) = entry.answer else { continue }
@@ -113,7 +113,7 @@ package struct ReachReport: Sendable {
 
     // MARK: - Clocks
 
-    /// Managers count on it that clocks differ by less.
+    /// Returns whether the clock skew exceeds the one second that managers tolerate.
     private static func isFar(_ lead: Duration) -> Bool {
         lead > .seconds(1) || lead < .seconds(-1)
     }
@@ -121,7 +121,7 @@ package struct ReachReport: Sendable {
     private static func role(ofClock lead: Duration) -> StyleRole { isFar(lead) ? .warn : .text }
 
     private static func words(forClock lead: Duration) -> LocalizedText {
-        if lead < .zero { return "\(Age.milliseconds(.zero - lead)) behind this machine's" }
-        return "\(Age.milliseconds(lead)) ahead of this machine's"
+        if lead < .zero { return "\(Age.milliseconds(.zero - lead)) behind the local clock" }
+        return "\(Age.milliseconds(lead)) ahead of the local clock"
     }
 }

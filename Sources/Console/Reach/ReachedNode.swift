@@ -1,16 +1,17 @@
-/// How a node's engine was reached.
+/// A successful connection to a node's engine.
 package struct ReachedNode: Hashable, Sendable {
-    /// `unix:///var/run/docker.sock`, `ssh://node2`.
+    /// The engine address, such as `unix:///var/run/docker.sock` or `ssh://node2`.
     package var address: String
-    /// What the engine says of itself, such as `28.2.2`.
+    /// The engine version, such as `28.2.2`.
     package var version: String
-    /// From the wish to the answer, connecting included.
+    /// The total time until the response, including the time to connect.
     package var took: Duration
-    /// How long the engine alone took for its answer.
+    /// The engine's response time, excluding the time to connect.
     package var answeredIn: Duration
-    /// How far its clock is ahead of this machine's, negative when behind; `nil` of a simulated node.
+    /// The node's clock offset from the local clock (positive if ahead), or `nil` for a simulated
+    /// node.
     package var clockLead: Duration?
-    /// Ways that were tried before, in vain.
+    /// The connection attempts that failed before this one.
     package var tried: [FailedWay]
 
     package init(
@@ -30,12 +31,14 @@ package struct ReachedNode: Hashable, Sendable {
     }
 }
 
-/// A way to a node that came to nothing.
+/// A failed attempt to connect to a node.
 package struct FailedWay: Error, Hashable, Sendable {
     package var address: String
-    /// In the words of whoever refused.
+    /// The original error message.
     package var reason: String
-    /// What would help, with the line to type; may be empty.
+    /// The suggested fix, including the command to run.
+    ///
+    /// Can be empty.
     package var help: LocalizedText
 
     package init(address: String, reason: String, help: LocalizedText = "") {
@@ -45,20 +48,24 @@ package struct FailedWay: Error, Hashable, Sendable {
     }
 }
 
-/// Why no way led to a node's engine.
+/// The error for a node whose engine is unreachable over every transport.
 package struct UnreachedNode: Error, Hashable, Sendable, CustomStringConvertible {
-    /// In the order in which they were tried.
+    /// The failed attempts, in order.
     package var ways: [FailedWay]
 
     package init(_ ways: [FailedWay]) { self.ways = ways }
 
-    /// The way that says most, in one line: what refused tells more than what is not there.
+    /// The most informative error on one line.
+    ///
+    /// A specific rejection is preferred to a network error.
     package var description: String {
         let silent = ["refused", "no answer", "no route", "unreachable", "timed out"]
         let telling = ways.first { way in
             !silent.contains { way.reason.lowercased().contains($0) }
         }
-        guard let way = telling ?? ways.first else { return "there is no way to its engine" }
+        guard let way = telling ?? ways.first else {
+            return "no connection to the node's engine is available"
+        }
         return way.address.isEmpty ? way.reason : "\(way.address): \(way.reason)"
     }
 }

@@ -3,16 +3,16 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The running task that a word means, for what is done in its container.
+/// Resolves a name to a running task, for commands that operate on its container.
 package struct TaskChoice: Sendable {
     package let task: TaskID
 
     /// - Parameters:
-    ///   - word: a service, whose first running task is meant; or a task by its id, as `web.3` or
-    ///     `agent@node2`, or as docker calls its container.
-    ///   - snapshot: the cluster.
-    ///   - now: the wall time.
-    /// - Throws: that there is no such thing, or that it does not run.
+    ///   - word: A service (its first running task), a task ID, a slot such as `web.3` or
+    ///     `agent@node2`, or a container name.
+    ///   - snapshot: The cluster state.
+    ///   - now: The current real time.
+    /// - Throws: An error if the task does not exist or is not running.
     package init(
         _ word: String,
         in snapshot: ClusterSnapshot,
@@ -29,12 +29,12 @@ package struct TaskChoice: Sendable {
         let found = try NameResolver(cluster: cluster).task(Self.idAlone(word))
         guard found.state == .running else {
             let state = found.state.rawValue
-            throw CommandRefusal("task \(word) does not run: it is \(state)")
+            throw CommandRefusal("task \(word) is not running (state: \(state))")
         }
         task = found.id
     }
 
-    /// The id in `web.3.j2t4v…`, as docker calls containers.
+    /// Extracts the task ID from a container name such as `web.3.j2t4v…`.
     private static func idAlone(_ word: String) -> String {
         let parts = word.split(separator: ".")
         guard parts.count == 3, let id = parts.last, TaskID(String(id)) != nil else { return word }

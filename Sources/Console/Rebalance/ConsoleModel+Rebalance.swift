@@ -5,7 +5,7 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
-    /// Begins to move tasks as a plan says.
+    /// Starts a rebalance with the given plan.
     mutating func beginRebalance(_ plan: RebalancePlan, origin: SafeText) -> [ConsoleEffect] {
         if rebalance?.phase.isOver != false {
             rebalance = Rebalance(plan)
@@ -20,8 +20,9 @@ extension ConsoleModel {
         return stepRebalance()
     }
 
-    /// Lets it take its next step, if it has one now; whatever is looked at holds it up as little as a
-    /// safe drain.
+    /// Runs the next step of the rebalance, if one is ready.
+    ///
+    /// Like a safe drain, it continues while the user views the history or freezes the display.
     mutating func stepRebalance() -> [ConsoleEffect] {
         guard var next = rebalance, !next.phase.isOver, let cluster = past?.present ?? cluster,
             situation(in: cluster).standstill == nil
@@ -50,7 +51,7 @@ extension ConsoleModel {
         return effect
     }
 
-    /// Gives it the answer that it waits for; says whether it did.
+    /// Passes a response to the rebalance, and returns whether the rebalance was waiting for it.
     mutating func noteRebalance(
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
@@ -61,20 +62,20 @@ extension ConsoleModel {
         return true
     }
 
-    /// Gives it up on a time line that is no more.
+    /// Abandons the rebalance after the cluster switches to another timeline.
     mutating func leaveRebalance() {
         guard rebalance?.phase.isOver == false else { return }
         rebalance?.leave()
         if let rebalance { tellEnd(of: rebalance) }
     }
 
-    /// Tells of one that an earlier console has begun, and did not end.
+    /// Reports a rebalance that an earlier console started but did not finish.
     mutating func tellLeftRebalance(in cluster: ClusterState) {
         let left = cluster.serviceOrder.compactMap { cluster.store.service($0) }
             .filter { $0.spec.marker?.kind == .rebalance }
         guard replay == nil, !left.isEmpty else { return }
         let names = Amount.list(left.map(\.name))
-        toast("a rebalance of \(names) was left half done: rebalance puts it back", .warning)
+        toast("a rebalance of \(names) was interrupted: run rebalance to clean up", .warning)
     }
 
     private mutating func tellEnd(of rebalance: Rebalance) {
@@ -82,16 +83,18 @@ extension ConsoleModel {
         switch rebalance.phase {
         case .done where !rebalance.blocked.isEmpty:
             let names = Amount.list(rebalance.blocked.map(\.name).uniqued())
-            toast("rebalanced, but for \(names)", .warning)
+            toast("rebalanced, except for \(names)", .warning)
         case .done:
             toast("rebalanced: \(Amount.count(rebalance.moved, "task")) moved", .success)
-        case .canceled: toast("rebalance given up", .warning)
+        case .canceled: toast("rebalance canceled", .warning)
         case .left: toast(SafeDrain.Failure.otherMoment.words, .failure)
         case .moving, .canceling: break
         }
     }
 
-    /// While it waits for something, it looks again each second.
+    /// The time of the next step.
+    ///
+    /// A rebalance in progress polls once per second.
     var nextRebalanceStep: WallTime? {
         rebalance?.phase.isOver == false ? now + .seconds(1) : nil
     }

@@ -6,7 +6,7 @@ import SwarmModel
 import SwarmStore
 
 extension DialogBuilder {
-    /// What a box has room for.
+    /// The maximum number of moves that the dialog lists.
     private static let shownMoves = 8
 
     func rebalanceContents(_ plan: RebalancePlan) -> DialogContent {
@@ -15,7 +15,7 @@ extension DialogBuilder {
             docker: plan.moves.first.map { Self.docker(for: $0, in: cluster) } ?? "",
             verb: "Rebalance"
         )
-        // Where nothing stands in the way, the refusal says all.
+        // If the cluster is already balanced, the rejection message below is enough.
         if !plan.isEmpty || !plan.refusals.isEmpty { contents.say(plan.answer) }
         for move in plan.moves.prefix(Self.shownMoves) {
             contents.lines.append([
@@ -26,30 +26,35 @@ extension DialogBuilder {
         if plan.moves.count > Self.shownMoves {
             contents.say("  … and \(plan.moves.count - Self.shownMoves) more", .dim)
         }
-        if plan.isCut { contents.say("There are more: another rebalance goes on.", .dim) }
+        if plan.isCut {
+            contents.say("More tasks need to move. Run rebalance again afterward.", .dim)
+        }
         if !plan.leftovers.isEmpty {
             let names = plan.leftovers.compactMap { store.service($0)?.name }
-            contents.say("An earlier rebalance is put back first: \(Amount.list(names))")
+            contents.say("An interrupted rebalance is cleaned up first: \(Amount.list(names))")
         }
         for refusal in plan.refusals {
-            contents.warn("\(refusal.name) stays: \(refusal.obstacle.text)")
+            contents.warn("\(refusal.name) cannot move: \(refusal.obstacle.text)")
         }
         if plan.isEmpty {
             contents.refusal =
                 plan.refusals.first?.obstacle.text
-                ?? "nothing has to move: all is spread as Swarm would spread it anew"
+                ?? "the tasks are already balanced"
             return contents
         }
         if let warning = plan.downtimeWarning {
             contents.warn(warning)
         } else {
-            contents.say("One after the other; each replacement runs before its task stops.", .dim)
+            contents.say(
+                "Tasks move one at a time. Each replacement starts before the old task stops.",
+                .dim
+            )
         }
         contents.action = .rebalance(plan)
         return contents
     }
 
-    /// The same as docker commands.
+    /// Returns the equivalent Docker commands for a move.
     static func docker(for move: RebalancePlan.Move, in cluster: ClusterState) -> QuotedCommand {
         let constraint = ServiceMarker.constraint(avoiding: move.from)
         return .joining([

@@ -3,12 +3,12 @@ import Cells
 import Operations
 import SwarmModel
 
-/// The command that levels a cluster.
+/// The `rebalance` command.
 enum RebalanceCommands {
     static let all: [Command] = [
         Command(
             "rebalance [SERVICE]",
-            "move the fewest tasks that level the nodes, each replacement first; shows one begun",
+            "balance the nodes with the fewest moves, starting replacements first; or show progress",
             arguments: [.service],
             counts: 0...1
         ) { model, call throws(CommandRefusal) in
@@ -23,18 +23,18 @@ enum RebalanceCommands {
     ]
 }
 
-/// Keys of a rebalance's page.
+/// Key bindings for the rebalance page.
 enum RebalanceActions {
     static let all: [Action] = [
         Action(
             "rebalance.cancel",
             "Cancel the rebalance and restore the current service",
-            hint: "give up",
+            hint: "cancel",
             keys: [.character("x")],
             in: [.rebalance],
             risk: .change,
             docker: "docker service update --constraint-rm 'node.id != ID' SERVICE",
-            refusal: { $0.isRebalancing ? nil : "it is over" }
+            refusal: { $0.isRebalancing ? nil : "the operation has already ended" }
         ) { $0.cancelRebalance() }
     ]
 }

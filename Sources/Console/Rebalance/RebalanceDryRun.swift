@@ -4,7 +4,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// A rebalance that is played on a copy of a cluster, to see what would come of it.
+/// Runs a rebalance on a copy of the cluster to forecast its result.
 struct RebalanceDryRun: ForecastScript {
     private var rebalance: Rebalance
 
@@ -20,7 +20,7 @@ struct RebalanceDryRun: ForecastScript {
 
     var isThrough: Bool { rebalance.phase.isOver }
 
-    /// As often as the console looks again.
+    /// The polling interval, which matches the console's.
     var pause: Duration? { .seconds(1) }
 
     var obstacles: [String] { rebalance.blocked.map { "\($0.name): \($0.obstacle.message)" } }

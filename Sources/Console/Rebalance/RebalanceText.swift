@@ -4,7 +4,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// How far a rebalance has come, in words.
+/// Renders the progress of a rebalance.
 struct RebalanceText {
     let rebalance: Rebalance
     let cluster: ClusterState
@@ -14,13 +14,13 @@ struct RebalanceText {
         var text = Description()
         text.answer(answer.words, answer.slot)
         if let refusal = rebalance.lastError, !rebalance.phase.isOver {
-            text.field("Tried again", refusal, .warn)
+            text.field("Retrying", refusal, .warn)
         }
-        text.section("Tasks, one after the other")
-        if rebalance.items.isEmpty { text.line(Line("  none has to move", .dim)) }
+        text.section("Tasks, in order")
+        if rebalance.items.isEmpty { text.line(Line("  no tasks need to move", .dim)) }
         for item in rebalance.items { text.line(line(item)) }
         if !rebalance.plan.refusals.isEmpty {
-            text.section("Would have to move, and stay")
+            text.section("Unbalanced services that cannot move")
             for refusal in rebalance.plan.refusals { text.line(Self.line(refusal)) }
         }
         text.line(Line())
@@ -33,11 +33,11 @@ struct RebalanceText {
         let staying = rebalance.blocked.count
         switch rebalance.phase {
         case .moving: return ("\(moved) of \(total) moved", .progress)
-        case .canceling: return ("putting back what is under way", .warn)
+        case .canceling: return ("canceling: restoring the current service", .warn)
         case .done where staying > 0:
-            return ("\(moved) of \(total) moved; what did not come to run was undone", .warn)
-        case .done: return ("all has moved that had to: \(Amount.count(moved, "task"))", .ok)
-        case .canceled: return ("given up: what has moved stays", .warn)
+            return ("\(moved) of \(total) moved; the failed moves were reverted", .warn)
+        case .done: return ("rebalance complete: \(Amount.count(moved, "task")) moved", .ok)
+        case .canceled: return ("canceled: moved tasks stay on their new nodes", .warn)
         case .left: return (SafeDrain.Failure.otherMoment.words, .bad)
         }
     }
@@ -73,14 +73,14 @@ extension RebalancePlan {
         }
     }
 
-    /// What it comes to, in one sentence.
+    /// A one-sentence summary of the plan.
     var answer: LocalizedText {
         if moves.isEmpty {
             return refusals.isEmpty
-                ? "Nothing has to move: all is spread as Swarm would spread it anew"
-                : "Nothing can move"
+                ? "The tasks are already balanced"
+                : "No tasks can move"
         }
         return moves.count == 1
-            ? "One task has to move, no fewer" : "\(moves.count) tasks have to move, no fewer"
+            ? "Balancing requires moving 1 task" : "Balancing requires moving \(moves.count) tasks"
     }
 }

@@ -31,7 +31,9 @@ extension ConsoleModel {
 }
 
 extension RolloutPage {
-    /// The first row that is drawn: the user's, or one that shows where work is done.
+    /// Returns the index of the first visible row.
+    ///
+    /// It follows the active slot unless the user scrolled.
     func firstRow(_ reading: RolloutProgress, height: Int) -> Int {
         let last = max(0, reading.total - height)
         guard follows, let active = reading.firstActivePlace else { return min(top, last) }
@@ -40,10 +42,12 @@ extension RolloutPage {
 }
 
 extension ConsoleModel {
-    /// A job is not updated step by step: its tasks tell how far it is.
+    /// Opens a service's rollout screen.
+    ///
+    /// Jobs have no rolling updates, so their task list opens instead.
     mutating func openRollout(_ id: ServiceID) -> [ConsoleEffect] {
         if cluster?.store.service(id)?.spec.mode.isJob == true {
-            toast("a job has no rollout: these are its tasks", .information)
+            toast("jobs have no rollout; showing the tasks instead", .information)
             return openTable(.tasks(.service(id)))
         }
         if let present = past?.present ?? cluster { rollouts.open(id, in: present) }

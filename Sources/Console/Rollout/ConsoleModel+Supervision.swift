@@ -8,7 +8,7 @@ import SwarmStore
 struct BackgroundOperations: Sendable {
     var supervisor = RolloutSupervisor()
     var cleanup: MarkerCleanup?
-    /// The requests that each of them is waiting for.
+    /// The requests that each operation is waiting for.
     fileprivate var supervisorRequests: Set<OperationID> = []
     fileprivate var cleanupRequests: Set<OperationID> = []
 
@@ -122,7 +122,9 @@ extension DialogBuilder {
             verb: "Clean up"
         )
         for service in cleanup.services {
-            contents.say("Service \(service.name) gets its own constraints and update config back.")
+            contents.say(
+                "Restores the original constraints and update config of service \(service.name)."
+            )
         }
         for node in cleanup.nodes {
             let availability = node.userAvailability.rawValue

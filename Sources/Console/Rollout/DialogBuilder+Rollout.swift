@@ -38,10 +38,10 @@ extension DialogBuilder {
 
     static func rejection(ofPausing service: Service) -> LocalizedText? {
         if UpdatePause.canPause(service) { return nil }
-        if UpdatePause.isPaused(service) { return "its update is already paused" }
+        if UpdatePause.isPaused(service) { return "the update is already paused" }
         if service.spec.marker?.kind.isRollout == false { return MoveObstacle.otherOperation.text }
         return service.updateStatus?.state.isActive == true
-            ? "a rollback cannot be paused" : "it has no update in progress"
+            ? "a rollback cannot be paused" : "the service has no update in progress"
     }
 
     private static let supervision: LocalizedText =
@@ -54,7 +54,7 @@ extension DialogBuilder {
             UpdatePause.resume(service, in: store, now: now)
         )
         guard UpdatePause.isPaused(service) else {
-            contents.refusal = "no update of it is paused"
+            contents.refusal = "the service has no paused update"
             return contents
         }
         if service.updateStatus?.state.isPaused == true {
@@ -105,9 +105,9 @@ extension DialogBuilder {
         var contents = contents(title, verb: "Roll back", rollback.command)
         let target = rollback.target
         if target.number == rollback.history.current.number {
-            contents.say("It has only one release. This reverts its last change of settings:")
+            contents.say("The service has only one release. This reverts its last settings change:")
         } else {
-            contents.say("It returns to \(Self.name(of: target)):")
+            contents.say("The service returns to \(Self.name(of: target)):")
         }
         tellChanges(from: service.userSpec, to: rollback.spec, &contents)
         if !target.outcome.isGood, target.number != rollback.history.current.number {
@@ -126,7 +126,7 @@ extension DialogBuilder {
         return contents
     }
 
-    /// What `docker service rollback` does, which is not always a return to the previous release.
+    /// Describes `docker service rollback`, which does not always return to the previous release.
     func swarmRollbackContents(_ service: Service) -> DialogContent {
         var contents = contents(
             "Roll back service \(service.name)",
@@ -135,10 +135,13 @@ extension DialogBuilder {
         )
         guard let previous = service.previousSpec else {
             contents.refusal =
-                "no previous spec: it was never updated, or was rolled back automatically"
+                "no previous spec: the service was never updated, or was rolled back automatically"
             return contents
         }
-        contents.say(previous == service.spec ? "The previous spec is the same." : "It returns to:")
+        contents.say(
+            previous == service.spec
+                ? "The previous spec is the same." : "The service returns to the previous spec:"
+        )
         tellChanges(from: service.spec, to: previous, &contents)
         if let good = ReleaseHistory(of: service, in: store, now: now).previousGood,
             !good.spec.isSameRelease(as: previous)
@@ -151,7 +154,7 @@ extension DialogBuilder {
             contents.warn("That spec contains a temporary change by skep.")
         }
         tellRollout(service, config: previous.rollback ?? .standard, isRollback: true, &contents)
-        contents.say("One previous spec is kept: a second rollback goes forward again.", .dim)
+        contents.say("Swarm keeps one previous spec, so a second rollback undoes this one.", .dim)
         return contents
     }
 
@@ -176,12 +179,12 @@ extension DialogBuilder {
 extension Rollback.Rejection {
     func text(service: String) -> LocalizedText {
         switch self {
-        case .neverUpdated: "it has no earlier release to roll back to"
+        case .neverUpdated: "the service has no earlier release to roll back to"
         case .noGoodRelease(let number):
-            "it has no earlier good release; to choose release \(number) anyway, run skep rollout undo \(service) --to \(number)"
+            "the service has no earlier good release; to choose release \(number) anyway, run skep rollout undo \(service) --to \(number)"
         case .unknownRelease(let number, let known):
-            "its history has no release \(number), only \(Amount.list(known.map { "\($0)" }, limit: 12))"
-        case .alreadyCurrent(let number): "it already has the spec of release \(number)"
+            "release \(number) not found; available releases: \(Amount.list(known.map { "\($0)" }, limit: 12))"
+        case .alreadyCurrent(let number): "the service already has the spec of release \(number)"
         }
     }
 }

@@ -5,7 +5,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// Where the parts of the rollout screen are.
+/// The layout of the rollout screen.
 struct RolloutLayout: Hashable, Sendable {
     let pane: PaneLayout
     let summary: Rect
@@ -33,7 +33,7 @@ extension Painter {
         _ = drawFrame(rect, title: title, isFocused: true)
         guard let tracker = model.rollouts.tracker(of: page.service) else {
             grid.write(
-                localized("the service is gone").safe,
+                localized("the service no longer exists").safe,
                 row: layout.pane.inner.row,
                 column: rect.column + 2,
                 slot: .dim,
@@ -120,12 +120,12 @@ extension Painter {
         write(node ?? "", columns.node, .text)
         let (word, wordSlot) = words(for: row, reading)
         let end = drawBar(row, reading, columns.bar, in: rect)
-        // What went wrong needs room; the rest of its bar is empty anyhow.
+        // An error message also uses the empty part of the progress bar.
         write(word.safe, (end ?? columns.state.lowerBound)..<columns.state.upperBound, wordSlot)
         drawTimes(row, columns.times, in: rect)
     }
 
-    /// The beginning of a task's id and the sign of its state.
+    /// Returns a task's ID prefix and state symbol.
     private func glimpse(_ task: TaskSummary?) -> (SafeText, StyleRole) {
         guard let task else { return ("-", .off) }
         let id = SafeText(sanitizing: String(task.id.short.prefix(5)))
@@ -144,46 +144,47 @@ extension Painter {
         for row: RolloutRow,
         _ reading: RolloutProgress
     ) -> (LocalizedText, StyleRole) {
-        let tries: LocalizedText = row.slot.attempts > 1 ? " (\(row.slot.attempts) tries)" : ""
+        let tries: LocalizedText = row.slot.attempts > 1 ? " (\(row.slot.attempts) attempts)" : ""
         let service = reading.tracker.service.id
         switch row.state {
         case .untouched where !reading.isActive: return restingWords(for: row.slot, reading)
         case .done
         where model.cluster?.restarts.contains(row.slot.place, of: service, at: reading.now) == true:
-            return ("ends again and again", .bad)
-        case .untouched: return ("waits for its turn", .dim)
+            return ("restarting repeatedly", .bad)
+        case .untouched: return ("queued", .dim)
         case .blocked(let reason):
             if let task = row.slot.new.flatMap({ model.cluster?.store.task($0.id) }),
                 reading.tracker.service.passesOver(task)
             {
-                return ("only a forced update (r) places it", .bad)
+                return ("needs a forced update (r)", .bad)
             }
             return ("no node: \(Self.inner(reason))", .warn)
         case .held:
             return (
                 row.slot.attempts > 1
-                    ? "held for the restart delay" : "held until the old one is down", .progress
+                    ? "in restart delay" : "waiting for old task", .progress
             )
         case .working(.assign): return ("assigning", .progress)
         case .working(.prepare): return ("preparing", .progress)
         case .working(.start): return ("starting, not healthy yet", .progress)
-        case .working(.watch): return ("in watch", .progress)
-        case .watched(let left): return ("watched \(Age.tenths(left)) s more", .ok)
-        case .kept: return ("kept, nothing to replace", .dim)
+        case .working(.watch): return ("monitoring", .progress)
+        case .watched(let left): return ("monitoring, \(Age.tenths(left))s left", .ok)
+        case .kept: return ("already up to date", .dim)
         case .stopped: return ("stopped, to be replaced", .progress)
         case .done: return ("done\(tries)", .ok)
         case .failed(let reason): return ("failed\(tries): \(reason)", .bad)
         }
     }
 
-    /// What the scheduler says between its brackets: `no suitable node (…)` is said already.
+    /// Strips `no suitable node (…)` from the scheduler's message, because the row has its own
+    /// prefix.
     private static func inner(_ reason: String) -> String {
         let (head, tail) = ("no suitable node (", ")")
         guard reason.hasPrefix(head), reason.hasSuffix(tail) else { return reason }
         return String(reason.dropFirst(head.count).dropLast(tail.count))
     }
 
-    /// Of a place that no update is about to reach.
+    /// Returns the status of a slot while no update is in progress.
     private func restingWords(
         for slot: SlotProgress,
         _ reading: RolloutProgress
@@ -194,13 +195,14 @@ extension Painter {
             return (end.words, end == .complete ? .ok : .bad)
         }
         return reading.tracker.state?.isPaused == true
-            ? ("waits until the update goes on", .dim) : ("as it was", .dim)
+            ? ("waiting for resume", .dim) : ("unchanged", .dim)
     }
 
-    /// One stretch of the bar a phase, each with a pattern of its own; a plain line where nobody saw
-    /// which phase it was.
+    /// Draws the progress bar with one pattern per phase.
     ///
-    /// - Returns: where words about a trouble may begin; `nil` if there is none.
+    /// A plain line marks time whose phase was not observed.
+    ///
+    /// - Returns: The column where an error message can start, or `nil` if there is no error.
     private mutating func drawBar(
         _ row: RolloutRow,
         _ reading: RolloutProgress,
@@ -247,8 +249,9 @@ extension Painter {
         return nil
     }
 
-    /// Seconds in each phase, under their headings; one number on a line under several headings
-    /// where only the sum is known.
+    /// Draws the seconds spent in each phase.
+    ///
+    /// If only the total of several phases is known, it spans their columns.
     private mutating func drawTimes(_ row: RolloutRow, _ place: Range<Int>, in rect: Rect) {
         guard !place.isEmpty else { return }
         for stretch in row.stretches {
@@ -274,7 +277,7 @@ extension Painter {
     }
 }
 
-/// The columns of the rollout's rows, as many as fit.
+/// The columns of the rollout table that fit the width.
 ///
 /// Empty ranges are not shown.
 struct RolloutColumns {
@@ -286,7 +289,8 @@ struct RolloutColumns {
     private(set) var times = 0..<0
     private(set) var state = 0..<0
 
-    static let timeWidth = 6
+    /// The width of a phase column, which fits the longest title and a gap.
+    static let timeWidth = 8
 
     init(width: Int, places: [SafeText]) {
         let name = min(max(4, places.map(\.width).max() ?? 4), max(4, width / 4))
@@ -304,7 +308,9 @@ struct RolloutColumns {
         let timesWidth = wantsTimes ? 4 * Self.timeWidth : 0
         let rest = width - start - timesWidth
         times = take(timesWidth, if: wantsTimes)
-        bar = take(min(48, max(6, rest / 2)), if: width >= 30)
+        // Next to the phase columns, a shorter bar leaves room for the state.
+        let barWidth = wantsTimes ? rest * 2 / 5 : rest / 2
+        bar = take(min(48, max(6, barWidth)), if: width >= 30)
         state = start..<max(start, width)
     }
 
@@ -313,7 +319,9 @@ struct RolloutColumns {
             ("SLOT", place), ("OLD", old), ("NEW", new), ("NODE", node), ("PROGRESS", bar),
         ]
         if !times.isEmpty {
-            for (index, title) in (["asgn", "prep", "start", "watch"] as [SafeText]).enumerated() {
+            for (index, title) in (["ASSIGN", "PREPARE", "START", "MONITOR"] as [SafeText])
+                .enumerated()
+            {
                 let start = times.lowerBound + index * Self.timeWidth
                 let text = title.padded(toWidth: Self.timeWidth - 1, alignment: .trailing)
                 list.append((text, start..<start + Self.timeWidth - 1))
@@ -345,7 +353,7 @@ struct RolloutColumns {
 }
 
 extension RolloutRow {
-    /// Whether its words say what went wrong.
+    /// Whether the row's status is an error message.
     fileprivate var isTroubled: Bool {
         switch state {
         case .failed, .blocked: true

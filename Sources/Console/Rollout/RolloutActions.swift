@@ -1,11 +1,11 @@
 import Cells
 
-/// Keys of the rollout screen, beyond those of its service.
+/// Key bindings for the rollout screen, in addition to the service's bindings.
 enum RolloutActions {
     static let all: [Action] = [
         Action(
             "rollout.follow",
-            "Follow the slots that are worked on",
+            "Follow the slots in progress",
             hint: "follow",
             keys: [.character("f")],
             in: [.rollout]

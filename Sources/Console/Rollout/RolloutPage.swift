@@ -1,9 +1,11 @@
 import Basics
 
-/// One service's update, slot by slot.
+/// The page that shows a service's update slot by slot.
 struct RolloutPage: Sendable {
     let service: ServiceID
     var top = 0
-    /// Follows the slots that are being worked on until the user scrolls.
+    /// Whether the view follows the slots in progress.
+    ///
+    /// Scrolling disables this.
     var follows = true
 }

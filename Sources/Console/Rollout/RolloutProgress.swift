@@ -3,22 +3,24 @@ import ClusterSession
 import Operations
 import SwarmModel
 
-/// How far a rollout is: everything the rollout screen says, for one moment.
+/// The progress of a rollout at one moment, as shown on the rollout screen.
 ///
 /// - Source: UPD-14 to UPD-52.
 struct RolloutProgress: Sendable {
     let tracker: RolloutTracker
     let now: Moment
-    /// The time from creation to running that is usual in this rollout.
+    /// The median time from task creation to running in this rollout.
     let medianSpan: Duration?
     let standstill: RolloutTracker.Standstill?
 
-    /// Reads a rollout off a service and its tasks alone, or off what a tracker has remembered.
+    /// Derives the progress from a tracker, or from the service and its tasks if there is no
+    /// tracker.
     init(service: Service, tasks: [SwarmTask], now: Moment, tracker: RolloutTracker? = nil) {
         self.init(tracker: tracker ?? RolloutTracker(service: service, tasks: tasks), now: now)
     }
 
-    /// Of the rollout that is under way, as the cluster has it now; `nil` if none is.
+    /// Derives the progress from the current cluster state, or returns `nil` if no rollout is in
+    /// progress.
     init?(underWay service: Service, in cluster: ClusterState) {
         guard service.updateStatus?.state.isActive == true else { return nil }
         let isSampled = !cluster.snapshot.source.isEmbedded
@@ -44,59 +46,67 @@ struct RolloutProgress: Sendable {
     var total: Int { tracker.count }
     var up: Int { tracker.count(.up) }
     var working: Int { tracker.count(.working) + tracker.count(.blocked) }
-    /// Why the next task does not come to run; `nil` unless the rollout stands for it.
+    /// The reason that the next task cannot run, or `nil` if the rollout is not blocked.
     var obstacle: String? {
         guard tracker.isBlocked else { return nil }
         if let task = tracker.stranded.first, let node = task.node.map(tracker.name(of:)) {
             return task.isCutOff
-                ? localized("Swarm waits for a new task on \(node), which is down")
-                : localized("Swarm waits for a new task on \(node) that it has given up itself")
+                ? localized("Swarm is waiting for a new task on \(node), which is down")
+                : localized(
+                    "Swarm is waiting for a new task on \(node) that it has already abandoned"
+                )
         }
         let place = tracker.places.first { tracker.slot(at: $0)?.stage == .blocked }
         return place.flatMap { tracker.slot(at: $0)?.new?.error }
     }
     var isActive: Bool { tracker.state?.isActive == true }
-    /// Whether it stands still by its own knobs.
+    /// Whether an operator paused the rollout through its update config.
     var isHeld: Bool { tracker.service.spec.isPausedByOperator }
     /// Slots that still need their first running new task.
     var remaining: Int { total - up }
 
-    /// What lets a rollout go on that stands.
+    /// The suggested fixes for a stalled rollout.
     var waysOut: LocalizedText? {
         guard let obstacle else { return nil }
         let startsFirst = config.order == .startFirst
-        // A global service has its task on each node, and a new one does not help the old ones.
-        var ways: [LocalizedText] = tracker.service.isGlobal ? [] : ["one more node"]
-        // A stranded task ends when its node is back or removed, but as a failure of the update.
-        if !tracker.stranded.isEmpty { ways = ["a forced update"] }
+        // Adding a node does not help a global service, whose tasks are bound to their nodes.
+        var ways: [LocalizedText] = tracker.service.isGlobal ? [] : ["add a node"]
+        // A stranded task ends when its node returns or is removed, but that counts as an update
+        // failure.
+        if !tracker.stranded.isEmpty { ways = ["force an update"] }
         if tracker.kind == .update, tracker.service.previousSpec != nil {
-            ways.insert("a rollback", at: 0)
+            ways.insert("roll back", at: 0)
         }
         if obstacle.contains("max replicas per node") {
-            ways.append(startsFirst ? "a higher limit with stop-first" : "a higher limit")
+            ways.append(
+                startsFirst ? "raise max replicas and use stop-first" : "raise max replicas"
+            )
         } else if obstacle.contains("insufficient resources") {
             ways.append(
-                startsFirst ? "smaller reservations with stop-first" : "smaller reservations"
+                startsFirst ? "lower reservations and use stop-first" : "lower reservations"
             )
         } else if obstacle.contains("port already in use"), startsFirst {
-            ways.append("stop-first")
+            ways.append("use stop-first")
         }
-        return "what helps: \(ways.map { localized($0) }.joined(separator: ", "))"
+        return "possible fixes: \(ways.map { localized($0) }.joined(separator: ", "))"
     }
 
-    /// Why it stands and what helps, in one line; `nil` if it does not.
+    /// The reason and the fixes for a stall on one line, or `nil` if the rollout is not stalled.
     var standstillWords: String? {
         switch standstill {
         case .blocked: obstacle.flatMap { why in waysOut.map { "\(why); \(localized($0))" } }
         case .lostTask:
-            localized("all are new; Swarm waits for a task that was lost, until the next update")
+            localized(
+                "all slots are updated, but Swarm waits for a lost task until the next update"
+            )
         case .abandoned:
-            localized("no task is left to update: Swarm leaves the state so until the next update")
+            localized("no tasks left to update, but Swarm keeps this status until the next update")
         case nil: nil
         }
     }
 
-    /// The number of failures that makes the updater act; `nil` if it never does (UPD-30, UPD-33).
+    /// The number of failures that triggers the failure action, or `nil` if none does (UPD-30,
+    /// UPD-33).
     var failuresToAct: Int? {
         guard config.failureAction != .continue, config.maxFailureRatio < 1, total > 0 else {
             return nil
@@ -108,7 +118,7 @@ struct RolloutProgress: Sendable {
         }
     }
 
-    /// How many failures are known; at least so many where the swarm has forgotten some.
+    /// The number of failures, which is a lower bound if Swarm has pruned some failed tasks.
     var failures: (count: Int, isLeast: Bool) {
         let seen = tracker.failures.count
         guard config.failureAction == .pause, tracker.state?.isPaused == true,
@@ -119,7 +129,7 @@ struct RolloutProgress: Sendable {
         return (needed, true)
     }
 
-    /// Which batch of slots is at work, and how many there are; `nil` when all go at once.
+    /// The current batch and the number of batches, or `nil` if all slots update at once.
     var batch: (current: Int, count: Int)? {
         guard isActive, !tracker.isBlocked, config.parallelism > 0, remaining > 0 else {
             return nil
@@ -130,7 +140,7 @@ struct RolloutProgress: Sendable {
         return count > 1 ? (min((dirty - remaining) / width + 1, count), count) : nil
     }
 
-    /// How long it will still take, by the slots that are done.
+    /// The estimated remaining time, based on the completed slots.
     var estimate: Duration? {
         guard isActive, !isHeld, standstill == nil else { return nil }
         if let end = tracker.completesAt { return max(.zero, end - now) }
@@ -140,20 +150,20 @@ struct RolloutProgress: Sendable {
         return (span + config.delay) * rounds + tracker.watch
     }
 
-    /// How long the rollout has taken so far, or took.
+    /// The elapsed time, or the total time of a finished rollout.
     var elapsed: Duration? {
         guard tracker.state != nil, let start = tracker.startedAt else { return nil }
         return (tracker.service.updateStatus?.completedAt ?? now) - start
     }
 
-    /// The rows of some places, in order.
+    /// Returns the rows for a range of slots, in order.
     func rows(_ range: Range<Int>) -> [RolloutRow] {
         tracker.places[range.clamped(to: 0..<tracker.places.count)].compactMap { place in
             tracker.slot(at: place).map { RolloutRow($0, reading: self) }
         }
     }
 
-    /// The first place that is being worked on, or has failed; the place after the last one up.
+    /// The index of the first slot that is in progress, blocked or failed.
     var firstActivePlace: Int? {
         tracker.places.firstIndex {
             guard let stage = tracker.slot(at: $0)?.stage else { return false }
@@ -163,6 +173,8 @@ struct RolloutProgress: Sendable {
 }
 
 extension ClusterState {
-    /// Up to when it is known that nothing has happened: silence of a lost engine says nothing.
+    /// Returns the time up to which the state is known.
+    ///
+    /// While the engine is unreachable, that is the last snapshot's time.
     func known(upTo now: Moment) -> Moment { snapshot.lostContact == nil ? now : snapshot.now }
 }

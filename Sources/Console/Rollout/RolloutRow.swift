@@ -9,38 +9,40 @@ struct RolloutRow: Sendable {
 
         static func < (lhs: Self, rhs: Self) -> Bool { lhs.rawValue < rhs.rawValue }
 
-        /// The phase before; the first has none.
+        /// The previous phase.
+        ///
+        /// The first phase returns itself.
         var previous: Phase { Phase(rawValue: rawValue - 1) ?? self }
     }
 
-    /// A stretch of time in one phase, or in several of which nobody saw where one ended.
+    /// The time spent in one phase, or in several phases whose transitions were not observed.
     struct Stretch: Hashable, Sendable {
         let phases: ClosedRange<Phase>
         let spent: Duration
 
-        /// Whether it is known to be all one phase's.
+        /// Whether the time belongs to a single phase.
         var isSeen: Bool { phases.lowerBound == phases.upperBound }
     }
 
     enum State: Hashable, Sendable {
         case untouched
-        /// Waits for a node, with the scheduler's reason.
+        /// The task is pending, with the scheduler's reason.
         case blocked(String)
-        /// Created, and held back until the old task is down or the restart delay is over.
+        /// The task is ready and waits for the old task to stop or for the restart delay to pass.
         case held
         case working(Phase)
         case watched(left: Duration)
         case done
-        /// Was as it is wanted before the rollout began.
+        /// The task already matched the spec before the rollout started.
         case kept
-        /// Stopped on request; another one takes its place.
+        /// The task was shut down on request and will be replaced.
         case stopped
         case failed(String)
     }
 
     let slot: SlotProgress
     let state: State
-    /// The time that was spent, in order, without a gap.
+    /// The time spent in the phases, in order and without gaps.
     let stretches: [Stretch]
 
     init(_ slot: SlotProgress, reading: RolloutProgress) {
@@ -53,7 +55,7 @@ struct RolloutRow: Sendable {
     private static func state(of slot: SlotProgress, reading: RolloutProgress) -> State {
         guard let new = slot.new else { return .untouched }
         if new.isStranded, new.state < .running {
-            return .failed(localized("given up before it ran"))
+            return .failed(localized("abandoned before it started"))
         }
         switch new.state {
         case .new, .pending:
@@ -77,10 +79,10 @@ struct RolloutRow: Sendable {
 // MARK: - Time spent
 
 extension RolloutRow {
-    /// Cuts the task's time at the moments that were seen.
+    /// Splits a task's lifetime at the observed state transitions.
     ///
-    /// An engine tells a task's newest state only: what lies between two states that skep saw is one
-    /// stretch of all phases between them.
+    /// An engine reports only a task's latest state, so all phases between two observed states are
+    /// merged into one interval.
     private static func stretches(
         of task: TaskSummary,
         reading: RolloutProgress
@@ -110,14 +112,14 @@ extension RolloutRow {
         }
     }
 
-    /// How far a task has come whose last known phase is `known`.
+    /// Returns the latest phase that a task may have reached, given its last observed phase.
     private static func lastPhase(of task: TaskSummary, known: Phase, isSampled: Bool) -> Phase {
         switch task.state {
         case .new, .pending, .assigned, .accepted: .assign
         case .preparing, .ready: .prepare
         case .starting: .start
         case .running: .watch
-        // It may have run between two looks.
+        // The task may have run between two polls.
         case .complete, .shutdown, .failed, .rejected, .remove, .orphaned:
             isSampled ? .watch : known
         }

@@ -3,13 +3,13 @@ import Cells
 import Operations
 import SwarmModel
 
-/// The head of the rollout screen, in words.
+/// The summary at the top of the rollout screen.
 struct RolloutSummary {
     private let reading: RolloutProgress
-    /// How many places restart again and again.
+    /// The number of slots in a restart loop.
     private let restarting: Int
 
-    /// What Swarm says of the update.
+    /// Swarm's update status message.
     private let message: String
 
     init(_ reading: RolloutProgress, restarting: Int = 0, message: String? = nil) {
@@ -20,7 +20,7 @@ struct RolloutSummary {
 
     private var tracker: RolloutTracker { reading.tracker }
 
-    /// The most important lines first.
+    /// Returns the lines in order of importance.
     func lines(width: Int) -> [Line] {
         [
             verdict + progress(width: max(8, min(40, width / 4))), aftermath, watch, ways, images,
@@ -29,13 +29,13 @@ struct RolloutSummary {
         .filter { !$0.isEmpty }
     }
 
-    /// What is going on.
+    /// The type and status of the rollout.
     private var verdict: Line {
         let isScaledOnly = tracker.count(.blocked) > 0 && tracker.count(.untouched) == 0
         if tracker.state == nil, !reading.isHeld,
             tracker.service.previousSpec == nil || isScaledOnly
         {
-            return Line("no update so far", .dim)
+            return Line("no updates yet", .dim)
         }
         let kind: LocalizedText =
             switch tracker.kind {
@@ -46,14 +46,14 @@ struct RolloutSummary {
         let (word, slot): (LocalizedText, StyleRole) =
             switch tracker.state {
             case _ where reading.isHeld && tracker.state?.isPaused != true: ("PAUSED", .warn)
-            case _ where reading.standstill == .blocked: ("STANDS", .bad)
-            case _ where reading.standstill != nil: ("STANDS", .warn)
-            case .updating: ("under way", .progress)
-            case .rollbackStarted: ("under way", .warn)
+            case _ where reading.standstill == .blocked: ("STALLED", .bad)
+            case _ where reading.standstill != nil: ("STALLED", .warn)
+            case .updating: ("in progress", .progress)
+            case .rollbackStarted: ("in progress", .warn)
             case .paused, .rollbackPaused: ("PAUSED", .bad)
             case .completed: ("complete", .ok)
             case .rollbackCompleted: ("complete", .ok)
-            case nil: (reading.remaining == 0 ? "nothing to do" : "not begun", .dim)
+            case nil: (reading.remaining == 0 ? "nothing to do" : "not started", .dim)
             }
         var line: Line = [Span("\(kind) ", .text), Span(word, slot, .bold)]
         if let elapsed = reading.elapsed { line += Span(" \(Age.clock(elapsed))", .dim) }
@@ -68,30 +68,30 @@ struct RolloutSummary {
         line += Span(SafeText("█").repeated(up), .ok)
         line += Span(SafeText("▒").repeated(working), .progress)
         line += Span(SafeText("·").repeated(max(0, width - up - working)), .dim)
-        line += Span(" \(reading.up)/\(reading.total) new", .text)
+        line += Span(" \(reading.up)/\(reading.total) updated", .text)
         let blocked = reading.isActive ? 0 : tracker.count(.blocked)
-        if blocked > 0 { line += Span(", \(blocked) without a node", .bad) }
+        if blocked > 0 { line += Span(", \(blocked) pending", .bad) }
         if reading.working > blocked {
-            line += Span(", \(reading.working - blocked) at work", .progress)
+            line += Span(", \(reading.working - blocked) in progress", .progress)
         }
         if let batch = reading.batch {
-            line += Span(", batch \(batch.current) of \(batch.count)", .dim)
+            line += Span(", batch \(batch.current)/\(batch.count)", .dim)
         }
         return line
     }
 
-    /// What became of the new tasks after the time in which Swarm watched them.
+    /// A warning about new tasks that keep restarting after the monitor period.
     private var aftermath: Line {
         guard tracker.isOver, restarting > 0 else { return Line() }
         return Line(
-            "▲ \(restarting) of \(reading.total) end again and again since: to Swarm that is no failure",
+            "▲ \(restarting) of \(reading.total) keep restarting; Swarm ignores failures after the monitor period",
             .bad
         )
     }
 
     private var ways: Line { reading.waysOut.map { Line($0, .accent) } ?? Line() }
 
-    /// How long it will take, and how much may fail.
+    /// The remaining time and the number of tolerated failures.
     private var watch: Line {
         var line = Line()
         if let obstacle = reading.obstacle { return Line(obstacle, .bad) }
@@ -100,14 +100,14 @@ struct RolloutSummary {
             line += Span("resume or roll back", .text)
         } else if let end = tracker.completesAt {
             let left = Age.tenths(max(.zero, end - reading.now))
-            line += Span("complete in \(left) s if nothing fails", .ok)
+            line += Span("completes in \(left)s", .ok)
         } else if let estimate = reading.estimate {
             line += Span("about \(Age.clock(estimate)) left", .text)
         }
         let (failures, isLeast) = reading.failures
         let least: LocalizedText = isLeast ? "at least " : ""
         if tracker.isOver, tracker.kind == .automaticRollback {
-            // The swarm forgets them, but none is rolled back without one.
+            // Swarm prunes failed tasks, but an automatic rollback implies at least one failure.
             let before = max(1, tracker.failed?.failures ?? 0)
             return Line(
                 "at least \(before) failed in the update, \(failures) in the rollback",
@@ -121,29 +121,20 @@ struct RolloutSummary {
         let countedSlot: StyleRole = failures > 0 ? .warn : .dim
         if !line.isEmpty { line += Span(" · ", countedSlot) }
         guard let limit = reading.failuresToAct else {
-            line += Span("\(failures) failed, none counts", countedSlot)
+            line += Span("\(failures) failed (continues on failure)", countedSlot)
             return line
         }
         let slot: StyleRole = failures == 0 ? .dim : (failures >= limit ? .bad : .warn)
         let action: LocalizedText =
             tracker.service.userSpec.update?.failureAction == .rollback && tracker.kind == .update
-            ? "roll back" : "pause"
-        // None allowed is what "the first" says already.
+            ? "rolls back" : "pauses"
         line += Span(
             limit == 1
-                ? "\(least)\(failures) failed, the first makes it \(action)"
-                : "\(least)\(failures) failed, \(limit - 1) allowed, \(Self.ordinal(limit)) makes it \(action)",
+                ? "\(least)\(failures) failed (\(action) on the first failure)"
+                : "\(least)\(failures) failed (\(action) after \(limit) failures)",
             slot
         )
         return line
-    }
-
-    private static func ordinal(_ number: Int) -> LocalizedText {
-        switch number {
-        case 2: "the second"
-        case 3: "the third"
-        default: "the \(number)th"
-        }
     }
 
     private var images: Line {
@@ -151,7 +142,7 @@ struct RolloutSummary {
         let words = ImageWords.pair(tracker.failed?.image ?? tracker.oldImage ?? image, image)
         var line = Line()
         if tracker.failed != nil {
-            line += Span("\(words.old) failed, back to ", .bad)
+            line += Span("\(words.old) failed, rollback to ", .bad)
         } else if words.old != words.new {
             line += Span("\(words.old) → ", .dim)
         }

@@ -4,13 +4,13 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// The rollouts that are going on, and the last one of each service.
+/// The rollouts in progress, and the last rollout of each service.
 struct RolloutTrackers: Sendable {
     private(set) var trackers: [ServiceID: RolloutTracker] = [:]
 
     func tracker(of service: ServiceID) -> RolloutTracker? { trackers[service] }
 
-    /// How far a rollout of the service is; `nil` while none goes on.
+    /// Returns the progress of a service's rollout, or `nil` if none is in progress.
     func glance(at service: Service, in cluster: ClusterState, now: Moment) -> RolloutGlance? {
         guard service.updateStatus?.state.isActive == true, let tracker = trackers[service.id]
         else {
@@ -23,7 +23,7 @@ struct RolloutTrackers: Sendable {
         )
     }
 
-    /// Starts to follow all rollouts that are under way.
+    /// Starts tracking all rollouts in progress.
     mutating func begin(in cluster: ClusterState) {
         for id in cluster.serviceOrder {
             guard let service = cluster.store.service(id),
@@ -33,15 +33,16 @@ struct RolloutTrackers: Sendable {
         }
     }
 
-    /// Starts to follow a service for its screen, if nobody does yet.
+    /// Starts tracking a service for its rollout screen, unless it is already tracked.
     mutating func open(_ id: ServiceID, in cluster: ClusterState) {
         guard trackers[id] == nil, let service = cluster.store.service(id) else { return }
         follow(service, in: cluster)
     }
 
-    /// Takes the differences of two snapshots over.
+    /// Applies the differences between two snapshots.
     ///
-    /// Tasks are taken before a status, since a rollout that is complete is not touched any more.
+    /// Task changes are applied before status changes, because a completed rollout ignores further
+    /// changes.
     mutating func record(_ differences: StoreDifferences, in cluster: ClusterState) {
         for change in differences.services { noteTarget(change, in: cluster) }
         if differences.nodes.contains(where: { $0.before?.status.state != $0.after?.status.state })
@@ -55,7 +56,7 @@ struct RolloutTrackers: Sendable {
                 if after.desiredState > .running { review(placeOf: after, in: cluster.store) }
             } else if let before = change.before {
                 trackers[before.serviceID]?.forget(before)
-                // The swarm forgets old tasks, but never the last one of a place that it keeps.
+                // Swarm prunes old tasks, but never the last task of a slot that still exists.
                 if cluster.store.tasks(of: before.serviceID, in: before.place).isEmpty {
                     trackers[before.serviceID]?.leave(before.place)
                 }
@@ -64,7 +65,9 @@ struct RolloutTrackers: Sendable {
         for change in differences.services { noteStatus(change, in: cluster) }
     }
 
-    /// One that is told to go may leave its place to an older one (UPD-21), or take it along.
+    /// Rechecks the slot of a stopping task.
+    ///
+    /// An older task can take over the slot (UPD-21), or the slot can be removed.
     private mutating func review(placeOf task: SwarmTask, in store: Store) {
         guard let service = trackers[task.serviceID]?.service else { return }
         let staying = store.tasks(of: service.id, in: task.place)
@@ -106,7 +109,7 @@ struct RolloutTrackers: Sendable {
         )
     }
 
-    /// What failed, if the new target is an automatic rollback's.
+    /// Returns the failed update if the new spec comes from an automatic rollback.
     private func failure(before: Service, after: Service) -> RolloutTracker.Failure? {
         guard let status = after.updateStatus, status.state.isRollback,
             !status.message.hasPrefix("manually")
@@ -116,7 +119,7 @@ struct RolloutTrackers: Sendable {
 }
 
 extension Difference<Service> {
-    /// Whether tasks have to be replaced to follow the change.
+    /// Whether the change requires tasks to be replaced.
     fileprivate var hasNewTarget: Bool {
         guard let before, let after else { return false }
         return before.taskSpec != after.taskSpec || before.spec.endpoint != after.spec.endpoint

@@ -4,10 +4,10 @@ import SwarmModel
 import SwarmStore
 
 extension ClusterState {
-    /// What became of a service's update, with the task that Swarm names by its id as people know
-    /// one: by its place, where it was, and why it ended.
+    /// Returns the update status message, with the failed task's slot, node and error in place of
+    /// its ID.
     ///
-    /// Swarm forgets that task after some restarts; then the newest that failed stands for it.
+    /// Swarm prunes that task after a few restarts. The newest failed task is then used instead.
     func updateWords(of service: Service) -> String {
         let message = service.updateStatus?.message ?? ""
         let words = message.split(separator: " ")

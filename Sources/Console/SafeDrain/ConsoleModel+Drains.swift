@@ -5,12 +5,12 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
-    /// How many tasks of a service are replaced at once, where nobody says otherwise.
+    /// The default number of tasks per service to replace at the same time.
     static let drainParallelism: UInt64 = 1
 
-    // MARK: - What the user says
+    // MARK: - User actions
 
-    /// Begins to empty a node, or takes up what an earlier console left half done.
+    /// Starts a safe drain, or resumes one that an earlier console left unfinished.
     mutating func beginSafeDrain(_ id: NodeID, parallelism: UInt64, origin: SafeText)
         -> [ConsoleEffect]
     {
@@ -22,7 +22,7 @@ extension ConsoleModel {
         return openText(.safeDrain(id)) + stepDrains()
     }
 
-    /// Tells of drains that an earlier console has begun, and did not end.
+    /// Reports safe drains that an earlier console started but did not finish.
     mutating func tellLeftDrains(in cluster: ClusterState) {
         guard replay == nil else { return }
         let left = cluster.nodeOrder.compactMap { cluster.store.node($0) }
@@ -30,12 +30,12 @@ extension ConsoleModel {
         guard let first = left.first else { return }
         let names = Amount.list(left.map(\.displayName))
         toast(
-            "a safe drain of \(names) was left half done: safe-drain \(first.displayName) takes it up",
+            "a safe drain of \(names) was interrupted: run safe-drain \(first.displayName) to resume",
             .warning
         )
     }
 
-    /// Changes the drain that is seen.
+    /// Modifies the drain on the visible page.
     mutating func changeDrain(_ change: (inout SafeDrain) -> Void) -> [ConsoleEffect] {
         guard case .text(let page) = pages.top.body, case .safeDrain(let id) = page.content,
             var drain = drains[id]
@@ -46,7 +46,7 @@ extension ConsoleModel {
         return stepDrains()
     }
 
-    /// How far the drain that is seen has come.
+    /// The phase of the drain on the visible page.
     var shownDrainPhase: SafeDrain.Phase? {
         guard case .text(let page) = pages.top.body, case .safeDrain(let id) = page.content else {
             return nil
@@ -54,11 +54,11 @@ extension ConsoleModel {
         return drains[id]?.phase
     }
 
-    // MARK: - Going on
+    // MARK: - Progress
 
-    /// Lets every drain take its next step, if it has one now.
+    /// Runs the next step of each drain, if one is ready.
     ///
-    /// Whatever is looked at: the past, or a picture that is held, holds no drain up.
+    /// Drains continue while the user views the history or freezes the display.
     mutating func stepDrains() -> [ConsoleEffect] {
         guard !drains.isEmpty, let cluster = past?.present ?? cluster else { return [] }
         guard situation(in: cluster).standstill == nil else { return [] }
@@ -101,7 +101,7 @@ extension ConsoleModel {
         return effect
     }
 
-    /// Gives an answer to the drain that waits for it; says whether one did.
+    /// Passes a response to the drain that is waiting for it, and returns whether there was one.
     mutating func noteDrain(
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
@@ -112,10 +112,10 @@ extension ConsoleModel {
         return true
     }
 
-    /// Gives up what was under way on a time line that is no more.
+    /// Abandons the drains in progress after the cluster switches to another timeline.
     ///
-    /// On the other one it may not even have begun. What it left half done there is taken up by
-    /// whoever begins again.
+    /// A drain may not have started on the new timeline. If it is unfinished there, starting it
+    /// again resumes it.
     mutating func leaveDrains() {
         for id in drains.keys.sorted() where drains[id]?.phase.isOver == false {
             drains[id]?.leave()
@@ -127,26 +127,28 @@ extension ConsoleModel {
         refreshText()
         switch drain.phase {
         case .done where drain.isLost:
-            toast("node \(drain.name) was lost before it was empty", .warning)
+            toast("node \(drain.name) went down before the drain finished", .warning)
         case .done where !drain.blocked.isEmpty:
             let names = Amount.list(drain.blocked.map(\.name))
-            toast("node \(drain.name) is drained; not moved before: \(names)", .warning)
-        case .done: toast("node \(drain.name) is drained, safely", .success)
-        case .canceled: toast("safe drain of \(drain.name) given up", .warning)
+            toast("node \(drain.name) is drained; could not safely move \(names)", .warning)
+        case .done: toast("node \(drain.name) was drained safely", .success)
+        case .canceled: toast("safe drain of \(drain.name) canceled", .warning)
         case .failed(let reason):
             toast("safe drain of \(drain.name): \(reason.words)", .failure)
         default: break
         }
     }
 
-    /// While a drain waits for something, it looks again each second.
+    /// The time of the next step.
+    ///
+    /// A drain in progress polls once per second.
     var nextDrainStep: WallTime? {
         drains.values.contains { !$0.phase.isOver && $0.phase != .held } ? now + .seconds(1) : nil
     }
 }
 
 extension ConsoleMessage {
-    /// Whether a drain that is under way can have something to do because of it.
+    /// Whether this message can allow a drain to make progress.
     var mayMoveDrains: Bool {
         switch self {
         case .snapshot, .outcome, .time: true
@@ -156,7 +158,7 @@ extension ConsoleMessage {
 }
 
 extension SafeDrain {
-    /// Whether its page has nothing new to show.
+    /// Returns whether the drain's page would look the same as before.
     fileprivate func looks(like before: SafeDrain) -> Bool {
         phase == before.phase && moved == before.moved && healthy == before.healthy
             && moves.elementsEqual(before.moves) {

@@ -1,23 +1,25 @@
 import Cells
 import Operations
 
-/// Keys of a safe drain's page.
+/// Key bindings for the safe drain page.
 enum DrainActions {
     static let all: [Action] = [
         Action(
             "drain.cancel",
-            "Give the safe drain up: put everything back",
-            hint: "give up",
+            "Cancel the safe drain and restore the specs",
+            hint: "cancel",
             keys: [.character("x")],
             in: [.safeDrain],
             risk: .change,
             docker: "docker service update --constraint-rm 'node.id != ID' SERVICE",
-            refusal: { $0.drainPhase.flatMap { $0.isOver ? "it is over" : nil } }
+            refusal: {
+                $0.drainPhase.flatMap { $0.isOver ? "the operation has already ended" : nil }
+            }
         ) { $0.changeDrain { $0.cancel() } },
         Action(
             "drain.resume",
-            "Try those again that could not move",
-            hint: "try again",
+            "Retry the services that could not move",
+            hint: "retry",
             keys: [.character("r")],
             in: [.safeDrain],
             risk: .change,
@@ -26,7 +28,7 @@ enum DrainActions {
         ) { $0.changeDrain { $0.resume() } },
         Action(
             "drain.anyway",
-            "Drain although some could not move",
+            "Drain even though some services could not move",
             hint: "drain anyway",
             keys: [.character("D")],
             in: [.safeDrain],
@@ -36,9 +38,12 @@ enum DrainActions {
         ) { $0.changeDrain { $0.drainAnyway() } },
     ]
 
-    /// Where nothing is held there is nothing to decide.
+    /// Returns the reason that retrying and forcing are unavailable.
+    ///
+    /// Both require a paused drain.
     private static func whyNotHeld(_ situation: ActionContext) -> LocalizedText? {
         guard let phase = situation.drainPhase, phase != .held else { return nil }
-        return phase.isOver ? "it is over" : "it is under way: nothing is held up"
+        return phase.isOver
+            ? "the operation has already ended" : "the drain is in progress and is not blocked"
     }
 }

@@ -4,7 +4,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// How far a safe drain has come, in words.
+/// Renders the progress of a safe drain.
 struct DrainText {
     let drain: SafeDrain
     let width: Int
@@ -13,13 +13,13 @@ struct DrainText {
         var text = Description()
         text.answer(state.words, state.slot)
         text.section("Safe drain of node \(drain.name)")
-        text.line(counter("Moved away", drain.moved))
+        text.line(counter("Moved", drain.moved))
         text.line(counter("Healthy elsewhere", drain.healthy))
         if let refusal = drain.lastError, !drain.phase.isOver {
-            text.field("Tried again", refusal, .warn)
+            text.field("Retrying", refusal, .warn)
         }
         text.section("Services")
-        if drain.moves.isEmpty { text.line(Line("  none has to move", .dim)) }
+        if drain.moves.isEmpty { text.line(Line("  no tasks need to move", .dim)) }
         for item in drain.moves {
             text.line(line(item))
             guard let reason = item.obstacle?.text ?? item.replacementWarning else { continue }
@@ -29,10 +29,10 @@ struct DrainText {
         }
         if !drain.stopping.isEmpty {
             let names = Amount.list(drain.stopping)
-            text.line(Line("  stop with the drain, not replaced: \(names)", .dim))
+            text.line(Line("  stopped by the drain and not replaced: \(names)", .dim))
         }
         if !drain.jobs.isEmpty {
-            text.line(Line("  jobs, whose end is waited for: \(Amount.list(drain.jobs))", .dim))
+            text.line(Line("  waiting for jobs to finish: \(Amount.list(drain.jobs))", .dim))
         }
         text.line(Line())
         for words in notes { text.line(Line("  " + words.safe, .dim)) }
@@ -42,17 +42,18 @@ struct DrainText {
     private var state: (words: LocalizedText, slot: StyleRole) {
         switch drain.phase {
         case .pausing: ("pausing the node", .progress)
-        case .moving: ("moving its tasks to other nodes", .progress)
+        case .moving: ("moving tasks to other nodes", .progress)
         case .held:
-            ("held: some could not move; r tries again, D drains anyway, x gives up", .warn)
-        case .draining: ("draining what is left", .progress)
-        case .canceling: ("putting everything back", .warn)
+            ("paused: some services cannot move · r: retry · D: drain anyway · x: cancel", .warn)
+        case .draining: ("draining the remaining tasks", .progress)
+        case .canceling: ("restoring the services and the node", .warn)
         case .done where drain.isLost:
-            ("the node is not ready: what ran there is replaced as after a loss", .warn)
+            ("the node is not ready: Swarm replaces its tasks as in a node failure", .warn)
         case .done where !drain.blocked.isEmpty:
-            ("the node is drained; what could not move was stopped", .warn)
+            ("the node is drained; tasks that could not move were stopped", .warn)
         case .done: ("the node is drained", .ok)
-        case .canceled: ("given up: specs and node are as they were, what has moved stays", .warn)
+        case .canceled:
+            ("canceled: services and node restored; moved tasks stay on their new nodes", .warn)
         case .failed(let reason): (reason.words, .bad)
         }
     }
@@ -78,7 +79,7 @@ struct DrainText {
         ]
         if !item.allowsOverlap { line += Span("  stop-first", .warn) }
         if item.obstacle != nil { line += Span("  cannot move:", .bad) }
-        if item.waitsForUpdate { line += Span("  waits for its own update", .dim) }
+        if item.waitsForUpdate { line += Span("  waiting for its update", .dim) }
         return line
     }
 

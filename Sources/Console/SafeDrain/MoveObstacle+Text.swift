@@ -5,15 +5,15 @@ extension MoveObstacle {
     /// A clause that follows the service's name.
     var text: LocalizedText {
         switch self {
-        case .globalService: "a global service has a task on each node"
-        case .job: "a job is not run twice"
+        case .globalService: "a global service runs one task on each node"
+        case .job: "moving a job would run it twice"
         case .serviceRemoved: "the service or its node was removed"
-        case .missingReplicas: "not all of its replicas run"
+        case .missingReplicas: "not all of its replicas are running"
         case .localVolume(let name): "its volume \(name) would stay behind"
         case .needsDowntime:
             "its tasks must stop before they move; rebalance it by name to allow that"
-        case .hostPort(let port): "it is called at port \(port) of the node that it runs on"
-        case .spreadPreference(let label): "it is spread over \(label), not over single nodes"
+        case .hostPort(let port): "it publishes port \(port) in host mode on its current node"
+        case .spreadPreference(let label): "it is spread by \(label) instead of by node"
         case .pausedByOperator: "its update is paused by an operator"
         case .pausedByFailure: "its update is paused after a failure"
         case .updateInProgress: "it is being updated"
@@ -25,8 +25,8 @@ extension MoveObstacle {
         case .noRoom(.replicasPerNode): "the other nodes have reached its max replicas per node"
         case .noRoom(.port(let port)): "its host-mode port \(port) is in use on the other nodes"
         case .replacementFailed(let error): "its replacement failed: \(error)"
-        case .replacementLost: "a new task of it was lost with its node"
-        case .noAddress: "its networks give its replacement no address"
+        case .replacementLost: "its replacement was lost with its node"
+        case .noAddress: "no network address is available for its replacement"
         case .unschedulable(let message): LocalizedText(named: message)
         case .replacesAllTasks:
             "Swarm began to replace its tasks on other nodes, probably because its registry credentials changed"
@@ -39,14 +39,14 @@ extension MoveObstacle {
 extension SafeDrain.Failure {
     var words: LocalizedText {
         switch self {
-        case .nodeGone: "the node is gone"
-        case .otherMoment: "the cluster went to another moment: begin it again"
+        case .nodeGone: "the node no longer exists"
+        case .otherMoment: "the cluster moved to another point in time: start the operation again"
         }
     }
 }
 
 extension TaskMove {
-    /// Set if Swarm replaced more tasks than the move asked for.
+    /// A warning if Swarm replaced more tasks than the move required.
     var replacementWarning: LocalizedText? {
         guard replacedOtherTasks, obstacle != .replacesAllTasks else { return nil }
         return

@@ -16,10 +16,11 @@ extension SafeDrain {
             return "moving\(open.isEmpty ? "" : " " + names): "
                 + "\(moved) of \(count) moved, \(healthy) healthy elsewhere"
         case .held: return "some services cannot move"
-        case .draining: return "draining what is left"
-        case .canceling: return "putting everything back"
-        case .done: return isLost ? "the node was lost before it was empty" : "the node is drained"
-        case .canceled: return "specs and node are as they were; what has moved stays"
+        case .draining: return "draining the remaining tasks"
+        case .canceling: return "restoring the services and the node"
+        case .done:
+            return isLost ? "the node went down before the drain finished" : "the node is drained"
+        case .canceled: return "services and node restored; moved tasks stay on their new nodes"
         case .failed(let reason): return reason.words.english
         }
     }

@@ -4,7 +4,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// A safe drain that is played on a copy of a cluster, to see how far it would come.
+/// Runs a safe drain on a copy of the cluster to forecast its result.
 struct SafeDrainDryRun: ForecastScript {
     private let node: NodeID
     private let parallelism: UInt64
@@ -28,13 +28,13 @@ struct SafeDrainDryRun: ForecastScript {
         drain?.receive(answer, now: now)
     }
 
-    /// Where it would ask what to do, the look ahead ends.
+    /// Whether the dry run has ended, which includes a drain that needs the user's decision.
     var isThrough: Bool {
         guard let drain else { return hasBegun }
         return drain.phase.isOver || drain.phase == .held
     }
 
-    /// As often as the console looks again.
+    /// The polling interval, which matches the console's.
     var pause: Duration? { .seconds(1) }
 
     var obstacles: [String] {

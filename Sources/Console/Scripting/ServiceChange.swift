@@ -3,24 +3,24 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-/// A change of a service as its box in the console makes it, for who has no screen.
+/// A service change for the subcommands, built by the same code as the console's dialog.
 package struct ServiceChange: Sendable {
     package enum Kind: Hashable, Sendable {
         case scale(UInt64)
-        /// The update stops after the slots at work.
+        /// Pauses the update after the slots in progress.
         case hold
         case resume
         case rollback
         case rollbackTo(release: Int)
     }
 
-    /// `nil` when there is nothing to do.
+    /// The command to send, or `nil` if there is nothing to do.
     package let command: ClusterCommand?
-    /// Why it cannot be done.
+    /// The reason that the change is rejected.
     package let refusal: String?
-    /// What somebody may regret.
+    /// Warnings about the risks of the change.
     package let warnings: [String]
-    /// What the change does, as the dialog shows it.
+    /// A description of the change, as the dialog shows it.
     package let details: [String]
 
     package init(_ kind: Kind, of id: ServiceID, in snapshot: ClusterSnapshot) {
@@ -37,7 +37,7 @@ package struct ServiceChange: Sendable {
         let contents = DialogBuilder(cluster: cluster, changes: [change])
             .contents(of: change, input: input)
         refusal = (contents.refusal ?? contents.fieldError).map(\.english)
-        // The sign is the box's.
+        // Strip the dialog's warning symbol.
         warnings = contents.dangers.map { line in
             line.spans.map(\.text.string).joined().replacing(#/^▲ /#, with: "")
         }
