@@ -319,9 +319,8 @@ struct RolloutColumns {
             ("SLOT", place), ("OLD", old), ("NEW", new), ("NODE", node), ("PROGRESS", bar),
         ]
         if !times.isEmpty {
-            for (index, title) in (["ASSIGN", "PREPARE", "START", "MONITOR"] as [SafeText])
-                .enumerated()
-            {
+            let titles: [SafeText] = ["ASSIGN", "PREPARE", "START", "MONITOR"]
+            for (index, title) in titles.map(\.localized).enumerated() {
                 let start = times.lowerBound + index * Self.timeWidth
                 let text = title.padded(toWidth: Self.timeWidth - 1, alignment: .trailing)
                 list.append((text, start..<start + Self.timeWidth - 1))
