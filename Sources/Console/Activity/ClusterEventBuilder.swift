@@ -5,14 +5,14 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// Tells in words what the differences between two snapshots mean.
+/// Converts the differences between two snapshots into readable events.
 struct ClusterEventBuilder {
     let cluster: ClusterState
-    /// When the object that is being told about was written.
+    /// The update time of the object that is being processed.
     private var writtenAt: Moment
     private(set) var events: [ClusterEvent] = []
 
-    /// More events of one sort from one service are told as one.
+    /// When a service has more task events of one kind than this, they are merged into one event.
     private static let groupLimit = 3
 
     init(cluster: ClusterState) {
@@ -74,7 +74,7 @@ struct ClusterEventBuilder {
 
 extension ClusterEventBuilder {
     private mutating func read(_ change: Difference<Node>) {
-        // What managers know of each other is not written: the node's version stays.
+        // Raft status changes are not written to the store, so the node's version does not change.
         let isWritten = change.before?.meta.version != change.after?.meta.version
         let now = cluster.snapshot.now
         writtenAt = isWritten ? change.after?.meta.updatedAt ?? now : now
@@ -126,7 +126,7 @@ extension ClusterEventBuilder {
         }
         if before.role != after.role {
             let action: LocalizedText =
-                after.role == .manager ? "is a manager now" : "is a worker now"
+                after.role == .manager ? "is now a manager" : "is now a worker"
             add(
                 "node \(name) \(action)",
                 about: subject,
@@ -136,7 +136,7 @@ extension ClusterEventBuilder {
         }
         if after.manager?.isLeader == true, before.manager?.isLeader != true {
             let leads = ["name": name, "leader.old": "false", "leader.new": "true"]
-            add("node \(name) leads the managers", about: subject, .leader, leads)
+            add("node \(name) is now the leader", about: subject, .leader, leads)
         }
         if let reachability = after.manager?.reachability, let old = before.manager?.reachability,
             reachability != old
@@ -150,11 +150,11 @@ extension ClusterEventBuilder {
             )
         }
         if before.spec.labels != after.spec.labels {
-            add("node \(name) has other labels", about: subject, .text, ["name": name])
+            add("node \(name) labels changed", about: subject, .text, ["name": name])
         }
     }
 
-    /// A field that became different, as the engine's events have it.
+    /// Returns the attributes of a changed field, in the format of Docker events.
     private static func change<Value: RawRepresentable<String>>(
         _ field: String,
         _ before: Value,
@@ -186,7 +186,7 @@ extension ClusterEventBuilder {
         let name = after.name
         let subject = ObjectReference.service(after.id)
         if before.spec != after.spec {
-            // What `docker stack deploy` notes for itself is no news.
+            // Ignore the bookkeeping labels that `docker stack deploy` sets.
             let fields = cluster.differences(from: before.spec, to: after.spec)
                 .filter { !$0.field.hasPrefix("deploy.labels com.docker.") }
                 .filter {
@@ -220,7 +220,7 @@ extension ClusterEventBuilder {
         add("\(name): \(cluster.updateWords(of: after))", about: subject, slot, attributes)
     }
 
-    /// The fields of a service whose changes the engine tells.
+    /// Returns the changed service fields that Docker includes in its events.
     private static func attributes(_ before: Service, _ after: Service) -> [String: String] {
         var attributes = ["name": after.name]
         let images = (before.spec.task.container.image, after.spec.task.container.image)
@@ -240,7 +240,7 @@ extension ClusterEventBuilder {
 
 // MARK: - Tasks
 
-/// What happened to a task, as far as it is worth telling.
+/// A task state change that is reported as an event.
 private enum TaskEvent: Int {
     case running, failed, rejected, complete, orphaned, stuck
 
@@ -273,7 +273,7 @@ private enum TaskEvent: Int {
         }
     }
 
-    /// The state that it tells of.
+    /// The task state that the event reports.
     var action: String {
         switch self {
         case .running: "running"
@@ -287,12 +287,12 @@ private enum TaskEvent: Int {
 
     var manyWords: LocalizedText {
         switch self {
-        case .running: "run now"
+        case .running: "are running"
         case .failed: "failed"
         case .rejected: "were rejected"
-        case .complete: "are complete"
+        case .complete: "completed"
         case .orphaned: "were orphaned"
-        case .stuck: "find no node"
+        case .stuck: "cannot be scheduled"
         }
     }
 }
@@ -356,19 +356,19 @@ extension ClusterEventBuilder {
         switch event {
         case .running:
             let spent = task.milestones.running.map { $0 - task.milestones.created }
-            guard let spent else { return "\(name) runs\(place)" }
-            return "\(name) runs\(place) after \(Age.tenths(spent)) s"
+            guard let spent else { return "\(name) running\(place)" }
+            return "\(name) running\(place) after \(Age.tenths(spent))s"
         case .failed: return "\(name) failed\(place)\(error)"
         case .rejected: return "\(name) rejected\(place)\(error)"
-        case .complete: return "\(name) complete\(place)"
+        case .complete: return "\(name) completed\(place)"
         case .orphaned: return "\(name) orphaned\(place)"
-        case .stuck: return "\(name) waits for a node\(error)"
+        case .stuck: return "\(name) cannot be scheduled\(error)"
         }
     }
 }
 
 extension ClusterState {
-    /// What tells a task from the others of its service: `web.3` without its stack, or `node2`.
+    /// Identifies a task within its service: `web.3` without the stack prefix, or `node2`.
     func shortPlaceName(of task: SwarmTask) -> SafeText {
         switch task.place {
         case .slot(let slot):
@@ -381,7 +381,7 @@ extension ClusterState {
         }
     }
 
-    /// What tells a task from the others on its node: `web.3`, or `agent` for a global service.
+    /// Identifies a task on its node: `web.3`, or `agent` for a global service.
     func nameOnNode(of task: SwarmTask) -> SafeText {
         guard case .node = task.place else { return shortPlaceName(of: task) }
         let stack = store.service(task.serviceID)?.stack.map { $0 + "_" } ?? ""

@@ -2,31 +2,33 @@ import Basics
 import Cells
 import SwarmModel
 
-/// Something that became different in the cluster, in words.
+/// A change in the cluster, with a readable description.
 struct ClusterEvent: Hashable, Sendable {
     let moment: Moment
-    /// What it happened to.
+    /// The affected object.
     let subject: ObjectReference
     let phrase: LocalizedText
     let slot: StyleRole
-    /// What happened in one word, as `docker events` has it; of a task, the state it is in.
+    /// The action, as in `docker events`.
+    ///
+    /// For a task, this is its new state.
     var action = "update"
-    /// What `docker events` says of the object and of what became different.
+    /// The object's name and changed fields, as in `docker events`.
     var attributes: [String: String] = [:]
 
-    /// What happened, in the user's language.
+    /// The description in the user's language.
     var words: SafeText { phrase.safe }
 }
 
-/// The last events, oldest first.
+/// The most recent events, oldest first.
 struct ClusterEventLog: Sendable {
     private(set) var events: [ClusterEvent] = []
-    /// How many events were forgotten.
+    /// The number of old events that were discarded.
     private(set) var dropped = 0
 
     private static let limit = 1_000
 
-    /// Forgets what has not happened on this time line.
+    /// Removes the events after `moment`, which did not occur on the current timeline.
     mutating func forget(after moment: Moment) { events.removeAll { $0.moment > moment } }
 
     mutating func add(_ new: [ClusterEvent]) {

@@ -1,7 +1,7 @@
 import Basics
 import SwarmModel
 
-// Works of several steps: deployments and removals of stacks, rotations.
+// Multi-step operations: stack deployment, stack removal and rotation.
 extension ConsoleModel {
     mutating func handle(_ id: OperationID, progress: [SafeText], ended: OperationEnd?) {
         plans[id]?.progress += progress
@@ -29,16 +29,16 @@ extension ConsoleModel {
                 $0.left = left
                 $0.isStopped = true
             }
-            let words = unanswered.map { localized("\($0): it may have been carried out").safe }
+            let words = unanswered.map { localized("\($0): may have been applied").safe }
             guard let operation = operations.finish(id, .failed(words ?? ""), at: now) else {
                 return
             }
             let count = Amount.count(left.count, "step")
-            toast("\(operation.title): stopped, \(count) not carried out", .warning)
+            toast("\(operation.title): stopped, \(count) skipped", .warning)
         }
     }
 
-    /// The work that can be stopped from the page that is looked at.
+    /// The operation that can be stopped from the current page.
     private var stoppable: Operation? {
         if let id = shownPlan?.id {
             return operations[id].flatMap { $0.state == .pending ? $0 : nil }
@@ -49,14 +49,16 @@ extension ConsoleModel {
         return operations.stoppable
     }
 
-    /// Why nothing can be stopped from here; `nil` if something can.
+    /// The reason that no operation can be stopped from this page, or `nil` if one can.
     var whyNotStopped: LocalizedText? {
         if stoppable != nil { return nil }
-        guard let plan = shownPlan?.plan else { return "nothing that has steps is under way" }
-        return plan.hasBegun ? "it has ended" : "it has not begun"
+        guard let plan = shownPlan?.plan else { return "no multi-step operation is in progress" }
+        return plan.hasBegun ? "the deployment has finished" : "the deployment has not started"
     }
 
-    /// Stops a work after its step; asked again, or where nobody answers, without waiting for that.
+    /// Stops an operation after its current step.
+    ///
+    /// A second request, or an unreachable cluster, stops it without waiting.
     mutating func stopWork() -> [ConsoleEffect] {
         guard let operation = stoppable else { return [] }
         var awaitsStep = !operation.isStopped

@@ -5,7 +5,7 @@ import SwarmModel
 import SwarmStore
 
 extension Describer {
-    /// What has happened, newest first.
+    /// Formats the events, newest first.
     static func events(
         _ events: [ClusterEvent],
         dropped: Int,
@@ -13,8 +13,11 @@ extension Describer {
     ) -> [Line] {
         guard !events.isEmpty else {
             return [
-                Line("Nothing has happened yet.", .dim),
-                Line("What changes from now on is listed here: try scale, or drain.", .dim),
+                Line("No events yet.", .dim),
+                Line(
+                    "Cluster changes appear here. For example, scale a service or drain a node.",
+                    .dim
+                ),
             ]
         }
         var lines = events.reversed().map { event -> Line in
@@ -24,7 +27,7 @@ extension Describer {
             ]
         }
         if dropped > 0 {
-            lines.append(Line("\(dropped) older ones are forgotten", .dim))
+            lines.append(Line("\(dropped) older events were discarded", .dim))
         }
         return lines
     }

@@ -4,25 +4,25 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Tells line by line what happens in a cluster, for pipes and for screen readers.
+/// Reports cluster events as plain lines, for pipes and screen readers.
 ///
-/// A value: snapshots in, lines out. The first snapshot gives how things stand.
+/// The first snapshot produces a status summary. Later snapshots produce one line per change.
 package struct EventLines: Sendable {
     private var cluster: ClusterState?
     private var connection: String?
-    /// Services whose tasks end again and again, which was told.
+    /// Services that have been reported as being in a restart loop.
     private var looping: Set<ServiceID> = []
-    /// Those of which something ended or began since it was last looked whether they do.
+    /// Services with task events since the last check for restart loops.
     private var suspects: Set<ServiceID> = []
 
     package init() {}
 
-    /// What is to be told about a snapshot that has come.
+    /// Returns the lines to print for a new snapshot.
     ///
     /// - Parameters:
-    ///   - snapshot: the newest one.
-    ///   - now: the wall time.
-    /// - Returns: lines without their ends; times are in UTC.
+    ///   - snapshot: The latest snapshot.
+    ///   - now: The real time.
+    /// - Returns: Lines without terminators. Times are in UTC.
     package mutating func read(_ snapshot: ClusterSnapshot, at now: WallTime) -> [SafeText] {
         if cluster != nil {
             let lines = lines(of: snapshot, at: now) { $0.isPartOfLoop($1) }.map(\.words)
@@ -33,8 +33,9 @@ package struct EventLines: Sendable {
         return Self.standing(of: first)
     }
 
-    /// Says once that a service's tasks end again and again, and once that they last: a line for
-    /// each end would leave no ear for anything else.
+    /// Reports the start and the end of a restart loop once each.
+    ///
+    /// A line for every restart would drown out other events.
     private mutating func loopLines() -> [SafeText] {
         let candidates = suspects.union(looping)
         suspects = []
@@ -48,20 +49,22 @@ package struct EventLines: Sendable {
             if isLooping { looping.insert(id) } else { looping.remove(id) }
             let words =
                 isLooping
-                ? "its tasks end again and again; no more of them is told until that is over"
-                : "its tasks do not end again and again any more"
+                ? "tasks keep restarting; task events are hidden until the restarts stop"
+                : "tasks have stopped restarting"
             lines.append(time + " \(service.name): \(words)".safe)
         }
         looping.formIntersection(cluster.serviceOrder)
         return lines
     }
 
-    /// Whether it is one more start or end of what is known to end again and again.
+    /// Returns whether the event belongs to a restart loop that was already reported.
     private func isPartOfLoop(_ event: ClusterEvent) -> Bool {
         service(ofTasksIn: event).map { looping.contains($0) } ?? false
     }
 
-    /// Whose tasks an event is about; several are told of as their service's.
+    /// Returns the service of a task event.
+    ///
+    /// Merged task events have the service as their subject.
     private func service(ofTasksIn event: ClusterEvent) -> ServiceID? {
         switch event.subject {
         case .task(let id): cluster?.store.task(id)?.serviceID
@@ -70,7 +73,7 @@ package struct EventLines: Sendable {
         }
     }
 
-    /// The same without how things stand at first, and whether each is trouble.
+    /// Returns the events without the initial summary, and whether each one reports a problem.
     package mutating func events(
         of snapshot: ClusterSnapshot,
         at now: WallTime
@@ -137,7 +140,7 @@ package struct EventLines: Sendable {
         return lines
     }
 
-    /// What the managers can stand to lose, when that has become different.
+    /// Reports the managers' fault tolerance when it changes.
     func managerLines(_ before: ClusterState, _ after: ClusterState) -> [SafeText] {
         let sentence = after.snapshot.managers.sentence
         guard sentence != before.snapshot.managers.sentence else { return [] }
@@ -154,7 +157,8 @@ package struct EventLines: Sendable {
         let time = Self.time(snapshot.now, in: cluster)
         return [
             time
-                + (reason.map { " the cluster does not answer: \($0)" } ?? " it answers again").safe
+                + (reason.map { " the cluster is unreachable: \($0)" }
+                ?? " the cluster is reachable again").safe
         ]
     }
 }

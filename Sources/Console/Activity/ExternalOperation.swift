@@ -1,6 +1,6 @@
 package import Basics
 
-/// Something that was asked of the cluster not by the user, but beside the console: by the demo.
+/// An operation that was requested outside the console, such as by the demo.
 package struct ExternalOperation: Hashable, Codable, Sendable {
     package enum Action: Hashable, Codable, Sendable {
         case beginSwarm(nodes: Int)
@@ -9,14 +9,14 @@ package struct ExternalOperation: Hashable, Codable, Sendable {
     }
 
     package let action: Action
-    /// Who asked.
+    /// The name of the client that made the request.
     package let asker: String
     package let at: WallTime
     package let finishedAt: WallTime
-    /// Why it was refused; `nil` when it was done.
+    /// The error message, or `nil` if the operation succeeded.
     package let refusal: String?
 
-    /// As they are stored.
+    /// The stored field names.
     private enum CodingKeys: String, CodingKey {
         case action = "deed"
         case asker, at, finishedAt, refusal
@@ -41,7 +41,7 @@ extension ExternalOperation.Action {
     fileprivate var title: LocalizedText {
         switch self {
         case .beginSwarm(let nodes):
-            "Begin a swarm of \(LocalizedText(counting: nodes, "node", "nodes"))"
+            "Create a swarm of \(LocalizedText(counting: nodes, "node", "nodes"))"
         case .labelNode(let node, _): "Labels of node \(node)"
         case .deployStack(let name, _): "Deploy stack \(name)"
         }
@@ -66,7 +66,7 @@ extension ExternalOperation.Action {
 }
 
 extension ConsoleModel {
-    /// Notes what somebody else has asked.
+    /// Adds an external operation to the operation log.
     mutating func handle(_ foreign: ExternalOperation) {
         let id = operations.takeID()
         operations.add(

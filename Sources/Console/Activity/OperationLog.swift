@@ -1,7 +1,7 @@
 import Basics
 import SwarmModel
 
-/// One thing the user asked of the cluster.
+/// A change that the user requested from the cluster.
 struct Operation: Sendable {
     enum State: Hashable, Sendable {
         case pending
@@ -12,30 +12,30 @@ struct Operation: Sendable {
     let id: OperationID
     let at: WallTime
     let title: SafeText
-    /// The key or the command line.
+    /// The key or command line that started the operation.
     let origin: SafeText
-    /// Kind, name, id and version of the object.
+    /// The object's kind, name, ID and version.
     let subject: SafeText
     let docker: SafeText
     var state = State.pending
     var finishedAt: WallTime?
-    /// What was asked and what was typed, to ask again if the object moved meanwhile.
+    /// The change and the user's input, kept to reopen the dialog after a version conflict.
     var change: Change?
     var input: String?
     var originalInput: String?
-    /// The steps that were taken, where there are several.
+    /// The completed steps of a multi-step operation.
     var steps: [SafeText] = []
-    /// What was left out when the user stopped it.
+    /// The steps that were skipped because the user stopped the operation.
     var left: [SafeText] = []
-    /// Whether it can be stopped between two steps.
+    /// Whether the operation can be stopped between steps.
     var hasSteps = false
-    /// Whether the user wanted it to stop.
+    /// Whether the user requested a stop.
     var isStopped = false
-    /// The object as the user was shown it.
+    /// The object as it was shown to the user.
     var known: RowSubject?
 }
 
-/// What was asked for and what came of it, oldest first.
+/// The requested operations and their results, oldest first.
 struct OperationLog: Sendable {
     private(set) var operations: [Operation] = []
     private var nextNumber = 1
@@ -56,18 +56,18 @@ struct OperationLog: Sendable {
         if operations.count > Self.limit { operations.removeFirst() }
     }
 
-    /// The newest that is under way and can be stopped.
+    /// The newest operation that is in progress and can be stopped.
     var stoppable: Operation? { operations.last { $0.hasSteps && $0.state == .pending } }
 
     subscript(id: OperationID) -> Operation? { operations.last { $0.id == id } }
 
-    /// Changes an operation that is under way.
+    /// Modifies an operation that is in progress.
     mutating func change(_ id: OperationID, _ body: (inout Operation) -> Void) {
         guard let index = operations.lastIndex(where: { $0.id == id }) else { return }
         body(&operations[index])
     }
 
-    /// Notes how an operation ended; returns it as it is now.
+    /// Records an operation's result and returns the updated operation.
     mutating func finish(_ id: OperationID, _ state: Operation.State, at time: WallTime)
         -> Operation?
     {

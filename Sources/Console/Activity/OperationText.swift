@@ -2,7 +2,7 @@ import Basics
 import Cells
 import SwarmModel
 
-/// The operation log as text: what was asked, how, and what came of it.
+/// Formats the operation log: each request, its origin and its result.
 enum OperationText {
     private static let indent: SafeText = "         "
 
@@ -14,13 +14,13 @@ enum OperationText {
         guard !operations.isEmpty else {
             guard !isRecording else {
                 return [
-                    Line("A recording does not hold what was asked of the cluster.", .dim),
-                    Line("What came of it is seen in :events, what was typed at the bottom.", .dim),
+                    Line("Recordings do not include the operation log.", .dim),
+                    Line("See :events for the results. Typed commands appear at the bottom.", .dim),
                 ]
             }
             return [
-                Line("Nothing was asked of the cluster from here yet.", .dim),
-                Line("What others ask of it is seen in :events.", .dim),
+                Line("No operations have been started from this console yet.", .dim),
+                Line("See :events for changes made by other clients.", .dim),
             ]
         }
         return operations.flatMap { lines($0, width: width) }
@@ -35,7 +35,7 @@ enum OperationText {
         case .pending where operation.isStopped:
             head += Span(WorkText.stopping, .progress)
             head += Span("  ", .progress)
-        case .pending: head += Span("… in flight  ", .progress)
+        case .pending: head += Span("… in progress  ", .progress)
         case .done(let text):
             head += Span("✓ done in \(spent)  ", .ok)
             words = text
@@ -43,7 +43,7 @@ enum OperationText {
             head += Span("▲ stopped after \(spent)  ", .warn)
             words = text
         case .failed(let text):
-            head += Span("✗ refused after \(spent)  ", .bad)
+            head += Span("✗ failed after \(spent)  ", .bad)
             words = text
         }
         head += Span(operation.title, .text, .bold)
@@ -61,7 +61,7 @@ enum OperationText {
         if operation.state != .done("") {
             let steps = operation.steps.map { Line(indent + "· " + $0) }
             let left = operation.left.map {
-                Line(indent + localized("not carried out: \($0)").safe, .warn)
+                Line(indent + localized("skipped: \($0)").safe, .warn)
             }
             lines += (steps + left).flatMap { $0.wrapped(toWidth: room, indent: indent.width + 2) }
         }
@@ -74,21 +74,25 @@ enum OperationText {
     }
 }
 
-/// Words about a work of several steps that was stopped.
+/// Text for a multi-step operation that was stopped.
 enum WorkText {
-    static let stopping: LocalizedText = "… stopping after this step; ^k again waits for no answer"
+    static let stopping: LocalizedText = "… stopping after this step; press ^k again to stop now"
 
-    /// What was not carried out, and what may have been.
+    /// Lists the skipped steps, and the step whose result is unknown.
     static func rest(_ left: [SafeText], _ unanswered: SafeText?) -> [Line] {
         var lines: [Line] = []
         if let unanswered {
             lines += [
-                Line(), Line("No answer was waited for; it may have been carried out:", .heading),
+                Line(),
+                Line(
+                    "Stopped without waiting for a response. This step may have been applied:",
+                    .heading
+                ),
             ]
             lines.append(Line(unanswered, .warn))
         }
         if !left.isEmpty {
-            lines += [Line(), Line("Not carried out:", .heading)] + left.map { Line($0, .dim) }
+            lines += [Line(), Line("Skipped:", .heading)] + left.map { Line($0, .dim) }
         }
         return lines
     }

@@ -4,12 +4,13 @@ import Cells
 extension Painter {
     private static let toastLines = 3
 
-    /// Messages stand at the bottom, the newest below; where room is short, what matters most
-    /// and is newest has it.
+    /// Draws toasts at the bottom, newest last.
+    ///
+    /// When space is short, more severe and newer toasts take priority.
     mutating func drawToasts() {
         let area = layout.content
         let toasts = model.toasts.toasts
-        // The page of messages has them all.
+        // The messages page already lists every toast.
         if case .text(let page) = model.pages.top.body, page.content == .messages { return }
         guard !toasts.isEmpty, area.rows > 0, area.columns > 4 else { return }
         var room = max(1, area.rows / 2)
@@ -33,7 +34,9 @@ extension Painter {
         return one == other ? left > right : one > other
     }
 
-    /// A message in a few lines; one that is longer says where the whole of it is.
+    /// Wraps a toast to a few lines.
+    ///
+    /// A truncated toast points to `:messages` for the full text.
     private func lines(of toast: Toast, width: Int, limit: Int) -> [Line] {
         let slot = toast.severity.slot
         let all = Line(toast.severity.sign + toast.words, slot).wrapped(toWidth: width, indent: 2)

@@ -1,29 +1,31 @@
 import Basics
 import Cells
 
-/// A message that goes away by itself.
+/// A message that disappears after a few seconds.
 struct Toast: Hashable, Sendable {
     let words: SafeText
     let severity: Severity
     var until: WallTime
-    /// Whether it is about the screen and the key of that moment, and means nothing later.
+    /// Whether the toast applies only to the current screen and the last key press.
     var isRemark = false
 
-    /// How long a message stays: longer ones are read for longer.
+    /// Returns how long a toast is shown.
+    ///
+    /// Longer messages stay longer.
     static func time(for words: SafeText) -> Duration {
         .seconds(min(12, max(6, words.width / 12)))
     }
 }
 
-/// The messages that are shown now, oldest first.
+/// The visible toasts, oldest first.
 ///
-/// Where there are too many, the least important go first, so that no refusal has to go for
-/// what matters less.
+/// When the queue is full, the least severe toast is dropped, so a minor message never displaces an
+/// error.
 struct ToastQueue: Sendable {
     private(set) var toasts: [Toast] = []
 
     private static let limit = 8
-    /// What only informs is worth less room.
+    /// The limit for toasts below warning severity.
     private static let briefLimit = 3
 
     mutating func add(_ toast: Toast) {
@@ -35,25 +37,25 @@ struct ToastQueue: Sendable {
         toasts.remove(at: toasts.firstIndex { $0.severity == least } ?? 0)
     }
 
-    /// Takes away what was said of a screen and a key that are not the newest any more.
+    /// Removes the toasts that applied only to the previous key press.
     mutating func dropRemarks() { toasts.removeAll(where: \.isRemark) }
 
-    /// Lets the time of messages that nobody can see stand still until they can be seen.
+    /// Extends the toasts' lifetimes by the time that they were hidden.
     mutating func hold(from start: WallTime, to now: WallTime) {
         for index in toasts.indices { toasts[index].until = toasts[index].until + (now - start) }
     }
 
-    /// Takes away what has been shown for long enough.
+    /// Removes expired toasts.
     mutating func expire(at now: WallTime) { toasts.removeAll { $0.until <= now } }
 }
 
-/// What was said lately, oldest first, so that it can be read again.
+/// Recent messages, oldest first, for the messages page.
 struct MessageLog: Sendable {
     struct Entry: Hashable, Sendable {
         let at: WallTime
         let words: SafeText
         let severity: Severity
-        /// How often it was said without anything in between.
+        /// The number of consecutive repeats.
         var count = 1
     }
 
@@ -72,15 +74,18 @@ struct MessageLog: Sendable {
     }
 }
 
-/// The messages as text, newest first.
+/// Formats the message log, newest first.
 enum MessageText {
     private static let indent = 12
 
     static func lines(_ log: MessageLog, width: Int) -> [Line] {
         guard !log.entries.isEmpty else {
             return [
-                Line("Nothing was said yet.", .dim),
-                Line("What is shown at the bottom for a while can be read again here.", .dim),
+                Line("No messages yet.", .dim),
+                Line(
+                    "Messages that appear briefly at the bottom of the screen are kept here.",
+                    .dim
+                ),
             ]
         }
         return log.entries.reversed().flatMap { entry -> [Line] in

@@ -3,19 +3,19 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The newest snapshot, with what every screen asks of it kept ready.
+/// The latest snapshot, with the derived data that the screens need.
 ///
-/// Orders and counts are kept from one snapshot to the next and follow the differences only.
+/// Sort orders and counts are updated incrementally from the differences between snapshots.
 struct ClusterState: Sendable {
     private(set) var snapshot: ClusterSnapshot
-    /// The wall time when the snapshot came.
+    /// The real time at which the snapshot arrived.
     private(set) var receivedAt: WallTime
-    /// By name, as people order names.
+    /// Sorted by name, in natural order.
     private(set) var nodeOrder: [NodeID] = []
     private(set) var serviceOrder: [ServiceID] = []
     private(set) var nodeNames: [NodeID: SafeText] = [:]
     private(set) var readyNodes = 0
-    /// How the nodes stand, in their order: for maps of a thousand of them.
+    /// The health of each node in `nodeOrder`, cached for maps of large clusters.
     private(set) var nodeSigns: [NodeHealth] = []
     private var zones: [NodeID: String] = [:]
     private var nodePlaces: [NodeID: Int] = [:]
@@ -23,9 +23,9 @@ struct ClusterState: Sendable {
     private(set) var stacks = StackIndex()
     private(set) var hues = VersionHues()
     private(set) var restarts = RestartLoops()
-    /// Changes that the store's version does not count: a mirror's and a recording's stands still.
+    /// Counts changes that leave the store version unchanged, as in a mirror or a recording.
     private var uncounted: UInt64 = 0
-    /// What nodes' own engines have told of their disks.
+    /// The disk contents that each node's engine reported.
     var held = HeldImages()
 
     init(_ snapshot: ClusterSnapshot, receivedAt: WallTime) {
@@ -41,10 +41,10 @@ struct ClusterState: Sendable {
 
     var store: Store { snapshot.store }
 
-    /// Another one whenever an object is: what was worked out of the cluster holds as long.
+    /// A cache key that changes whenever any object changes.
     var edition: UInt64 { store.version &+ uncounted }
 
-    /// Takes the next snapshot over; returns what became different.
+    /// Applies the next snapshot and returns the differences.
     mutating func advance(to next: ClusterSnapshot, receivedAt: WallTime) -> StoreDifferences {
         let differences = next.store.differences(from: snapshot.store)
         if next.store.version == store.version, !differences.isEmpty { uncounted += 1 }
@@ -65,26 +65,30 @@ struct ClusterState: Sendable {
         return differences
     }
 
-    /// Takes what a recording shows as a cluster that could be changed, to see what a command asks.
+    /// Treats a recorded cluster as writable, to preview the dialog that a command opens.
     mutating func takeAsChangeable() {
         guard snapshot.replay != nil else { return }
         snapshot.readOnlyReason = nil
         snapshot.replay = nil
     }
 
-    /// The cluster's own time at a wall time: it may run faster than the wall's, or stand still.
+    /// Converts real time to cluster time.
+    ///
+    /// The cluster clock may be faster or paused.
     func now(at wall: WallTime) -> Moment {
         guard !snapshot.clock.isPaused else { return snapshot.now }
         let passed = max(.zero, wall - receivedAt)
         return snapshot.now + passed * snapshot.clock.speed
     }
 
-    /// Whether all its machines are in no swarm: there is nobody yet who could have a quorum.
+    /// Whether no machine has joined a swarm yet, so quorum does not apply.
     var isWithoutSwarm: Bool {
         nodeOrder.isEmpty && snapshot.managers.total == 0 && snapshot.lostContact == nil
     }
 
-    /// Tasks that run; those that a lost node was running last are not known to.
+    /// The number of running tasks.
+    ///
+    /// Tasks on down nodes are excluded because their state is unknown.
     var runningTasks: Int {
         let running = store.taskTally.running
         guard readyNodes < nodeOrder.count else { return running }
@@ -93,15 +97,15 @@ struct ClusterState: Sendable {
         }
     }
 
-    /// A container that no swarm started; `nil` if it is gone.
+    /// Returns a standalone container, or `nil` if it no longer exists.
     func singleContainer(_ id: ContainerID) -> SingleContainerInfo? {
         snapshot.singleContainers.first { $0.id == id }
     }
 
-    /// What a node is called on the screen; the id of a node that is gone.
+    /// Returns a node's display name, or its short ID if the node no longer exists.
     func nodeName(_ id: NodeID) -> SafeText { nodeNames[id] ?? id.short.safe }
 
-    /// The zone that a node stands in; empty where it is not known.
+    /// Returns a node's zone, or an empty string if it is unknown.
     func zone(of id: NodeID) -> String { zones[id] ?? "" }
 
     private mutating func noteZones() {
@@ -142,7 +146,7 @@ struct ClusterState: Sendable {
     }
 }
 
-/// How a node stands, in one glance.
+/// A node's state and availability, combined into one value.
 enum NodeHealth: UInt8, Hashable, Sendable {
     case ready, inactive, down, unknown
 
@@ -179,21 +183,21 @@ extension StoreDifferences {
     }
 }
 
-/// Which services use a network, config, secret, named volume or image.
+/// An index of the services that use each network, config, secret, named volume and image.
 struct ReferenceIndex: Sendable {
     private var networks: [NetworkID: [ServiceID]] = [:]
     private var configs: [ConfigID: [ServiceID]] = [:]
     private var secrets: [SecretID: [ServiceID]] = [:]
     private var volumes: [String: [ServiceID]] = [:]
     private var imageUsers: [String: [ServiceID]] = [:]
-    /// The images that services name, as people order names.
+    /// The images that services use, in natural order.
     private(set) var images: [String] = []
 
     init() {}
 
     /// - Parameters:
-    ///   - services: by name.
-    ///   - ingress: the network of the routing mesh, which is used by publishing a port.
+    ///   - services: The services, sorted by name.
+    ///   - ingress: The routing mesh network. A service uses it by publishing a port.
     init(services: [Service], ingress: NetworkID?) {
         for service in services {
             if let ingress, service.spec.endpoint?.usesIngress == true {
@@ -217,7 +221,9 @@ struct ReferenceIndex: Sendable {
         images = imageUsers.keys.sorted { NaturalOrder.isLess($0, $1) }
     }
 
-    /// The services that refer to an object, by name; empty for kinds that services do not use.
+    /// Returns the services that use an object, sorted by name.
+    ///
+    /// The result is empty for kinds that services cannot reference.
     func users(of reference: ObjectReference) -> [ServiceID] {
         switch reference {
         case .network(let id): networks[id] ?? []

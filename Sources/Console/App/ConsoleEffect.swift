@@ -2,98 +2,106 @@ package import Basics
 package import ClusterSession
 package import SwarmModel
 
-/// Something the console wants done.
+/// A side effect that the console requests.
 package indirect enum ConsoleEffect: Hashable, Sendable {
-    /// Carry out and answer with ``ConsoleMessage/outcome(_:_:)``.
+    /// Run the command and reply with ``ConsoleMessage/outcome(_:_:)``.
     case perform(ClusterCommand, OperationID)
-    /// The same, with what an engine is told beside it.
+    /// Like `perform`, with additional request options for the engine.
     case send(ClusterCommand, RequestOptions, OperationID)
     /// Deliver lines with ``ConsoleMessage/logLines(_:_:ended:)`` until closed.
     case openLogs(LogRequest, LogStreamID)
     case closeLogs(LogStreamID)
-    /// Answer with ``ConsoleMessage/json(_:_:)``.
+    /// Reply with ``ConsoleMessage/json(_:_:)``.
     case loadJSON(ObjectReference)
-    /// The JSON of several objects that make one up, such as a stack's.
+    /// Load the JSON of the objects that make up a composite object, such as a stack.
     case loadParts(ObjectReference, [ObjectReference])
-    /// Answer with ``ConsoleMessage/swarmJSON(_:)``.
+    /// Reply with ``ConsoleMessage/swarmJSON(_:)``.
     case loadSwarm
-    /// Read the files and answer with ``ConsoleMessage/stackPlan(_:_:)``.
+    /// Read the Compose files and reply with ``ConsoleMessage/stackPlan(_:_:)``.
     case planStack(StackCall, OperationID)
-    /// Carry out the plan of that operation; report with ``ConsoleMessage/workProgress(_:_:ended:)``.
+    /// Apply the operation's plan and report with ``ConsoleMessage/workProgress(_:_:ended:)``.
     case deployStack(OperationID)
-    /// Take back what a deployment had made when it failed; report as for a deployment.
-    case takeBackStack(OperationID, of: OperationID)
-    /// Remove everything of a stack; report as for a deployment.
-    case removeStack(name: String, OperationID)
-    /// Read the file and make an object of it; answer with ``ConsoleMessage/outcome(_:_:)``.
-    case createFromFile(FileObjectKind, name: String, path: String, OperationID)
-    /// Give the spec to the user's editor; answer with ``ConsoleMessage/editedSpec(_:_:)``.
-    case editSpec(ObjectReference)
-    /// Send what became of it; answer with ``ConsoleMessage/outcome(_:_:)``.
-    case changeSpec(ObjectReference, version: UInt64, SpecEdit, OperationID)
-    /// Make the new object and move services to it; report as for a deployment.
-    case rotateData(DataRotation, OperationID)
-    /// Give the terminal to a command in the task's container.
+    /// Undo the completed steps of a failed deployment.
     ///
-    /// With words for its end, the terminal is kept until the user has pressed a key.
+    /// Progress is reported as for a deployment.
+    case takeBackStack(OperationID, of: OperationID)
+    /// Remove all objects of a stack.
+    ///
+    /// Progress is reported as for a deployment.
+    case removeStack(name: String, OperationID)
+    /// Create an object from the file and reply with ``ConsoleMessage/outcome(_:_:)``.
+    case createFromFile(FileObjectKind, name: String, path: String, OperationID)
+    /// Open the spec in the user's editor and reply with ``ConsoleMessage/editedSpec(_:_:)``.
+    case editSpec(ObjectReference)
+    /// Send the edited spec and reply with ``ConsoleMessage/outcome(_:_:)``.
+    case changeSpec(ObjectReference, version: UInt64, SpecEdit, OperationID)
+    /// Create the new object and switch services to it.
+    ///
+    /// Progress is reported as for a deployment.
+    case rotateData(DataRotation, OperationID)
+    /// Attach the terminal to a command in the task's container.
+    ///
+    /// If `end` is set, that message is shown when the command exits, until the user presses a key.
     case openTerminal(TaskID, [String], end: String? = nil)
-    /// Unlock the engine attached to; answer with ``ConsoleMessage/outcome(_:_:)``.
+    /// Unlock the attached engine and reply with ``ConsoleMessage/outcome(_:_:)``.
     case unlock(key: String, OperationID)
-    /// Answer with ``ConsoleMessage/nameAnswer(_:_:)``.
+    /// Reply with ``ConsoleMessage/nameAnswer(_:_:)``.
     case resolve(NameQuery)
-    /// Look ahead and answer with ``ConsoleMessage/forecast(_:_:)``, until told to stop.
+    /// Compute a forecast and reply with ``ConsoleMessage/forecast(_:_:)`` until canceled.
     case forecast(ForecastRequest, ForecastID)
-    /// The same of a deed of several commands.
+    /// Like `forecast`, for an operation that consists of several commands.
     case rehearse(DryRun, ForecastID)
     case cancelForecast(ForecastID)
-    /// Answer with ``ConsoleMessage/placement(_:_:)``.
+    /// Reply with ``ConsoleMessage/placement(_:_:)``.
     case askPlacement(PlacementQuestion)
     case setClock(ClockState)
-    /// Let a clock that stands still go on by so much.
+    /// Advance a paused clock by one step.
     case step(ClockStep)
-    /// Go to another place of a recording.
+    /// Jump to another position in a recording.
     case seek(ReplaySeek)
-    /// Go back to a moment; answer with ``ConsoleMessage/outcome(_:_:)``.
+    /// Rewind the cluster to a moment and reply with ``ConsoleMessage/outcome(_:_:)``.
     case branch(Moment, OperationID)
-    /// Answer with ``ConsoleMessage/themeChanged(name:error:)``.
+    /// Reply with ``ConsoleMessage/themeChanged(name:error:)``.
     case setTheme(String)
-    /// Run a plugin beside the screen; report with ``ConsoleMessage/pluginOutput(_:_:status:)``.
+    /// Run a plugin in the background and report with ``ConsoleMessage/pluginOutput(_:_:status:)``.
     case runPlugin(PluginCall, OperationID)
-    /// End a plugin that runs beside the screen, with all that it has started.
+    /// Stop a background plugin and its child processes.
     case stopPlugin(OperationID)
-    /// Carry a docker line out; report with ``ConsoleMessage/dockerOutput(_:_:status:)``.
+    /// Run a docker command line and report with ``ConsoleMessage/dockerOutput(_:_:status:)``.
     case runDocker(DockerCall, OperationID)
-    /// Which of the commands that a docker line has asked about are to be sent.
+    /// Send the user's confirmation: the indices of the planned commands to apply.
     case answerDocker(OperationID, agreed: [Int])
-    /// End what goes on for ever.
+    /// Stop a running docker command line, such as one that follows logs.
     case stopDocker(OperationID)
-    /// Stop a work after its step, or without waiting for the answer to that.
+    /// Stop a multi-step operation, with or without waiting for its current step.
     case stopWork(OperationID, awaitsStep: Bool)
-    /// Do something for a lesson; answer with ``LessonMessage/carriedOut(_:refusal:)``.
+    /// Perform a lesson request and reply with ``LessonMessage/carriedOut(_:refusal:)``.
     case lesson(LessonWish)
-    /// Read which lessons there are; answer with ``LessonMessage/listed(_:)``.
+    /// Load the list of lessons and reply with ``LessonMessage/listed(_:)``.
     case listLessons
-    /// Ask nodes' own engines; answer with ``ConsoleMessage/nodes(_:_:)`` until told to stop.
+    /// Query the nodes' engines and reply with ``ConsoleMessage/nodes(_:_:)`` until canceled.
     case askNodes(NodeCall, NodeCallID)
     case stopAsking(NodeCallID)
-    /// Remember that the user needs no hints any more.
+    /// Record that the user no longer needs hints.
     case hintsFollowed
-    /// Keep how tables are arranged for the next start.
+    /// Save the table layouts for the next start.
     case remember(ViewMemory)
-    /// Ask the cluster for its newest state now.
+    /// Reload the cluster state now.
     case refresh
-    /// Draw the whole terminal anew.
+    /// Redraw the whole terminal.
     case redraw
-    /// Write a file and tell the user where with ``ConsoleMessage/saved(_:)``.
+    /// Write a file and report its path with ``ConsoleMessage/saved(_:)``.
     case save(SavedText, place: SaveDestination)
-    /// Put a text on the terminal's clipboard.
+    /// Copy text to the terminal's clipboard.
     case copy(String)
-    /// Show an address in the user's browser, where there is one.
+    /// Open a URL in the user's browser, if one is available.
     case browse(String)
-    /// Tell a user who may be looking elsewhere.
+    /// Send a notification, because the user may be in another window.
     case notify(SafeText)
     case suspend
-    /// Another tab, or another cluster; ``ConsoleTabs`` knows how.
+    /// Switch to another tab or cluster.
+    ///
+    /// ``ConsoleTabs`` handles the request.
     case tab(TabRequest)
     case quit
 }

@@ -4,73 +4,80 @@ package import ClusterSession
 package import DockerCommands
 package import SwarmModel
 
-/// Something that happened and that the console should know of.
+/// An event that the console must process.
 package indirect enum ConsoleMessage: Sendable {
     case input(InputEvent)
-    /// The cluster as it is now. Send ``time(_:)`` first, so that ages are right.
+    /// The current cluster state.
+    ///
+    /// Send ``time(_:)`` first so that ages are correct.
     case snapshot(ClusterSnapshot)
-    /// What came of a ``ConsoleEffect/perform(_:_:)``.
+    /// The result of a ``ConsoleEffect/perform(_:_:)``.
     case outcome(OperationID, Result<CommandOutcome, EngineError>)
-    /// Somebody else in this process has asked something of the cluster.
+    /// Another client in this process requested an operation.
     case asked(ExternalOperation)
-    /// Lines of an open stream, and whether it ended with them.
+    /// New lines from a log stream, and whether the stream has ended.
     case logLines(LogStreamID, [LogLine], ended: Bool)
-    /// An object in the Engine API's own form; `nil` if it is gone.
+    /// An object in Engine API format, or `nil` if it no longer exists.
     case json(ObjectReference, String?)
-    /// The swarm itself in the Engine API's own form; `nil` if nobody tells.
+    /// The swarm object in Engine API format, or `nil` if it is unavailable.
     case swarmJSON(String?)
-    /// What the user made of a spec in an editor, or why it could not be edited.
+    /// The spec that the user edited, or the error that prevented editing.
     case editedSpec(ObjectReference, Result<SpecEdit, EngineError>)
-    /// What the embedded DNS answered.
+    /// The response from the embedded DNS server.
     case nameAnswer(NameQuery, Result<NameAnswer, EngineError>)
-    /// What would come of commands.
+    /// The expected result of commands.
     case forecast(ForecastID, Result<Forecast, EngineError>)
-    /// Why a task waits, or is where it is.
+    /// The reason that a task is pending or was placed on its node.
     case placement(PlacementQuestion, Result<PlacementReport, EngineError>)
-    /// The wall time; due at ``ConsoleModel/nextWake`` and before every other message.
+    /// The real time.
+    ///
+    /// Send it at ``ConsoleModel/nextWake`` and before every other message.
     case time(WallTime)
-    /// What a stack deployment would do.
+    /// The plan for a stack deployment.
     case stackPlan(OperationID, Result<StackPlanText, EngineError>)
-    /// What a work of several steps has done so far, and how it ended.
+    /// The newly completed steps of a multi-step operation, and its result once it ends.
     case workProgress(OperationID, [SafeText], ended: OperationEnd?)
-    /// What came of a ``ConsoleEffect/askNodes(_:_:)``, or a piece of it.
+    /// A full or partial result of a ``ConsoleEffect/askNodes(_:_:)``.
     case nodes(NodeCallID, NodeReply)
     case lesson(LessonMessage)
-    /// What a plugin has written since the last time, and its exit code once it has ended.
+    /// New output from a plugin, and its exit code once it exits.
     case pluginOutput(OperationID, [SafeText], status: Int32?)
-    /// What a docker line has written since the last time, and its exit code once it has ended.
+    /// New output from a docker command line, and its exit code once it exits.
     case dockerOutput(OperationID, [ShellRun.Piece], status: Int32?)
-    /// What a docker line wants to change, once ``ConsoleEffect/answerDocker(_:agreed:)`` allows it.
+    /// The changes that a docker command line will make if
+    /// ``ConsoleEffect/answerDocker(_:agreed:)`` confirms them.
     case dockerAsks(OperationID, DockerQuestion)
-    /// A theme was put in place, or could not be: then the reason.
+    /// A theme was applied, or failed to load with `error`.
     case themeChanged(name: String, error: SafeText?)
-    /// A theme is to be put in place, or is another one than it was under its name.
+    /// Requests that a theme be applied, or reloaded because its definition changed.
     case themeWanted(String)
     case notice(SafeText, Severity)
-    /// What came of a ``ConsoleEffect/save(text:place:)``.
+    /// The result of a ``ConsoleEffect/save(text:place:)``.
     case saved(SaveOutcome)
     case connection(ConnectionState)
-    /// The user's configuration was changed and read anew.
+    /// The user's configuration changed and was reloaded.
     case configured(ConsoleSettings)
-    /// The configuration was changed and is wrong: what, with its file and line.
+    /// The changed configuration is invalid.
+    ///
+    /// The message includes the file and line.
     case misconfigured(SafeText)
 
     var isSnapshot: Bool { if case .snapshot = self { true } else { false } }
 }
 
-/// How loud a message to the user is.
+/// The severity of a message to the user.
 package enum Severity: Hashable, Comparable, Sendable {
     case information, success, warning, failure
 }
 
-/// Whether the cluster answers.
+/// Whether the cluster is reachable.
 package enum ConnectionState: Hashable, Sendable {
     case connected
-    /// Since when there is no answer, and why, in words for the user.
+    /// The time at which the cluster became unreachable, and the reason to show the user.
     case lost(since: WallTime, reason: SafeText)
 }
 
-/// The plan of a stack deployment as text, line by line.
+/// The plan for a stack deployment, as lines of text.
 package struct StackPlanText: Hashable, Sendable {
     package enum Mark: Hashable, Sendable {
         case heading, added, removed, changed, same, warning
@@ -86,9 +93,9 @@ package struct StackPlanText: Hashable, Sendable {
     }
 
     package var lines: [Line]
-    /// Whether a deployment would change nothing.
+    /// Whether the deployment would make no changes.
     package var isEmpty: Bool
-    /// Configs and secrets that would take the place of those whose files have changed.
+    /// New configs and secrets that would replace the ones whose files changed.
     package var successors: [String]
 
     package init(lines: [Line], isEmpty: Bool = false, successors: [String] = []) {
@@ -98,24 +105,26 @@ package struct StackPlanText: Hashable, Sendable {
     }
 }
 
-/// How a work of several steps ended.
+/// The result of a multi-step operation.
 package enum OperationEnd: Hashable, Sendable {
     case done
     case failed(EngineError)
-    /// The same after some steps, which can be taken back: their lines.
+    /// The operation failed after completing the steps in `made`, which can be undone.
     case halfDone(EngineError, made: [SafeText])
-    /// The user stopped it: what was not carried out, and the step whose answer nobody waited for.
+    /// The user stopped the operation.
+    ///
+    /// `left` lists the skipped steps, and `unanswered` is the step whose result is unknown.
     case stopped(left: [SafeText], unanswered: SafeText?)
 }
 
-/// Names one thing that the user asked for, so that its outcome finds it.
+/// Identifies an operation, to match it with its result.
 package struct OperationID: Hashable, Comparable, Sendable {
     package let number: Int
     package init(number: Int) { self.number = number }
     package static func < (left: Self, right: Self) -> Bool { left.number < right.number }
 }
 
-/// Names one open stream of log lines.
+/// Identifies an open log stream.
 package struct LogStreamID: Hashable, Comparable, Sendable {
     package let number: Int
     package init(number: Int) { self.number = number }

@@ -28,7 +28,8 @@ extension ConsoleModel {
         asksToQuit = false
         let accepted = acceptedAt
         acceptedAt = nil
-        // Who presses enter once more than a box needs does not mean the row beneath it.
+        // Ignore an extra Enter right after a dialog closes, so it does not open the row
+        // underneath.
         if key == .enter, layer == nil, let accepted, now - accepted < Self.afterglow { return [] }
         switch layer {
         case .prompt(let prompt): return handle(key, prompt)
@@ -42,7 +43,7 @@ extension ConsoleModel {
 
     private static let afterglow = Duration.milliseconds(300)
 
-    /// Does what a key means on the screen that is seen.
+    /// Performs the action that a key has on the current screen.
     private mutating func press(_ key: Key) -> [ConsoleEffect] {
         toasts.dropRemarks()
         guard let action = settings.keymap.action(for: key, on: surface) else {
@@ -52,20 +53,20 @@ extension ConsoleModel {
         return perform(action, origin: key.description.safe)
     }
 
-    /// Says so of a key that leads from objects to others, where nothing is one.
+    /// Shows a hint when a navigation key has no action on the current screen.
     private mutating func sayThatNothing(comesOf key: Key) {
         let jumps: [Key] = "dyuJo".map { .character($0) }
         guard jumps.contains(key) else { return }
         if key == .character("d"),
             settings.keymap.action(for: .character("y"), on: surface) != nil
         {
-            return remark("this screen is in words already; y shows it raw")
+            return remark("this screen is already a description; press y for the raw form")
         }
         let help = settings.keymap.words(for: "help")
-        remark("\(key) does nothing on this screen; \(help) lists its keys")
+        remark("\(key) has no action on this screen; press \(help) to list the keys")
     }
 
-    /// Carries an action out, unless a guard refuses.
+    /// Performs an action unless a guard rejects it.
     mutating func perform(_ action: Action, origin: SafeText) -> [ConsoleEffect] {
         if let reason = action.whyNot(in: situation) {
             toast("\(action.hint ?? action.title): \(reason)", .warning)
@@ -76,7 +77,9 @@ extension ConsoleModel {
         return action.perform(&self) + (hasFollowedAll ? [.hintsFollowed] : [])
     }
 
-    /// Pasted text goes to inputs only; it never presses keys.
+    /// Inserts pasted text into the active input.
+    ///
+    /// Pasted text is never interpreted as key presses.
     private mutating func paste(_ text: SafeText) {
         switch layer {
         case .prompt(var prompt):
@@ -89,7 +92,7 @@ extension ConsoleModel {
             if let cluster { dialog.refresh(in: cluster) }
             layer = .dialog(dialog)
         default:
-            toast("pasted text goes to inputs only: press : or / first", .warning)
+            toast("cannot paste here: press : or / to open an input first", .warning)
         }
     }
 
@@ -98,17 +101,17 @@ extension ConsoleModel {
         if count > 0, !isMeant, !asksToQuit {
             asksToQuit = true
             let words = Amount.count(count, "operation")
-            toast("\(words) in flight: ^c again quits all the same", .warning)
+            toast("\(words) in progress: press ^c again to quit anyway", .warning)
             return []
         }
         return [.quit]
     }
 
-    // MARK: - The menu
+    // MARK: - Menu
 
     mutating func openMenu() { layer = .menu(Menu()) }
 
-    /// What the menu lists: everything but moving about.
+    /// The actions in the menu, which exclude cursor movement.
     var menuActions: [Action] {
         settings.keymap.actions(on: surface).filter {
             !$0.contexts.contains(.list) && $0.id != "menu"

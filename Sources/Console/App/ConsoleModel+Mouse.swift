@@ -1,9 +1,9 @@
 import Basics
 import Cells
 
-/// What the mouse did last, for what needs two events.
+/// Mouse state for gestures that span several events.
 struct MouseMemory: Sendable {
-    /// The last thing that was clicked, and when.
+    /// The target and time of the last click.
     var click: (target: HitTarget, at: WallTime)?
     /// The border that is being dragged.
     var border: DeckSplit.Border?
@@ -14,7 +14,7 @@ struct MouseMemory: Sendable {
 extension ConsoleModel {
     private static let wheelRows = 3
 
-    /// Does what the mouse means: choose, open, sort, scroll, drag.
+    /// Handles a mouse event by selecting, opening, sorting, scrolling or dragging.
     mutating func handle(_ event: MouseEvent) -> [ConsoleEffect] {
         switch event.action {
         case .press: return press(at: event.place)
@@ -27,7 +27,7 @@ extension ConsoleModel {
         return []
     }
 
-    /// What can be acted on, as the screen is drawn now.
+    /// The clickable regions of the current screen.
     private var hits: HitMap {
         var painter = Painter(model: self, size: size)
         painter.draw()
@@ -58,7 +58,7 @@ extension ConsoleModel {
         return act(on: target, isDouble: isDouble)
     }
 
-    /// A click on a button of a box does what enter does there.
+    /// Clicking a dialog button is the same as pressing Enter on it.
     private mutating func press(_ target: HitTarget, _ dialog: Dialog) -> [ConsoleEffect] {
         guard case .button(let button) = target else { return [] }
         guard button == .cancel || button == .field || dialog.isReady else { return [] }

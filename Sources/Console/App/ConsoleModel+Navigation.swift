@@ -3,10 +3,10 @@ import ClusterSession
 import SwarmModel
 
 extension ConsoleModel {
-    /// What keys mean on the screen that is seen.
+    /// The kind of the current screen, which determines the key bindings.
     var surface: ScreenKind { surface(of: pages.top) }
 
-    /// A plan that was carried out, or changes nothing, has other keys than one that waits.
+    /// A deployed or empty plan has different keys from a plan that awaits confirmation.
     func surface(of page: Page) -> ScreenKind {
         guard page.surface == .plan, case .text(let text) = page.body,
             case .plan(let id) = text.content, let plan = plans[id]
@@ -16,7 +16,7 @@ extension ConsoleModel {
 }
 
 extension Page {
-    /// What the user looks at, as far as keys go.
+    /// The kind of this page, which determines the key bindings.
     var surface: ScreenKind {
         switch body {
         case .table(let table): table.kind.surface
@@ -36,7 +36,7 @@ extension Page {
 }
 
 extension ConsoleModel {
-    /// The object that keys are about.
+    /// The object that actions apply to.
     var selection: ObjectReference? {
         switch pages.top.body {
         case .table, .deck: return table?.selection
@@ -62,11 +62,11 @@ extension ConsoleModel {
     }
 
     mutating func travel(_ step: (inout PageStack) -> Bool) -> [ConsoleEffect] {
-        if step(&pages) { arrive() } else { toast("there is no other view", .information) }
+        if step(&pages) { arrive() } else { toast("no more views in the history", .information) }
         return []
     }
 
-    /// Brings the screen that is seen now up to date.
+    /// Refreshes the screen that has just become visible.
     mutating func arrive() {
         forEachVisibleTable { table, _ in
             table.isStale = true
@@ -85,7 +85,7 @@ extension ConsoleModel {
         open(.table(tablePage(kind)), fromRoot: fromRoot)
     }
 
-    /// A new table, with the order and the columns that the user has chosen for its kind.
+    /// Creates a table with the user's sort order and columns for its kind.
     func tablePage(_ kind: TableKind) -> TablePage {
         var page = TablePage(kind)
         page.columnChoice = columnChoices[kind.noun]
@@ -104,7 +104,7 @@ extension ConsoleModel {
         return open(.table(page))
     }
 
-    // MARK: - From the selection
+    // MARK: - Navigation from the selection
 
     mutating func openTasksOfNode() -> [ConsoleEffect] {
         guard let node = situation.node else { return [] }
@@ -126,7 +126,7 @@ extension ConsoleModel {
         return openTable(.services(.all), at: .service(service))
     }
 
-    // MARK: - Moving
+    // MARK: - Cursor movement
 
     mutating func move(_ movement: Movement) -> [ConsoleEffect] {
         let layout = layout

@@ -1,10 +1,12 @@
 import ClusterSession
 
 extension ConsoleModel {
-    /// So many are named at once; the others are among the messages.
+    /// The maximum number of unreadable objects to show as toasts.
+    ///
+    /// The rest go to the message log.
     private static let mostNamed = 3
 
-    /// Says what a live cluster has that cannot be read, and what to be wary of, once each.
+    /// Reports a live cluster's unreadable objects and warnings, once each.
     mutating func tellOddities(of snapshot: ClusterSnapshot) {
         if let caution = snapshot.caution, caution != toldCaution {
             toast(caution.safe, .warning)
@@ -18,12 +20,12 @@ extension ConsoleModel {
         }
         if new.count > Self.mostNamed {
             let count = new.count - Self.mostNamed
-            toast("\(count) more cannot be read: :messages names them", .warning)
+            toast("cannot read \(count) more; see :messages for the list", .warning)
         }
         for object in new.prefix(Self.mostNamed).reversed() { toast(words(of: object), .warning) }
     }
 
     private func words(of object: UnreadableObject) -> LocalizedText {
-        "\(LocalizedText(object.kind)) \(object.name) cannot be read, and is left alone: \(object.reason)"
+        "cannot read \(LocalizedText(object.kind)) \(object.name), so skep ignores it: \(object.reason)"
     }
 }

@@ -52,21 +52,22 @@ extension ConsoleModel {
         tellLeftRebalance(in: first)
         tellResumption()
         do {
-            return settings.startScreen == "deck" ? [] : try run(line: settings.startScreen)
+            if ["dashboard", "deck"].contains(settings.startScreen) { return [] }
+            return try run(line: settings.startScreen)
         } catch {
             toast(error.words.safe, .warning)
             return []
         }
     }
 
-    /// Who finds a cluster in the middle of something wants to know why, and how to have a new one.
+    /// Explains that a saved cluster was resumed, and how to start a new one.
     private mutating func tellResumption() {
         guard let since = settings.resumedSince else { return }
         let time = Age.date(nanoseconds: since.nanoseconds)
         toast(
             settings.isForgotten
-                ? "this demo of \(time) was interrupted and goes on; :q ends it, the next begins anew"
-                : "this cluster of \(time) was kept and goes on; skep --state FOLDER begins another",
+                ? "resumed the demo interrupted at \(time); quit with :q to start over next time"
+                : "resumed the cluster saved at \(time); use skep --state DIR to start a new one",
             .information
         )
     }
@@ -77,13 +78,13 @@ extension ConsoleModel {
         layer = .dialog(dialog)
     }
 
-    /// Notes which cells of the rows in sight have changed, so that they can be shown.
+    /// Records which visible cells changed, so they can be highlighted.
     private mutating func flashChanges(
         _ differences: StoreDifferences,
         from before: ClusterState,
         to after: ClusterState
     ) {
-        // Then a task's row is as it was, unless the task itself has another version.
+        // If only tasks changed, a task's row changes only when that task's version does.
         let onlyTasksDiffer = differences.nodes.isEmpty && differences.services.isEmpty
         let old = RowReader(cluster: before, rollouts: rollouts, now: clusterNow)
         let new = RowReader(cluster: after, rollouts: rollouts, now: clusterNow)
@@ -117,7 +118,7 @@ extension ConsoleModel {
 }
 
 extension ClusterState {
-    /// Whether two states without differing objects would be drawn alike.
+    /// Returns whether two states with identical objects would be drawn the same.
     fileprivate func looksLike(_ other: ClusterState) -> Bool {
         snapshot.store.cluster == other.snapshot.store.cluster
             && snapshot.managers == other.snapshot.managers
@@ -131,7 +132,9 @@ extension ClusterState {
 }
 
 extension StoreDifferences {
-    /// How many objects became different; all volumes count as one.
+    /// The number of changed objects.
+    ///
+    /// All volumes count as one.
     fileprivate var objectCount: Int {
         nodes.count + services.count + tasks.count + networks.count + secrets.count
             + configs.count + (volumesDiffer ? 1 : 0)

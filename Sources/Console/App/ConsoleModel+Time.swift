@@ -22,7 +22,7 @@ extension ConsoleModel {
         goOnScanning()
     }
 
-    /// Shows a message for a while.
+    /// Shows a temporary message.
     mutating func toast(_ phrase: LocalizedText, _ severity: Severity) {
         toast(phrase.safe, severity)
     }
@@ -32,7 +32,9 @@ extension ConsoleModel {
         say(words, severity)
     }
 
-    /// Says what is about this screen and this key: it goes with the next one.
+    /// Shows a message about the last key press.
+    ///
+    /// The next key press dismisses it.
     mutating func remark(_ phrase: LocalizedText) { say(phrase.safe, .information, isRemark: true) }
 
     private mutating func say(_ words: SafeText, _ severity: Severity, isRemark: Bool = false) {
@@ -42,9 +44,9 @@ extension ConsoleModel {
         if case .text(let page) = pages.top.body, page.content == .messages { refreshText() }
     }
 
-    /// When the picture changes by the passing of time alone; `nil` if it never does.
+    /// The next time that the display changes without input, or `nil` if it never does.
     ///
-    /// Send ``ConsoleMessage/time(_:)`` then. Until then an idle console can sleep.
+    /// Send ``ConsoleMessage/time(_:)`` at that time. An idle console can sleep until then.
     package var nextWake: WallTime? {
         var times = coversToasts ? [] : toasts.toasts.map(\.until)
         times += logs.values.compactMap(\.nextRelease)
@@ -61,7 +63,9 @@ extension ConsoleModel {
         return times.min().map { max($0, now + .milliseconds(1)) }
     }
 
-    /// Whether something stands over the messages, which then wait until they can be read.
+    /// Whether an overlay hides the toasts.
+    ///
+    /// Hidden toasts do not expire.
     private var coversToasts: Bool {
         switch layer {
         case .dialog, .menu, .themes: true
@@ -74,7 +78,7 @@ extension ConsoleModel {
         return ofVisibleTables { $0.flashes.values.contains { $0.until <= now } }.contains(true)
     }
 
-    /// Something of each table in sight.
+    /// Reads a value from each visible table.
     func ofVisibleTables<Value>(_ read: (TablePage) -> Value) -> [Value] {
         switch pages.top.body {
         case .table(let table): [read(table)]
@@ -83,10 +87,10 @@ extension ConsoleModel {
         }
     }
 
-    /// When an age or a count of seconds in sight goes on.
+    /// The next time that a visible age or seconds counter changes.
     ///
-    /// All go on with the whole seconds of the wall's clock: young tasks that were born at any time
-    /// of a second cost one frame a second, not one each.
+    /// Ticks are aligned to whole seconds of real time, so many new tasks cost one frame per second
+    /// in total.
     private var nextTick: WallTime? {
         guard let cluster, frozen == nil else { return nil }
         if case .lost = connection { return now + .seconds(1) }
@@ -108,14 +112,14 @@ extension ConsoleModel {
         return ticks.min().map { (now + $0).nextWholeSecond }
     }
 
-    /// How long the map still shows the last failure.
+    /// Returns the time until the last failure disappears from the map.
     private func fadingFailure(in cluster: ClusterState) -> [Duration] {
         guard let last = events.events.last(where: { $0.slot == .bad }) else { return [] }
         let left = ClusterState.failureStays - (clusterNow - last.moment)
         return left > .zero ? [left] : []
     }
 
-    /// How long the ages in sight stay as they are.
+    /// Returns the time until each visible age changes.
     private func ageTicks(_ table: TablePage, in cluster: ClusterState) -> [Duration] {
         guard table.columns.contains(where: \.isAge) else { return [] }
         let reader = RowReader(cluster: cluster, rollouts: rollouts, now: clusterNow)
@@ -127,7 +131,7 @@ extension ConsoleModel {
 }
 
 extension WallTime {
-    /// This second's begin, or that of the next one if this has begun.
+    /// This time, rounded up to a whole second.
     fileprivate var nextWholeSecond: WallTime {
         let second: Int64 = 1_000_000_000
         let begun = ((nanoseconds % second) + second) % second

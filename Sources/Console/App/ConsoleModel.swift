@@ -5,21 +5,20 @@ import Localization
 import Operations
 import SwarmModel
 
-/// Everything the console knows: what the cluster is like, which screens are open, and what the
-/// user is about.
+/// The console's state: the cluster, the open screens and the user's current input.
 ///
-/// It changes by messages only, and what it wants done comes back as effects. It reads no clock:
-/// send ``ConsoleMessage/time(_:)`` before other messages, and when ``nextWake`` has come.
+/// The model changes only through messages and returns its side effects. It never reads a clock, so
+/// send ``ConsoleMessage/time(_:)`` before other messages and at ``nextWake``.
 package struct ConsoleModel: Sendable {
     package internal(set) var settings: ConsoleSettings
-    /// The terminal's size, as it was last told.
+    /// The last reported terminal size.
     package internal(set) var size = Size(columns: 80, rows: 24)
     var now = WallTime(nanoseconds: 0)
     var cluster: ClusterState?
     var connection = ConnectionState.connected
     var pages = PageStack(root: .deck(DeckPage()))
     var layer: Layer?
-    /// A question that came while somebody was typing, and when the last key was pressed.
+    /// A dialog that is deferred while the user types, and the time of the last key press.
     var lateDialog: Dialog?
     var lastInput = WallTime(nanoseconds: 0)
     var toasts = ToastQueue()
@@ -33,70 +32,74 @@ package struct ConsoleModel: Sendable {
     var transcript = DockerTranscript()
     var requestRuns: [OperationID: RequestRun] = [:]
     var forecasts = ForecastRequests()
-    /// The forecast of the box that is open.
+    /// The forecast for the open dialog.
     var dialogForecast: DialogForecast?
     var whatIfs: [ForecastID: WhatIf] = [:]
-    /// Whether this is a copy, made to see what a command would ask.
+    /// Whether this is a copy that previews the dialog a command would open.
     var isTrial = false
     var placements: [PlacementQuestion: PlacementAnswer] = [:]
     var inquiry: PostMortemInquiry?
     var forwards = ForwardList()
-    /// What was seen, and which moment of it is looked at; `nil` = the present.
+    /// The snapshot history, and the moment being viewed.
+    ///
+    /// `past` is `nil` in the present.
     var pastBook = SnapshotHistory()
     var past: PastView?
     var drains: [NodeID: SafeDrain] = [:]
-    /// The key or line that began each drain, and which drain waits for which answer.
+    /// The key or command that started each drain, and the node of each pending drain operation.
     var drainOrigins: [NodeID: SafeText] = [:]
     var drainOperations: [OperationID: NodeID] = [:]
-    /// The last rebalance, the key or line that began it, and the answer that it waits for.
+    /// The last rebalance, the key or command that started it, and its pending operations.
     var rebalance: Rebalance?
     var rebalanceOrigin = SafeText()
     var rebalanceOperations: Set<OperationID> = []
     var background = BackgroundOperations()
-    /// What was last found in the whole swarm.
+    /// The latest results of the cluster checks.
     var checks = CheckMemory()
     /// Images, volumes and disks of the nodes.
     var storage = StorageMemory()
-    /// Nodes that were told to drain, and still run something.
+    /// Draining nodes that still run tasks.
     var emptying: [NodeID: EmptyingNode] = [:]
     var reach = ReachMemory()
     /// Shells that were left running in containers.
     var shells: [LeftShell] = []
     var logs: [LogStreamID: LogBuffer] = [:]
     var nodeLogs = NodeLogs()
-    /// What containers use, and who is asked for it.
+    /// Container resource usage, and the nodes being polled for it.
     var usageBook = UsageBook()
     var usageWatch = UsageWatch()
-    /// Whether anybody can see this console; it may be a tab behind others.
+    /// Whether this console is visible.
+    ///
+    /// It may be in a background tab.
     private(set) var isSeen = true
-    /// The stream of the deck's log pane, and whose lines it brings.
+    /// The stream and service of the dashboard's log pane.
     var deckStream: (id: LogStreamID, service: ServiceID)?
     var commandHistory: [String] = []
-    /// The cluster as it is shown while the picture is held.
+    /// The cluster state to show while the display is frozen.
     var frozen: FrozenScreen?
-    /// The columns that the user has chosen, by the table's noun.
+    /// The user's chosen columns, by table name.
     var columnChoices: [String: [ColumnID]] = [:]
-    /// How tables are arranged, for the next start.
+    /// The table layouts to save for the next start.
     var memory: ViewMemory
-    /// What the configuration said when it was last read.
+    /// The settings from the last time the configuration was loaded.
     var configured: ConsoleSettings
     var mouse = MouseMemory()
     var hints: Hints
-    /// The lesson that is open, and what its solutions have used.
+    /// The open lesson, and the keys and commands that its solutions used.
     var lesson: LessonRun?
     package internal(set) var lessonWords: [String] = []
-    /// The members of JSON lines that the user has chosen.
+    /// The fields to show from JSON log lines.
     var logFields: [String] = []
     var showsHeader = true
     var showsCrumbs = true
-    /// What asked for the change in hand: a key, for the operation log.
+    /// The key that started the current change, for the operation log.
     var origin = SafeText()
     var hasStarted = false
-    /// What was said of ``tellOddities(of:)`` already.
+    /// The problems that ``tellOddities(of:)`` has already reported.
     var toldUnreadable: [UnreadableObject] = []
     var toldCaution: String?
     var asksToQuit = false
-    /// When a box was agreed to last.
+    /// The time at which a dialog was last confirmed.
     var acceptedAt: WallTime?
     private var nextStream = 1
     private var nextNodeCall = 1
@@ -111,7 +114,7 @@ package struct ConsoleModel: Sendable {
         pages = PageStack(root: .deck(deckPage()))
     }
 
-    /// Takes something in that has happened; returns what is to be done about it.
+    /// Processes a message and returns the resulting effects.
     package mutating func update(_ message: ConsoleMessage) -> [ConsoleEffect] {
         Wording.$language.withValue(settings.language) { updated(by: message) }
     }
@@ -131,7 +134,8 @@ package struct ConsoleModel: Sendable {
         return effects + followUp()
     }
 
-    /// Lists what is in sight, asks for what the screens tell of, and stops asking for the rest.
+    /// Refreshes the visible lists, starts the requests that the screens need, and cancels the
+    /// rest.
     mutating func followUp() -> [ConsoleEffect] {
         refreshLists()
         var effects = syncStreams()
@@ -146,7 +150,7 @@ package struct ConsoleModel: Sendable {
     private mutating func handle(_ message: ConsoleMessage) -> [ConsoleEffect] {
         switch message {
         case .input(let event):
-            // Who presses a key wants to go on alone.
+            // A key press cancels the lesson's scripted keys, so the user can take over.
             if case .key = event { lesson?.script = KeyScript() }
             return handle(event)
         case .lesson(let message): return handle(message)
@@ -182,12 +186,14 @@ package struct ConsoleModel: Sendable {
         case .connection(let state): connection = state
         case .configured(let settings): handle(settings)
         case .misconfigured(let problem):
-            toast("\(problem); what was read before holds", .failure)
+            toast("\(problem); the previous configuration remains in effect", .failure)
         }
         return []
     }
 
-    /// Nodes are asked for what is used only while somebody sees it.
+    /// Sets the console's visibility.
+    ///
+    /// Nodes are polled for resource usage only while it is visible.
     mutating func setSeen(_ isSeen: Bool) -> [ConsoleEffect] {
         guard isSeen != self.isSeen else { return [] }
         self.isSeen = isSeen
@@ -209,7 +215,7 @@ package struct ConsoleModel: Sendable {
         statistics.rowsListed += list.looked
     }
 
-    /// What guards look at, for the screen that is seen.
+    /// The context that guards evaluate for the current screen.
     var situation: ActionContext { situation(in: cluster) }
 
     func situation(in cluster: ClusterState?) -> ActionContext {
@@ -234,23 +240,23 @@ package struct ConsoleModel: Sendable {
         )
     }
 
-    /// The cluster's own time now.
+    /// The current cluster time.
     ///
-    /// Stands still while the picture is held.
+    /// It does not advance while the display is frozen.
     var clusterNow: Moment {
         frozen.map { $0.cluster.now(at: $0.wall) } ?? cluster?.now(at: now) ?? .zero
     }
 }
 
-/// How much work was done, for tests that hold the costs down.
+/// Work counters for performance tests.
 struct ConsoleStatistics: Hashable, Sendable {
-    /// Lists of rows that were made.
+    /// The number of row lists built.
     var listBuilds = 0
-    /// Objects that were looked at for all of them together.
+    /// The total number of objects examined to build the lists.
     var rowsListed = 0
 }
 
-/// What lies over the screen and takes the keys.
+/// An overlay that receives the keyboard input.
 indirect enum Layer: Sendable {
     case prompt(Prompt)
     case dialog(Dialog)
@@ -259,7 +265,7 @@ indirect enum Layer: Sendable {
     case themes(ThemePicker)
 }
 
-/// The list of what can be done here.
+/// The menu of actions for the current screen.
 struct Menu: Sendable {
     var index = 0
 }

@@ -4,9 +4,9 @@ struct Page: Sendable {
     var body: PageBody
 }
 
-/// What a screen shows, and where the user is in it.
+/// A screen's content and the user's position in it.
 ///
-/// Indirect, since it is looked at many times for a key and each look would copy it.
+/// The enum is indirect because each key press reads it many times, and each read would copy it.
 indirect enum PageBody: Sendable {
     case deck(DeckPage)
     case table(TablePage)
@@ -15,11 +15,11 @@ indirect enum PageBody: Sendable {
     case text(TextPage)
 }
 
-/// The open screens from the root to the one that is seen, and those that were left.
+/// The stack of open screens, and the navigation history.
 struct PageStack: Sendable {
     var path: [Page]
     private(set) var history: [[Page]]
-    /// Where in the history the path is.
+    /// The index of the current path in the history.
     private(set) var position = 0
     private var nextNumber = 1
 
@@ -46,10 +46,10 @@ struct PageStack: Sendable {
         advanceHistory()
     }
 
-    /// Opens a page of text on top; one of its kind among the texts there is taken away.
+    /// Pushes a text page, removing any page of the same kind from the text pages on top.
     ///
-    /// Texts that follow one another would else pile up, and esc would go through all of them. The
-    /// page that is open already comes back as it was left.
+    /// Otherwise consecutive text pages would pile up, and Esc would step through all of them. A
+    /// page that is already open keeps its state.
     mutating func pushText(_ page: TextPage) {
         remember()
         var body = PageBody.text(page)
@@ -61,14 +61,14 @@ struct PageStack: Sendable {
         advanceHistory()
     }
 
-    /// Puts a text in the place of the one on top.
+    /// Replaces the top text page.
     mutating func replaceText(with page: TextPage) {
         path.removeLast()
         if let index = textIndex(of: page.content.surface) { path.remove(at: index) }
         path.append(Page(number: takeNumber(), body: .text(page)))
     }
 
-    /// Where a text of a kind is, among the texts on top.
+    /// Finds a page of the given kind among the text pages on top of the stack.
     private func textIndex(of surface: ScreenKind) -> Int? {
         for index in path.indices.dropFirst().reversed() {
             guard case .text(let page) = path[index].body else { return nil }
@@ -77,7 +77,9 @@ struct PageStack: Sendable {
         return nil
     }
 
-    /// Opens a screen right above the root, as a command does; the root itself for the deck.
+    /// Opens a screen directly above the root, as commands do.
+    ///
+    /// The dashboard is the root itself.
     mutating func open(_ body: PageBody) {
         remember()
         if case .deck = body {
@@ -88,7 +90,9 @@ struct PageStack: Sendable {
         advanceHistory()
     }
 
-    /// Goes back to where the top screen was opened from; returns false at the root.
+    /// Closes the top screen.
+    ///
+    /// Returns false at the root.
     mutating func pop() -> Bool {
         guard !isAtRoot else { return false }
         remember()
@@ -97,7 +101,9 @@ struct PageStack: Sendable {
         return true
     }
 
-    /// Goes to an older (-1) or newer (+1) place of the history; returns false if there is none.
+    /// Moves back (-1) or forward (+1) in the history.
+    ///
+    /// Returns false at either end.
     mutating func travel(_ step: Int) -> Bool {
         let target = position + step
         guard history.indices.contains(target) else { return false }
@@ -107,7 +113,7 @@ struct PageStack: Sendable {
         return true
     }
 
-    /// Goes to the place before this one, or back again.
+    /// Switches between the current and the previous view.
     mutating func toggle() -> Bool { hasOlder ? travel(-1) : travel(1) }
 
     private mutating func takeNumber() -> Int {

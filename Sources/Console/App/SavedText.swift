@@ -1,12 +1,12 @@
-/// What is written to a file, put together where that keeps nobody waiting.
+/// The contents of a file, built lazily so that the console is not blocked.
 ///
-/// A log of a million lines takes seconds. Two are equal if their texts are.
+/// Building a log of a million lines takes seconds. Two values are equal if their texts are equal.
 package struct SavedText: Hashable, Sendable {
     private let make: @Sendable () -> String
 
     init(_ make: @escaping @autoclosure @Sendable () -> String) { self.make = make }
 
-    /// The whole text; as long as it takes.
+    /// The full text, which may be slow to build.
     package var string: String { make() }
 
     package static func == (one: SavedText, other: SavedText) -> Bool {

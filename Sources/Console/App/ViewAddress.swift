@@ -2,28 +2,34 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Where a view is, in words that can be sent to somebody: `services/web/logs` or `tasks?failed`.
+/// A shareable address of a view, such as `services/web/logs` or `tasks?failed`.
 struct ViewAddress: Hashable, Sendable {
-    /// What of an object is shown; without one, it is its row in the list of its kind.
+    /// A view of an object.
+    ///
+    /// Without a part, the address selects the object's row in its list.
     enum Part: String, Hashable, Sendable, CaseIterable {
         case tasks, services, volumes, logs, rollout, describe, json, why
     }
 
-    /// The object that it is about, by the plural of its kind and its name.
+    /// The addressed object's name and view.
+    ///
+    /// `place` gives its kind.
     struct Subject: Hashable, Sendable {
         var name: String
         var part: Part?
     }
 
-    /// A list's noun, or the command that opens a page.
+    /// The name of a list, or the command that opens a page.
     var place: String
     var subject: Subject?
-    /// What a list is narrowed to, as typed behind `/`.
+    /// The list filter, as typed after `/`.
     var filter = ""
 
-    /// Pages that are about no object, by the command that opens them.
-    static let pages = ["deck", "swarm", "events", "messages", "aliases", "ops", "help", "checks"]
-    /// The kinds of objects by their plurals.
+    /// The pages that have no object, named by the commands that open them.
+    static let pages = [
+        "dashboard", "swarm", "events", "messages", "aliases", "ops", "help", "checks",
+    ]
+    /// Maps each plural to its object kind.
     static let kinds = Dictionary(uniqueKeysWithValues: ViewCommands.kinds.map { ($0 + "s", $0) })
 
     init(_ place: String, _ subject: Subject? = nil, filter: String = "") {
@@ -32,12 +38,16 @@ struct ViewAddress: Hashable, Sendable {
         self.filter = filter
     }
 
-    /// Reads `PLACE[/NAME[/PART]][?FILTER]`; names may have slashes, as those of images do.
+    /// Parses `PLACE[/NAME[/PART]][?FILTER]`.
+    ///
+    /// Names may contain slashes, as image names do.
     init(_ text: String) {
         let halves = text.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
         let path = halves.first ?? ""
         let words = path.split(separator: "/", maxSplits: 1)
-        place = words.first.map { String($0) } ?? ""
+        let first = words.first.map { String($0) } ?? ""
+        // `deck` is an alias that saved addresses may still use.
+        place = first == "deck" ? "dashboard" : first
         filter = halves.count > 1 ? String(halves[1]) : ""
         guard words.count == 2 else { return }
         var name = words[1]
@@ -61,13 +71,13 @@ struct ViewAddress: Hashable, Sendable {
     }
 }
 
-// MARK: - The view that is open
+// MARK: - Current view
 
 extension ConsoleModel {
-    /// Where the view that is seen can be found again; `nil` for what only this console has.
+    /// The address of the current view, or `nil` if the view exists only in this console.
     var address: ViewAddress? {
         switch pages.top.body {
-        case .deck: ViewAddress("deck")
+        case .deck: ViewAddress("dashboard")
         case .table(let page): address(of: page)
         case .rollout(let page): address(of: .service(page.service), .rollout)
         case .logs(let page): address(of: page.target.reference, .logs)
@@ -92,7 +102,7 @@ extension ConsoleModel {
                 page.selection.flatMap { address(of: $0) } ?? ViewAddress(page.kind.noun)
             }
         guard var found else { return nil }
-        // Managers are nodes, in a list of their own.
+        // Managers are nodes, but they have their own list.
         if case .managers = page.kind { found.place = page.kind.noun }
         found.filter = page.filter.text
         return found
@@ -116,14 +126,14 @@ extension ConsoleModel {
         }
     }
 
-    /// By its name where that finds it, else by its id.
+    /// Addresses an object by name if the name resolves to it, and otherwise by ID.
     private func address(
         of reference: ObjectReference,
         _ part: ViewAddress.Part? = nil
     ) -> ViewAddress? {
         guard let cluster else { return nil }
         let kind = ClusterState.kindWord(of: reference)
-        // Containers that no swarm started are in no list of their own.
+        // Standalone containers have no list of their own.
         guard ViewAddress.kinds[kind + "s"] != nil else { return nil }
         var name = cluster.name(of: reference).string
         if (try? NameResolver(cluster: cluster).object(kind, name)) != reference {
@@ -132,15 +142,15 @@ extension ConsoleModel {
         return ViewAddress(kind + "s", .init(name: name, part: part))
     }
 
-    /// Opens the view of an address.
+    /// Opens the view at an address.
     ///
-    /// - Throws: what of it is not there.
+    /// - Throws: An error that names the part of the address that was not found.
     mutating func open(_ address: ViewAddress) throws(CommandRefusal) -> [ConsoleEffect] {
         guard let subject = address.subject else {
             let places = ViewAddress.pages + ViewAddress.kinds.keys.sorted() + ["managers"]
             guard places.contains(address.place) else {
                 let known = places.joined(separator: ", ")
-                throw CommandRefusal("there is no view \(address.place): \(known)")
+                throw CommandRefusal("unknown view \(address.place); use one of \(known)")
             }
             let effects = try run(line: address.place)
             narrow(to: address.filter)
@@ -149,7 +159,7 @@ extension ConsoleModel {
         let kind = address.place == "managers" ? "node" : ViewAddress.kinds[address.place]
         guard let kind else {
             let known = ViewAddress.kinds.keys.sorted().joined(separator: ", ")
-            throw CommandRefusal("\(address.place) is none of \(known)")
+            throw CommandRefusal("unknown kind \(address.place); use one of \(known)")
         }
         let reference = try resolver().object(kind, subject.name)
         let effects =
@@ -198,32 +208,42 @@ extension ConsoleModel {
         case (.why, .service(let id)): return openText(.why(.next(id)))
         case (.why, .task(let id)): return openText(.why(.task(id)))
         default:
-            throw CommandRefusal("\(address.place) have no view \(part.rawValue)")
+            throw CommandRefusal("\(address.place) have no \(part.rawValue) view")
         }
     }
 }
 
-/// Commands that go to a view by its address, and tell it.
+/// Commands that open a view by address and copy the current address.
 enum AddressCommands {
     static let all: [Command] = [
         Command(
-            "at VIEW",
-            "the view of an address, such as services/web/logs or tasks?failed",
+            "goto VIEW",
+            "open a view by address, such as services/web/logs or tasks?failed",
+            aliases: ["at"],
             arguments: [.text],
             counts: 1...20
         ) { model, call throws(CommandRefusal) in
-            // As it was typed: a filter has spaces of its own.
+            // Use the raw line, because a filter may contain spaces.
             let text = call.line.drop { $0 != " " }.drop { $0 == " " }
             return try model.open(ViewAddress(String(text)))
         },
-        Command("where", "copies this view's address; skep attach --at VIEW opens it") {
+        Command(
+            "address",
+            "copy this view's address, for use with skep attach --at VIEW",
+            aliases: ["where"]
+        ) {
             model,
             _ throws(CommandRefusal) in
             guard let address = model.address else {
-                throw CommandRefusal("this page has no address: only this console has it")
+                throw CommandRefusal(
+                    "this page has no address because it exists only in this console"
+                )
             }
             let text = address.text
-            model.toast("this view is \(text); skep attach --at opens it", .information)
+            model.toast(
+                "this view's address is \(text); open it with skep attach --at",
+                .information
+            )
             return model.settings.usesClipboard ? [.copy(text)] : []
         },
     ]

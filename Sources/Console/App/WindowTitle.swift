@@ -5,7 +5,7 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
-    /// What the terminal's window is called: what goes on, and where.
+    /// The terminal window title: the current activity and the cluster name.
     package var windowTitle: SafeText {
         guard let cluster else { return "skep" }
         let name = "skep \(cluster.snapshot.source.shortName)"
@@ -13,7 +13,7 @@ extension ConsoleModel {
         return "\(hasQuorum ? rollouts.titleWords : "NO QUORUM · ")\(name)".safe
     }
 
-    /// Rollouts that have just ended or stopped, for who may be looking elsewhere.
+    /// Returns notifications for rollouts that have just finished or paused.
     func notices(of differences: StoreDifferences) -> [ConsoleEffect] {
         differences.services.compactMap { change in
             guard change.before?.updateStatus?.state.isActive == true, let after = change.after,
@@ -26,7 +26,9 @@ extension ConsoleModel {
 }
 
 extension RolloutTrackers {
-    /// `web 4/10 · `; empty while nothing is rolled out.
+    /// The title prefix, such as `web 4/10 · `.
+    ///
+    /// It is empty when there is no rollout.
     fileprivate var titleWords: String {
         var open: [RolloutTracker] = []
         for tracker in trackers.values {

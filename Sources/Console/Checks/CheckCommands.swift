@@ -4,10 +4,10 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The command that looks over the whole swarm.
+/// The command that checks the whole swarm.
 enum CheckCommands {
     static let all: [Command] = [
-        Command("checks", "all that stands out in the swarm, with reasons and ways out") {
+        Command("checks", "check the swarm for problems, with reasons and fixes") {
             model,
             _ throws(CommandRefusal) in
             model.openText(.checks)
@@ -15,30 +15,34 @@ enum CheckCommands {
     ]
 }
 
-/// The key that asks for trouble: rows of a table, elsewhere the whole swarm.
+/// The keys that open the cluster checks.
+///
+/// In tables, the same control key filters for problem rows.
 enum CheckActions {
     static let all: [Action] = [
         Action(
             "checks",
-            "All that stands out in the swarm",
+            "Check the swarm for problems",
             keys: [.control("z")],
             in: [.text, .map, .events, .deckLogs, .rollout, .logs]
         ) { $0.openText(.checks) },
         Action(
             "checks.anywhere",
-            "All that stands out in the swarm, from any screen",
+            "Check the swarm for problems, from any screen",
             keys: [.function(12)],
             in: [.global]
         ) { $0.openText(.checks) },
     ]
 }
 
-/// The last look over the swarm, so that no frame costs one.
+/// Caches the check results so that the checks do not run on every frame.
 struct CheckMemory: Sendable {
-    /// A thousand nodes take some hundredths of a second.
+    /// The minimum interval between runs.
+    ///
+    /// Checking 1,000 nodes takes tens of milliseconds.
     private static let rest = Duration.seconds(2)
 
-    /// What of a cluster the checks depend on.
+    /// The cluster state that the checks depend on.
     private struct Ground: Equatable {
         let version: UInt64
         let era: UInt64
@@ -60,7 +64,7 @@ struct CheckMemory: Sendable {
 
     private var last: (checks: SwarmChecks, ground: Ground, at: WallTime)?
 
-    /// What stands out, as it was at most two seconds ago.
+    /// Returns check results that are at most two seconds out of date.
     mutating func look(at cluster: ClusterState, now: WallTime) -> SwarmChecks {
         if let last, last.ground.era == cluster.snapshot.era, now - last.at < Self.rest {
             return last.checks
@@ -71,7 +75,7 @@ struct CheckMemory: Sendable {
         return checks
     }
 
-    /// When it is worth another look; `nil` while nothing has changed.
+    /// Returns when to run the checks again, or `nil` if the cluster has not changed.
     func next(in cluster: ClusterState) -> WallTime? {
         isOld(in: cluster) ? last.map { $0.at + Self.rest } : nil
     }
@@ -82,7 +86,7 @@ struct CheckMemory: Sendable {
 }
 
 extension ConsoleModel {
-    /// When the page of checks is to be written anew; `nil` while it is not seen.
+    /// The time of the next refresh of the checks page, or `nil` if the page is not visible.
     var nextCheck: WallTime? {
         guard case .text(let page) = pages.top.body, page.content == .checks, let cluster else {
             return nil

@@ -1,14 +1,16 @@
 import SwarmModel
 
-/// Something that stands out in a swarm, with why it matters and what helps.
+/// A problem in a swarm, with its reason and fix.
 package struct CheckFinding: Hashable, Sendable {
-    /// One of the objects that it is about.
+    /// An affected object.
     package struct Subject: Hashable, Sendable {
         /// `node`, `service`, `task` or `network`.
         package let kind: String
         package let id: String
         package let name: String
-        /// What of it stands out; may be empty.
+        /// Details about this object.
+        ///
+        /// May be empty.
         package let detail: LocalizedText
 
         init(_ reference: ObjectReference, _ name: String, _ detail: LocalizedText = "") {
@@ -19,7 +21,7 @@ package struct CheckFinding: Hashable, Sendable {
         }
     }
 
-    /// Which check has found it: `moving-tag`; of a trouble of the moment, its kind.
+    /// The name of the check, such as `moving-tag`, or the kind of a current problem.
     package let check: String
     package let severity: ClusterFinding.Severity
     package let words: LocalizedText

@@ -2,12 +2,12 @@ import Basics
 import Cells
 import SwarmModel
 
-/// What stands out in a swarm, as a page: each finding with its reason and its way out.
+/// Formats the checks page: each finding with its reason and fix.
 struct ChecksText {
     let checks: SwarmChecks
     let width: Int
 
-    /// How many objects of one finding are named.
+    /// The maximum number of objects listed for a finding.
     private static let shownSubjects = 8
 
     func lines() -> [Line] {
@@ -17,7 +17,7 @@ struct ChecksText {
         return text.lines(width: width)
     }
 
-    /// The way out, with the object's own name in the command where it is about one.
+    /// Returns the fix, with the object's name substituted if only one object is affected.
     private func wayOut(of finding: CheckFinding, for only: CheckFinding.Subject?) -> String {
         let words = localized(finding.wayOut)
         guard let only, ["node", "service"].contains(only.kind) else { return words }
@@ -31,9 +31,9 @@ struct ChecksText {
         if let only, only.detail.isEmpty { head += Span(only.name.safe + ": ", .accent) }
         head += Span(finding.words, .heading)
         text.line(head)
-        if !finding.reason.isEmpty { text.field("Why", finding.reason) }
+        if !finding.reason.isEmpty { text.field("Reason", finding.reason) }
         if !finding.wayOut.isEmpty {
-            text.field("Way out", wayOut(of: finding, for: only), .accent)
+            text.field("Fix", wayOut(of: finding, for: only), .accent)
         }
         if let only, only.detail.isEmpty { return }
         for subject in finding.subjects.prefix(Self.shownSubjects) {
@@ -55,7 +55,7 @@ extension ClusterFinding.Severity {
         }
     }
 
-    /// What stands before it in a list.
+    /// The symbol that precedes a finding in a list.
     package var sign: String {
         switch self {
         case .note: "·"

@@ -9,21 +9,23 @@ extension SwarmCheck {
     static let fullNetworks = SwarmCheck(
         "full-networks",
         .failure,
-        "Networks without a free address",
-        reason: "no new task gets onto them: updates, scaling and replacements wait as \"new\"",
+        "Networks with no free addresses",
+        reason:
+            "new tasks cannot attach, so updates, scaling and replacement tasks stay in the \"new\" state",
         wayOut:
-            "a subnet never grows: make a larger network, docker network create -d overlay --subnet "
-            + "10.20.0.0/20 NAME, and let the services change over"
+            "subnets cannot be resized; create a larger network with docker network create "
+            + "-d overlay --subnet 10.20.0.0/20 NAME and move the services to it"
     ) { occupied($0, isFull: true) }
 
     static let crowdedNetworks = SwarmCheck(
         "crowded-networks",
         .warning,
-        "Networks with hardly any free address",
-        reason: "at least 90 % are in use, and an update needs some more while old tasks stop",
+        "Networks with few free addresses",
+        reason:
+            "at least 90% of the addresses are in use, and an update needs extra addresses while old tasks stop",
         wayOut:
-            "a subnet never grows: make a larger network, docker network create -d overlay --subnet "
-            + "10.20.0.0/20 NAME, and let the services change over"
+            "subnets cannot be resized; create a larger network with docker network create "
+            + "-d overlay --subnet 10.20.0.0/20 NAME and move the services to it"
     ) { occupied($0, isFull: false) }
 
     private static func occupied(_ ground: CheckGround, isFull: Bool) -> [CheckFinding.Subject] {
@@ -40,13 +42,13 @@ extension SwarmCheck {
         }
     }
 
-    /// A look at numbers alone, as most networks are nearly empty.
+    /// A cheap upper bound from counts alone, because most networks are nearly empty.
     private static func mayBeCrowded(_ network: Network, _ ground: CheckGround) -> Bool {
         guard let text = network.subnets.first.map({ $0.range.isEmpty ? $0.subnet : $0.range }),
             let range = InternetSubnet(text), (2...24).contains(range.hostBits)
         else { return false }
         let users = ground.cluster.usage.users(of: .network(network.id))
-        // Each service has an address of its own, each task, and each node.
+        // Each service, task and node uses one address.
         let most = users.reduce(users.count + ground.nodes.count) {
             $0 + ground.store.tally(of: $1).live
         }

@@ -8,35 +8,36 @@ extension SwarmCheck {
     static let managers = [evenManagers, oneZone]
     static let nodes = [encryptedNetworks, certificates, forgottenNodes, unlimitedMemory]
 
-    /// - Source: RFT-22: a majority of four is three.
+    /// - Source: RFT-22: the majority of four managers is three.
     static let evenManagers = SwarmCheck(
         "even-managers",
         .warning,
-        "The managers are even in number",
+        "Even number of managers",
         reason:
-            "one more can be lost by one manager fewer just as well: a majority is more than half",
-        wayOut: "docker node promote NODE, or docker node demote NODE, makes their number odd"
+            "quorum needs more than half of the managers, so one manager fewer would tolerate the same number of failures",
+        wayOut: "make the number odd with docker node promote NODE or docker node demote NODE"
     ) { ground in
         let managers = ground.nodes.filter { $0.manager != nil }
         return managers.count.isMultiple(of: 2) ? managers.map { ground.subject($0) } : []
     }
 
-    /// The labels by which people say where a machine stands.
+    /// The node labels that commonly identify a location.
     private static let zoneLabels = ["zone", "az", "datacenter", "dc", "region", "rack"]
 
     static let oneZone = SwarmCheck(
         "managers-in-one-zone",
         .warning,
-        "All managers stand in one zone",
-        reason: "when that zone is lost, nothing can be changed or replaced in the others",
-        wayOut: "promote a node of another zone: docker node promote NODE"
+        "All managers are in one zone",
+        reason:
+            "if that zone fails, you cannot change the cluster and tasks in other zones are not replaced",
+        wayOut: "promote a node in another zone: docker node promote NODE"
     ) { ground in
         let managers = ground.nodes.filter { $0.manager != nil }
         guard managers.count > 1 else { return [] }
         let topology: [(Node) -> String] = [{ ground.cluster.zone(of: $0.id) }]
         let labels = zoneLabels.map { label in { (node: Node) in node.spec.labels[label] ?? "" } }
         for zone in topology + labels {
-            // Where some nodes say nothing, nothing is known.
+            // Skip this source of zones unless every node has a value.
             let zones = Set(ground.nodes.map(zone))
             guard zones.count > 1, !zones.contains("") else { continue }
             guard Set(managers.map(zone)).count == 1 else { return [] }
@@ -45,18 +46,18 @@ extension SwarmCheck {
         return []
     }
 
-    /// Engines from 29.0.0 to 29.2.0 derive the index by which the receiver finds the key otherwise
-    /// than those before and after them.
+    /// Engines 29.0.0 to 29.2.0 compute the IPsec SPI, which selects the decryption key,
+    /// differently from earlier and later versions.
     ///
     /// - Source: moby `51664a25d7`, "calculate SPI like older engines", and moby#51798.
     static let encryptedNetworks = SwarmCheck(
         "encrypted-networks",
         .failure,
-        "Engines that cannot speak to the others over encrypted networks",
+        "Engines with incompatible network encryption",
         reason:
-            "engines 29.0.0 to 29.2.0 mark encrypted traffic otherwise than all others: names are "
-            + "found, but no connection comes about between the two kinds",
-        wayOut: "update these nodes to 29.2.1 or later"
+            "engines 29.0.0 to 29.2.0 tag encrypted traffic differently from other "
+            + "versions, so names resolve but connections between the two groups fail",
+        wayOut: "upgrade these nodes to 29.2.1 or later"
     ) { ground in
         let isUsed = ground.store.networks.contains {
             $0.spec.driver.options["encrypted"].map { $0 != "false" } ?? false
@@ -72,17 +73,17 @@ extension SwarmCheck {
         }
     }
 
-    /// Nodes renew their certificates themselves, but not while they are away.
+    /// Nodes renew their certificates automatically, but not while they are down.
     ///
-    /// - Source: swarmkit `ca/renewer.go`: a renewal comes after 50 to 80 % of the time.
+    /// - Source: swarmkit `ca/renewer.go`: renewal occurs after 50 to 80% of the validity period.
     static let certificates = SwarmCheck(
         "certificates",
         .warning,
-        "Nodes that were away for so long that their certificates run out",
+        "Down nodes with expiring certificates",
         reason:
-            "a node renews its certificate only while it reaches a manager; without a valid one "
-            + "it is not let in again",
-        wayOut: "bring it back now, or remove it and let it join anew: docker node rm NODE"
+            "a node can renew its certificate only while connected to a manager, and "
+            + "cannot reconnect after the certificate expires",
+        wayOut: "bring the node back now, or remove it with docker node rm NODE and join it again"
     ) { ground in
         let validity = ground.store.cluster.spec.certificateExpiry - Moment.zero
         guard validity > .zero else { return [] }
@@ -93,21 +94,23 @@ extension SwarmCheck {
             return ground.subject(
                 node,
                 away >= validity
-                    ? "away for \(Age.text(away)): it has run out"
-                    : "away for \(Age.text(away)), valid for \(Age.text(validity)) at most"
+                    ? "down for \(Age.text(away)), certificate expired"
+                    : "down for \(Age.text(away)), certificate lifetime \(Age.text(validity))"
             )
         }
     }
 
-    /// After that long nobody is at work on it any more.
+    /// After this long, maintenance on a node is assumed to be over.
     private static let maintenance = Duration.seconds(86_400)
 
     static let forgottenNodes = SwarmCheck(
         "forgotten-nodes",
         .warning,
-        "Nodes that are ready and take no tasks for more than a day",
-        reason: "they were drained or paused, and nothing has changed about them since",
-        wayOut: "docker node update --availability active NODE, then rebalance moves tasks there"
+        "Ready nodes drained or paused for more than a day",
+        reason:
+            "these nodes accept no new tasks and have not changed since they were drained or paused",
+        wayOut:
+            "run docker node update --availability active NODE, then rebalance to move tasks there"
     ) { ground in
         ground.nodes.compactMap { node in
             let since = ground.now - node.meta.updatedAt
@@ -122,10 +125,10 @@ extension SwarmCheck {
     static let unlimitedMemory = SwarmCheck(
         "unlimited-memory",
         .warning,
-        "Services without a memory limit on nodes whose memory is given away",
+        "Services without a memory limit on heavily reserved nodes",
         reason:
-            "at least 90 % of the node's memory is reserved: what takes more than its share there "
-            + "has other tasks killed",
+            "at least 90% of the node's memory is reserved, so a task that uses too much "
+            + "can get other tasks killed",
         wayOut: "docker service update --limit-memory 512m SERVICE"
     ) { ground in
         var places: [ServiceID: [String]] = [:]
@@ -146,16 +149,18 @@ extension SwarmCheck {
     }
 }
 
-/// An engine's version, as far as it has numbers: `29.1.3`.
+/// The numeric part of an engine version, such as `29.1.3`.
 struct EngineRelease: Hashable, Comparable, Sendable {
-    /// Those that mark the traffic of encrypted networks otherwise than all others.
+    /// The versions whose network encryption is incompatible with all other versions.
     static let marksOtherwise = EngineRelease(29, 0, 0)..<EngineRelease(29, 2, 1)
 
     private let parts: [Int]
 
     init(_ major: Int, _ minor: Int, _ patch: Int) { parts = [major, minor, patch] }
 
-    /// Reads `29.1.3`, `28.0.0-rc.1` and `20.10.24+dfsg1`; `nil` for what is no version.
+    /// Parses versions such as `29.1.3`, `28.0.0-rc.1` and `20.10.24+dfsg1`.
+    ///
+    /// Returns `nil` for other text.
     init?(_ text: String) {
         let words = text.prefix { $0.isNumber || $0 == "." }.split(separator: ".")
         let numbers = words.compactMap { Int($0) }

@@ -7,34 +7,35 @@ extension SwarmCheck {
     static let services = [restartWindow, startFirst, movingTag]
     static let tasks = [ghostTasks, passedOver]
 
-    /// - Source: RST-13: only replacements within the window count.
+    /// - Source: RST-13: only restarts within the window are counted.
     static let restartWindow = SwarmCheck(
         "restart-window",
         .warning,
         "Restart limits that never take effect",
         reason:
-            "only attempts within the window count, and it is no longer than the delay between two: "
-            + "a task that fails is started again for ever",
-        wayOut: "docker service update --restart-window 2m SERVICE, several times the delay"
+            "only attempts within the restart window count, and the window is no longer "
+            + "than the restart delay, so a failing task restarts forever",
+        wayOut:
+            "set the window to several times the delay: docker service update --restart-window 2m SERVICE"
     ) { ground in
         ground.services.compactMap { service in
             guard let policy = service.spec.task.restart, policy.condition != .none,
                 policy.neverAddsUp, let window = policy.window
             else { return nil }
             let (time, delay) = (Age.tenths(window), Age.tenths(policy.effectiveDelay))
-            return ground.subject(service, "window \(time) s, delay \(delay) s")
+            return ground.subject(service, "window \(time)s, delay \(delay)s")
         }
     }
 
     static let startFirst = SwarmCheck(
         "start-first-without-room",
         .warning,
-        "Updates that will stand: start-first without room for one task more",
+        "Updates that will stall: start-first with no room for an extra task",
         reason:
-            "a new task is to run before the old one stops, but every node has as many as it may have, "
-            + "or the port is taken there",
+            "the new task must start before the old task stops, but every node is at its "
+            + "replica limit or already uses the host port",
         wayOut:
-            "docker service update --update-order stop-first SERVICE, or allow one more on a node"
+            "run docker service update --update-order stop-first SERVICE, or allow one more replica per node"
     ) { ground in
         ground.services.compactMap { service in
             guard service.spec.update?.order == .startFirst else { return nil }
@@ -42,7 +43,9 @@ extension SwarmCheck {
                 $0.isFixedOnHost
             }
             if service.isGlobal {
-                return host.map { ground.subject(service, "port \($0.publishedPort) of each node") }
+                return host.map {
+                    ground.subject(service, "host port \($0.publishedPort) on every node")
+                }
             }
             guard let replicas = service.spec.mode.replicas, replicas > 0 else { return nil }
             let limit = service.spec.task.placement.maxReplicas
@@ -52,7 +55,7 @@ extension SwarmCheck {
             guard !room.overflow, room.partialValue <= replicas else { return nil }
             return ground.subject(
                 service,
-                "\(replicas) replicas, \(most) on a node, \(room.partialValue) fit"
+                "\(replicas) replicas, max \(most) per node, room for \(room.partialValue)"
             )
         }
     }
@@ -60,14 +63,14 @@ extension SwarmCheck {
     static let movingTag = SwarmCheck(
         "moving-tag",
         .note,
-        "Images by a tag that moves",
+        "Images with a mutable tag",
         reason:
-            "\"latest\", or no tag, is another image tomorrow: nodes may run different ones, and a "
-            + "rollback does not bring the old one back",
-        wayOut: "name a version, or a digest: docker service update --image IMAGE:VERSION SERVICE"
+            "\"latest\" (the default tag) can point to a new image at any time, so nodes "
+            + "may run different images and a rollback does not restore the old image",
+        wayOut: "pin a version or digest: docker service update --image IMAGE:VERSION SERVICE"
     ) { ground in
         ground.services.compactMap { service in
-            // With a digest it is one image for good.
+            // A digest pins the image.
             guard let image = ImageReference(service.spec.task.container.image),
                 image.digest == nil, (image.tag ?? "latest") == "latest"
             else { return nil }
@@ -78,9 +81,9 @@ extension SwarmCheck {
     static let ghostTasks = SwarmCheck(
         "ghost-tasks",
         .failure,
-        "Tasks on nodes that are gone",
-        reason: "the swarm counts them as if they ran, but nobody can tell what became of them",
-        wayOut: "docker service update --force SERVICE makes new ones in their places"
+        "Tasks on nodes that no longer exist",
+        reason: "Swarm counts these tasks as running, but their actual state is unknown",
+        wayOut: "replace the tasks with docker service update --force SERVICE"
     ) { ground in
         let nodes = Set(ground.nodes.map(\.id))
         var counts: [ServiceID: Int] = [:]
@@ -99,10 +102,10 @@ extension SwarmCheck {
     static let passedOver = SwarmCheck(
         "tasks-passed-over",
         .failure,
-        "Waiting tasks that only a forced update wakes",
+        "Pending tasks that need a forced update",
         reason:
-            "their service was changed since they were made, and the scheduler passes over tasks of an "
-            + "earlier revision, however much room there is by now",
+            "the service changed after these tasks were created, and the scheduler skips "
+            + "tasks from an older spec version even when nodes have room",
         wayOut: "docker service update --force SERVICE"
     ) { ground in
         ground.services.compactMap { service in

@@ -3,21 +3,23 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// One thing that is looked for in a whole swarm: a small value, so that each has its own test.
+/// A single cluster-wide check.
 ///
-/// It claims only what the cluster tells; where an engine keeps something to itself, it finds
-/// nothing.
+/// Each check is a small value so that it can be tested separately.
+///
+/// A check relies only on data that the cluster reports. It finds nothing when the engine does not
+/// expose the data.
 struct SwarmCheck: Sendable {
     let name: String
     let look: @Sendable (CheckGround) -> CheckFinding?
 
     /// - Parameters:
-    ///   - name: what JSON calls it.
-    ///   - severity: of what it finds.
-    ///   - words: what is found, in a sentence about all of it.
-    ///   - reason: why that matters.
-    ///   - wayOut: what helps.
-    ///   - subjects: the objects that it is about; none = nothing is found.
+    ///   - name: The check's name in JSON output.
+    ///   - severity: The severity of the finding.
+    ///   - words: A title that covers all affected objects.
+    ///   - reason: Why the finding matters.
+    ///   - wayOut: The suggested fix.
+    ///   - subjects: Returns the affected objects. An empty result means that the check passed.
     init(
         _ name: String,
         _ severity: ClusterFinding.Severity,
@@ -44,12 +46,14 @@ struct SwarmCheck: Sendable {
     static let all: [SwarmCheck] = managers + nodes + networks + services + tasks
 }
 
-/// What checks look at.
+/// The input to the checks.
 struct CheckGround: Sendable {
     let cluster: ClusterState
     let nodes: [Node]
     let services: [Service]
-    /// Memory that is reserved on each node; empty where no service reserves any.
+    /// The reserved memory on each node.
+    ///
+    /// It is empty if no service reserves memory.
     let reservedMemory: [NodeID: Int64]
 
     var store: Store { cluster.store }
@@ -69,7 +73,7 @@ struct CheckGround: Sendable {
         reservedMemory = reserved
     }
 
-    /// A service as a subject.
+    /// Creates a finding subject for a service.
     func subject(_ service: Service, _ detail: LocalizedText = "") -> CheckFinding.Subject {
         CheckFinding.Subject(.service(service.id), service.name, detail)
     }
@@ -78,7 +82,7 @@ struct CheckGround: Sendable {
         CheckFinding.Subject(.node(node.id), node.displayName, detail)
     }
 
-    /// The nodes that may have tasks of a service.
+    /// Returns the number of nodes that are eligible for a service's tasks.
     func takers(of service: Service) -> Int {
         let rules = service.parsedConstraints
         return nodes.count { $0.acceptsNewTasks && rules.allMatch($0) }

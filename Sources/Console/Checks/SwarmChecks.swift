@@ -3,14 +3,13 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// All that stands out in a swarm at one moment: the troubles of ``ClusterFindings`` and what each
-/// ``SwarmCheck`` finds, the worst first.
+/// The combined findings of ``ClusterFindings`` and every ``SwarmCheck``, most severe first.
 package struct SwarmChecks: Sendable {
     package let all: [CheckFinding]
 
     /// - Parameters:
-    ///   - snapshot: the cluster.
-    ///   - now: the wall time.
+    ///   - snapshot: The cluster state.
+    ///   - now: The real time.
     package init(_ snapshot: ClusterSnapshot, at now: WallTime) {
         self.init(ClusterState(snapshot, receivedAt: now))
     }
@@ -18,7 +17,7 @@ package struct SwarmChecks: Sendable {
     init(_ cluster: ClusterState) {
         let ground = CheckGround(cluster)
         let found = SwarmCheck.all.compactMap { $0.look(ground) }
-        // What a check says with more reason is not said twice.
+        // Drop availability findings that the more detailed check already covers.
         let forgotten = found.first { $0.check == SwarmCheck.forgottenNodes.name }
         let ids = Set((forgotten?.subjects ?? []).map(\.id))
         let troubles = ClusterFindings(cluster).all
@@ -29,32 +28,32 @@ package struct SwarmChecks: Sendable {
             .map(\.element)
     }
 
-    /// How bad it is altogether; `nil` where nothing stands out.
+    /// The highest severity, or `nil` if there are no findings.
     package var severity: ClusterFinding.Severity? { all.first?.severity }
 
-    /// What it comes to, in one sentence.
+    /// A one-sentence summary.
     package var answer: LocalizedText {
         let failures = all.count { $0.severity == .failure }
         let warnings = all.count { $0.severity == .warning }
         guard let worst = all.first, failures + warnings > 0 else {
             return all.isEmpty
-                ? "Nothing stands out in this swarm"
-                : "Nothing is wrong; some things are worth a look"
+                ? "No problems found"
+                : "No errors or warnings, but see the notes below"
         }
         let name = worst.subjects.count == 1 ? "\(worst.subjects[0].name): " : ""
         return failures == 0
-            ? "\(Amount.count(warnings, "thing")) to mind, first: \(name)\(worst.words)"
-            : "\(Amount.count(failures, "thing")) wrong, \(warnings) to mind; first: \(name)\(worst.words)"
+            ? "\(Amount.count(warnings, "warning")), starting with \(name)\(worst.words)"
+            : "\(Amount.count(failures, "error")), \(Amount.count(warnings, "warning")), starting with \(name)\(worst.words)"
     }
 
-    /// The page about it.
+    /// Returns the lines of the checks page.
     package func page(width: Int) -> [PageLine] {
         ChecksText(checks: self, width: width).lines().map { PageLine($0) }
     }
 }
 
 extension CheckFinding {
-    /// A trouble of the moment, with what helps against its kind.
+    /// Converts a current problem, adding the standard fix for its kind.
     fileprivate init(_ finding: ClusterFinding) {
         var reference: ObjectReference?
         if finding.kind.isAboutNode { reference = NodeID(finding.id).map { .node($0) } }
@@ -78,13 +77,14 @@ extension ClusterFinding.Kind {
 
     fileprivate var wayOut: LocalizedText {
         switch self {
-        case .contact: "look at the way to the cluster, and at the engine there"
+        case .contact: "check the connection to the cluster, and that its engine is running"
         case .quorum:
-            "bring managers back; if they are lost for good, docker swarm init --force-new-cluster on one "
-                + "that is left"
-        case .managers: "bring the others back, or promote a node: docker node promote NODE"
-        case .node: "look at the machine; one that never comes back goes with docker node rm NODE"
-        case .replicas: "docker service ps --no-trunc SERVICE has the errors of its tasks"
+            "bring managers back; if they are permanently lost, run docker swarm init "
+                + "--force-new-cluster on a surviving manager"
+        case .managers: "bring the other managers back, or promote a node: docker node promote NODE"
+        case .node:
+            "check the machine; if it is permanently lost, remove it with docker node rm NODE"
+        case .replicas: "see the task errors with docker service ps --no-trunc SERVICE"
         case .rollout: "run skep rollout undo SERVICE, or deploy a fixed release"
         case .availability, .drain, .rebalance, .marker, .maintenance, .caution: ""
         }

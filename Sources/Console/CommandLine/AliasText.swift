@@ -4,13 +4,13 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What else commands answer to: the console's own short names, and the user's.
+/// Formats the user's command aliases and the built-in aliases.
 enum AliasText {
     static func lines(_ own: [CommandAlias]) -> [Line] {
-        var lines = [Line("Your own", .heading)]
+        var lines = [Line("Your aliases", .heading)]
         if own.isEmpty {
             lines.append(
-                Line("  none yet: aliases: in ~/.config/skep/config.yml makes some", .dim)
+                Line("  none; define them under aliases: in ~/.config/skep/config.yml", .dim)
             )
         }
         for alias in own {
@@ -18,7 +18,7 @@ enum AliasText {
                 Span("  " + alias.name.safe.spaced(toWidth: 16), .key), Span(alias.line),
             ])
         }
-        lines += [Line(), Line("The console's", .heading)]
+        lines += [Line(), Line("Built-in aliases", .heading)]
         let commands = CommandRegistry.all.filter { !$0.aliases.isEmpty }
         let names = commands.map { $0.aliases.joined(separator: " ").safe }
         let width = (names.map(\.width).max() ?? 0) + 2

@@ -1,43 +1,43 @@
 import ClusterSession
 
-/// One word of the command line, with what it takes and does.
+/// A console command, with its arguments and implementation.
 struct Command: Sendable {
-    /// What an argument names, for completion.
+    /// The kind of an argument, for completion.
     enum Argument: Hashable, Sendable {
         case node, service, task, stack, network, config, secret, volume, image, theme
-        /// `NODE:PORT` with the ports that are published, or a service.
+        /// `NODE:PORT` for a published port, or a service name.
         case endpoint
-        /// One of the ports that services publish.
+        /// A port that a service publishes.
         case publishedPort
         case zone
-        /// A node or a zone, or several with commas.
+        /// A comma-separated list of nodes or zones.
         case linkEnd
         /// A node or a service.
         case labelled
-        /// A kind of object, or the name of one.
+        /// An object kind or an object name.
         case object
-        /// What `fault` may be about.
+        /// The first argument of `fault`.
         case fault
-        /// A cluster that a tab can be opened on.
+        /// A cluster that can be opened in a tab.
         case cluster
-        /// A column of the table that is seen.
+        /// A column of the current table.
         case column
         case words([String])
         case text
     }
 
-    /// What a command is carried out with.
+    /// A parsed invocation of a command.
     struct Call: Sendable {
-        /// The words after the command.
+        /// The arguments after the command name, excluding flags.
         let words: [String]
-        /// What the user typed, for the operation log.
+        /// The line as typed, for the operation log.
         let line: String
-        /// Those of the command's flags that were typed, wherever they stood.
+        /// The flags that were given, in any position.
         var flags: Set<String> = []
-        /// Whether the command was typed with a `!`: do it although something is in the way.
+        /// Whether the command name ended in `!`, which forces the command.
         var isForced = false
 
-        /// The line with that `!`.
+        /// The line with `!` appended to the command name.
         var forcedLine: String {
             let name = line.prefix { $0 != " " }
             return name + "!" + line.dropFirst(name.count)
@@ -48,16 +48,16 @@ struct Command: Sendable {
 
     let name: String
     var aliases: [String] = []
-    /// How it is typed, such as `scale SERVICE N`.
+    /// The syntax, such as `scale SERVICE N`.
     let usage: String
     let summary: LocalizedText
     var docker = ""
     var arguments: [Argument] = []
-    /// Words such as `--force` that may stand anywhere after its name.
+    /// Flags such as `--force`, which may appear anywhere after the name.
     let flags: [String]
-    /// How many other words may follow.
+    /// The allowed number of arguments, excluding flags.
     let counts: ClosedRange<Int>
-    /// Whether a `!` may follow its name.
+    /// Whether the name may be followed by `!`.
     let takesForce: Bool
     let run: @Sendable (inout ConsoleModel, Call) throws(CommandRefusal) -> [ConsoleEffect]
 
@@ -87,11 +87,11 @@ struct Command: Sendable {
 }
 
 extension Command {
-    /// How it is typed, with all its flags.
+    /// The syntax, including all flags.
     var syntax: String { usage + flags.map { " [\($0)]" }.joined() }
 }
 
-/// All commands of the command line.
+/// All console commands.
 enum CommandRegistry {
     static let all: [Command] =
         ViewCommands.all + AddressCommands.all + ServiceCommands.all + NodeCommands.all
@@ -105,12 +105,14 @@ enum CommandRegistry {
         + SettingsCommands.all + LessonCommands.all
         + ConsoleCommands.all
 
-    /// The command of a name, an alias, or an unambiguous beginning; with a `!` where it takes one.
+    /// Finds a command by name, alias or unique prefix.
+    ///
+    /// A trailing `!` is accepted if the command supports it.
     static func command(_ word: String) throws(CommandRefusal) -> Command {
         guard !word.hasSuffix("!") else {
             let command = try command(String(word.dropLast()))
             guard command.takesForce else {
-                throw CommandRefusal("\(command.name) takes no !")
+                throw CommandRefusal("\(command.name) does not support !")
             }
             return command
         }
@@ -119,20 +121,20 @@ enum CommandRegistry {
         }
         let found = all.filter { $0.name.hasPrefix(word) }
         guard let first = found.first else {
-            throw CommandRefusal("there is no command \(word); ^a lists all")
+            throw CommandRefusal("unknown command \(word); press ^a to list all commands")
         }
         guard found.count == 1 else {
             let names = found.map(\.name).joined(separator: ", ")
-            throw CommandRefusal("\(word) may be \(names)")
+            throw CommandRefusal("\(word) is ambiguous: \(names)")
         }
         return first
     }
 }
 
 extension ConsoleModel {
-    /// Carries a command line out.
+    /// Runs a command line.
     ///
-    /// - Throws: why it cannot be, in words.
+    /// - Throws: The reason that the command was rejected.
     mutating func run(line: String) throws(CommandRefusal) -> [ConsoleEffect] {
         let words = CommandWords.split(line)
         guard let first = words.first else { return [] }
@@ -155,7 +157,9 @@ extension ConsoleModel {
         return try command.run(&self, call)
     }
 
-    /// Carries out what an alias stands for; one that leads back to itself is refused.
+    /// Runs an alias's expansion.
+    ///
+    /// The alias is disabled meanwhile, so it cannot recurse.
     private mutating func run(
         line: String,
         of alias: CommandAlias
@@ -166,13 +170,13 @@ extension ConsoleModel {
         return try run(line: line)
     }
 
-    /// Names are looked up in the newest snapshot.
+    /// Returns a resolver for the names in the latest snapshot.
     func resolver() throws(CommandRefusal) -> NameResolver {
-        guard let cluster else { throw CommandRefusal("the cluster has not answered yet") }
+        guard let cluster else { throw CommandRefusal("the cluster has not responded yet") }
         return NameResolver(cluster: cluster)
     }
 
-    /// Asks about a change that was typed, unless a guard refuses.
+    /// Opens the confirmation dialog for a typed change, unless a guard rejects it.
     mutating func ask(
         _ change: Change,
         input: String? = nil,
@@ -181,7 +185,7 @@ extension ConsoleModel {
         if let reason = situation.standstill(needsQuorum: change.needsQuorum) {
             throw CommandRefusal(reason)
         }
-        // What only a simulated cluster can be told to do, any can be looked ahead at.
+        // Simulation-only changes can still be forecast on any cluster.
         if change.isSimulationOnly, !isTrial { try requireSimulation() }
         return ask(change, input: input, origin: (":" + call.line).safe)
     }

@@ -1,4 +1,6 @@
-/// Splits a command line into words, as a shell would: quotes keep blanks.
+/// Splits a command line into words like a shell.
+///
+/// Quotes preserve spaces.
 ///
 /// It works on Unicode scalars, because a combining mark would hide the quote or space before it.
 enum CommandWords {

@@ -1,7 +1,7 @@
-// What a configuration is checked against before there is a console.
+// Configuration checks that run before the console starts.
 
 extension ConsoleModel {
-    /// The tables whose columns can be chosen.
+    /// The names of the tables that have configurable columns.
     package static var tableNouns: [String] { tableKinds.map(\.noun) }
 
     private static let tableKinds: [TableKind] = [
@@ -9,10 +9,12 @@ extension ConsoleModel {
         .volumes(.all), .images,
     ]
 
-    /// What is wrong with a command line, as far as its first word tells; `nil` if nothing is.
+    /// Validates the command name in a command line.
+    ///
+    /// Returns the error, or `nil` if the name is valid.
     package static func problem(ofCommandLine line: String) -> String? {
         let words = CommandWords.split(line.hasPrefix(":") ? String(line.dropFirst()) : line)
-        guard let first = words.first else { return "there is no command" }
+        guard let first = words.first else { return "the command is empty" }
         do throws(CommandRefusal) {
             _ = try CommandRegistry.command(first)
             return nil
@@ -21,10 +23,12 @@ extension ConsoleModel {
         }
     }
 
-    /// What is wrong with the columns of a table; `nil` if nothing is.
+    /// Validates a table's columns.
+    ///
+    /// Returns the error, or `nil` if they are valid.
     package static func problem(ofColumns words: [String], in noun: String) -> String? {
         guard let kind = tableKinds.first(where: { $0.noun == noun }) else {
-            return "there is no table \(noun)"
+            return "unknown table \(noun)"
         }
         do throws(CommandRefusal) {
             _ = try ColumnChoice(words, for: kind, now: [])
@@ -34,7 +38,9 @@ extension ConsoleModel {
         }
     }
 
-    /// The columns of tables, by their nouns: as configured, else as they were chosen last.
+    /// Returns the columns by table name.
+    ///
+    /// Configured columns override the last interactive choice.
     static func columnChoices(_ settings: ConsoleSettings) -> [String: [ColumnID]] {
         var choices = settings.memory.columns
         for kind in tableKinds {

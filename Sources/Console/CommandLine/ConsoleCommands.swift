@@ -2,7 +2,7 @@ import ClusterSession
 import Localization
 import SwarmModel
 
-/// Commands about the console itself, and what removes any object.
+/// Commands that control the console, and the generic `rm` command.
 enum ConsoleCommands {
     static let all: [Command] = [
         Command(
@@ -21,20 +21,20 @@ enum ConsoleCommands {
                 case .stack(let name): .removeStack(name)
                 case .network, .config, .secret, .volume: .removeObject(reference)
                 case .image:
-                    throw CommandRefusal("an image is removed on its node: docker image rm")
+                    throw CommandRefusal("to remove an image, run docker image rm on its node")
                 case .container:
                     throw CommandRefusal(
-                        "it is no task of the swarm: the docker command on its node is for that"
+                        "this container is not a swarm task; use docker on its node"
                     )
                 }
             return try model.ask(change, call: call)
         },
-        Command("refresh", "ask the cluster now") { _, _ in [.refresh] },
-        Command("redraw", "draw the whole terminal anew") { _, _ in [.redraw] },
-        Command("suspend", "back to the shell for a while; fg returns") { _, _ in [.suspend] },
+        Command("refresh", "reload the cluster state now") { _, _ in [.refresh] },
+        Command("redraw", "redraw the screen") { _, _ in [.redraw] },
+        Command("suspend", "suspend to the shell; resume with fg") { _, _ in [.suspend] },
         Command(
             "save [FILE]",
-            "what is shown, to a file; save! writes over one",
+            "save this view to a file; save! overwrites an existing file",
             arguments: [.text],
             counts: 0...1,
             takesForce: true

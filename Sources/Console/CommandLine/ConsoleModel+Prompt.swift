@@ -28,7 +28,7 @@ extension ConsoleModel {
         default: break
         }
         var prompt = prompt
-        // After a refused line the next command is begun as any other.
+        // After an error, typing `:` starts a new command as usual.
         if prompt.kind == .command, prompt.error != nil, key == .character(":"), prompt.isAtEnd {
             openPrompt(.command, text: "")
             return []

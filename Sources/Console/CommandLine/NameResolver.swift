@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Why a command line is not carried out, in words.
+/// The reason that a command line was rejected.
 package struct CommandRefusal: Error, Hashable, Sendable {
     package let words: String
     init(_ phrase: LocalizedText) { words = localized(phrase) }
@@ -11,7 +11,7 @@ package struct CommandRefusal: Error, Hashable, Sendable {
     init(_ words: some StringProtocol) { self.words = String(words) }
 }
 
-/// Finds objects by what people call them: id, name, then unique beginning of an id or a name.
+/// Finds objects by full ID, then by name, then by a unique prefix of an ID or name.
 struct NameResolver {
     let cluster: ClusterState
 
@@ -39,7 +39,7 @@ struct NameResolver {
         )
     }
 
-    /// A task by id, by `SERVICE.SLOT` or `SERVICE@NODE` (its newest one), or by the beginning of its id.
+    /// Finds a task by ID or ID prefix, or the newest task for `SERVICE.SLOT` or `SERVICE@NODE`.
     func task(_ text: String) throws(CommandRefusal) -> SwarmTask {
         if let id = TaskID(text), let task = store.task(id) { return task }
         if let task = taskOfSlot(text) { return task }
@@ -52,7 +52,7 @@ struct NameResolver {
     }
 
     private func taskOfSlot(_ text: String) -> SwarmTask? {
-        // Of a global service: `agent@node2`.
+        // Tasks of global services are named like `agent@node2`.
         if let at = text.lastIndex(of: "@"),
             let node = try? node(String(text[text.index(after: at)...])),
             let service = store.service(named: String(text[..<at]))
@@ -83,14 +83,14 @@ struct NameResolver {
         try find(text, "secret", in: store.secrets, id: { $0.id.description }, name: { $0.name })
     }
 
-    /// A volume by name, or `NAME@NODE` where several nodes have one of that name.
+    /// Finds a volume by name, or by `NAME@NODE` if several nodes have a volume with that name.
     func volume(_ text: String) throws(CommandRefusal) -> Volume {
         let found = store.volumes.filter {
             $0.name == text || "\($0.name)@\(cluster.nodeName($0.node))" == text
         }
         guard let first = found.first else { throw CommandRefusal("volume \(text) not found") }
         guard found.count == 1 else {
-            throw CommandRefusal("volume \(text) is on \(found.count) nodes: say \(text)@NODE")
+            throw CommandRefusal("volume \(text) exists on \(found.count) nodes; use \(text)@NODE")
         }
         return first
     }
@@ -100,7 +100,7 @@ struct NameResolver {
         return try find(text, "stack", in: names, id: { _ in "" }, name: { $0 })
     }
 
-    /// An image that a service names, with or without its digest.
+    /// Finds an image that a service uses, with or without its digest.
     func image(_ text: String) throws(CommandRefusal) -> String {
         try find(text, "image", in: cluster.usage.images, id: { _ in "" }, name: { $0 })
     }
@@ -117,7 +117,7 @@ struct NameResolver {
             { name($0).lowercased() == text.lowercased() },
             { !id($0).isEmpty && id($0).hasPrefix(text) }, { name($0).hasPrefix(text) },
         ]
-        guard !text.isEmpty else { throw CommandRefusal("a \(word: kind) is missing") }
+        guard !text.isEmpty else { throw CommandRefusal("missing \(word: kind) name") }
         for way in ways {
             let found = objects.filter(way)
             guard let first = found.first else { continue }

@@ -4,25 +4,29 @@ import DockerCommands
 import SwarmModel
 import SwarmStore
 
-/// The one line at the bottom that is being typed.
+/// The input line at the bottom of the screen.
 struct Prompt: Sendable {
     enum Kind: Hashable, Sendable {
         case command
-        /// Narrows the table while it is typed; holds what was there before.
+        /// Filters the table as the user types.
+        ///
+        /// `before` is the previous filter.
         case filter(before: String)
-        /// Looks for text in a log or a page of text.
+        /// Searches a log or a text page.
         case search
-        /// Narrows the log once it is entered; holds what was there before.
+        /// Filters the log when the user presses Enter.
+        ///
+        /// `before` is the previous filter.
         case logFilter(before: String)
     }
 
     let kind: Kind
     var editor: LineEditor
-    /// What is wrong with the line, said in place.
+    /// The error to show next to the input.
     var error: String?
-    /// How far back in the history the line is from.
+    /// The number of steps back in the command history.
     var historyStep = 0
-    /// What was typed before the history was looked at.
+    /// The input from before the user started browsing the history.
     var draft = ""
     private(set) var candidates: [String] = []
     private var candidateIndex: Int?
@@ -36,11 +40,11 @@ struct Prompt: Sendable {
         switch kind {
         case .command: ":"
         case .filter, .search: "/"
-        case .logFilter: localized("only ").safe
+        case .logFilter: localized("filter: ").safe
         }
     }
 
-    /// Whether what is typed now comes after the whole line.
+    /// Whether the cursor is at the end of the line.
     var isAtEnd: Bool { editor.cursor == editor.text.count }
 
     mutating func edited() {
@@ -49,7 +53,7 @@ struct Prompt: Sendable {
         candidateIndex = nil
     }
 
-    /// Puts the next candidate in the place of the word at the cursor.
+    /// Replaces the word at the cursor with the next completion.
     mutating func complete(_ found: Completion, backwards: Bool) {
         guard !found.candidates.isEmpty || candidateIndex != nil else { return }
         if let index = candidateIndex, candidates.count > 1 {
@@ -88,11 +92,11 @@ struct Prompt: Sendable {
     }
 }
 
-/// What may stand in the place of a half-typed word.
+/// The completions for a partially typed word.
 struct Completion: Sendable {
     let word: String
     let candidates: [String]
-    /// Whether nothing more can belong to the word.
+    /// Whether a completion finishes the word, so a space can follow.
     var endsWord = true
 
     private static let limit = 200
@@ -144,7 +148,7 @@ struct Completion: Sendable {
     }
 
     private static func arguments(_ words: [String], model: ConsoleModel) -> [String] {
-        // What is looked ahead of is a command itself.
+        // The arguments of `whatif` are themselves a command.
         if words.count > 2, words[0] == "whatif" {
             return arguments(Array(words.dropFirst()), model: model)
         }
@@ -224,14 +228,14 @@ struct Completion: Sendable {
         }
     }
 
-    /// Zones and nodes; after a comma, one more of them.
+    /// Completes the last item in a comma-separated list of zones and nodes.
     private static func ends(in cluster: ClusterState, after word: String) -> [String] {
         let head = word.lastIndex(of: ",").map { String(word[...$0]) } ?? ""
         let zones = cluster.snapshot.topology.zones.map(\.name)
         return (zones + cluster.nodeOrder.map { cluster.nodeName($0).string }).map { head + $0 }
     }
 
-    /// Every node with every port that the routing mesh publishes, then the services.
+    /// Returns `NODE:PORT` for every node and routing mesh port, followed by the service names.
     private static func endpoints(in cluster: ClusterState) -> [String] {
         var ports: [UInt32] = []
         var names: [String] = []

@@ -2,10 +2,10 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Commands that show something.
+/// Commands that open a view.
 enum ViewCommands {
     static let all: [Command] = [
-        Command("deck", "the overview", aliases: ["home", "overview"]) {
+        Command("dashboard", "show the cluster overview", aliases: ["deck", "home", "overview"]) {
             model,
             _ throws(CommandRefusal) in
             model.openDeck()
@@ -18,7 +18,7 @@ enum ViewCommands {
         list("secrets", .secrets, "docker secret ls", aliases: ["secret"]),
         Command(
             "volumes [NODE]",
-            "list of volumes, or those of a node",
+            "list all volumes, or a node's volumes",
             aliases: ["volume"],
             docker: "docker volume ls",
             arguments: [.node],
@@ -33,7 +33,7 @@ enum ViewCommands {
         list("images", .images, "docker service ls", aliases: ["image-list"]),
         Command(
             "tasks [SERVICE|NODE]",
-            "all tasks, or those of a service or node",
+            "list all tasks, or the tasks of a service or node",
             aliases: ["ps"],
             docker: "docker service ps SERVICE",
             arguments: [.labelled],
@@ -49,11 +49,11 @@ enum ViewCommands {
             if let node = try? resolver.node(name) {
                 return model.openTable(.tasks(.node(node.id)))
             }
-            throw CommandRefusal("neither a service nor a node is called \(name)")
+            throw CommandRefusal("no such service or node: \(name)")
         },
         Command(
             "rollout SERVICE",
-            "its update, slot by slot",
+            "show a service's update progress by slot",
             docker: "docker service inspect --pretty SERVICE",
             arguments: [.service],
             counts: 1...1
@@ -63,7 +63,7 @@ enum ViewCommands {
         },
         Command(
             "logs SERVICE|TASK|NODE",
-            "lines in order of time",
+            "show logs in time order",
             docker: "docker service logs -f SERVICE",
             arguments: [.labelled],
             counts: 1...1
@@ -77,7 +77,7 @@ enum ViewCommands {
         },
         Command(
             "describe [KIND] NAME",
-            "an object in words",
+            "show an object's details",
             docker: "docker inspect NAME",
             arguments: [.object, .service],
             counts: 1...2
@@ -87,14 +87,14 @@ enum ViewCommands {
         },
         Command(
             "ops",
-            "what was asked for, and what came of it",
+            "show requested operations and their results",
             aliases: ["operations", "history"]
         ) {
             model,
             _ throws(CommandRefusal) in
             model.openText(.operations)
         },
-        Command("help", "all keys and commands") { model, _ throws(CommandRefusal) in
+        Command("help", "list all keys and commands") { model, _ throws(CommandRefusal) in
             model.openHelp()
             return []
         },
@@ -112,7 +112,7 @@ enum ViewCommands {
     ) -> Command {
         Command(
             name,
-            "list of \(word: name)",
+            "list \(word: name)",
             aliases: aliases,
             docker: docker
         ) { model, _ throws(CommandRefusal) in
@@ -122,8 +122,9 @@ enum ViewCommands {
 }
 
 extension NameResolver {
-    /// An object by its kind and name, or by its name alone: of the first kind that has it, as
-    /// `docker inspect` takes it.
+    /// Finds an object by kind and name.
+    ///
+    /// Without a kind, the first kind with a match wins, as in `docker inspect`.
     func object(
         of call: Command.Call,
         among kinds: [String] = ViewCommands.kinds
@@ -138,7 +139,7 @@ extension NameResolver {
         return reference
     }
 
-    /// An object of a kind by its name.
+    /// Finds an object of the given kind by name.
     func object(_ kind: String, _ name: String) throws(CommandRefusal) -> ObjectReference {
         switch kind {
         case "node": return .node(try node(name).id)
@@ -154,7 +155,7 @@ extension NameResolver {
         case "image": return .image(try image(name))
         default:
             let kinds = ViewCommands.kinds.joined(separator: ", ")
-            throw CommandRefusal("\(kind) is none of \(kinds)")
+            throw CommandRefusal("unknown kind \(kind); use one of \(kinds)")
         }
     }
 }

@@ -32,7 +32,7 @@ extension ConsoleModel {
         deckStream.map { openLogs(.service($0.service)) } ?? []
     }
 
-    /// The newest event stands on top.
+    /// Moves the selection in the events pane, which lists the newest event first.
     mutating func moveInEvents(_ movement: Movement) {
         let count = shownEvents.count
         changeDeck { deck in

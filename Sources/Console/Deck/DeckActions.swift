@@ -1,6 +1,6 @@
 import Cells
 
-/// Keys of the deck and its panes.
+/// Actions for the dashboard and its panes.
 enum DeckActions {
     static let all: [Action] = [
         Action("pane.next", "Next pane", hint: "next pane", keys: [.tab], in: [.deck]) {
@@ -21,7 +21,7 @@ enum DeckActions {
         },
         Action(
             "event.open",
-            "What the event is about",
+            "Describe the event's object",
             hint: "open",
             keys: [.enter, .character("d")],
             in: [.events],
@@ -36,21 +36,21 @@ enum DeckActions {
             keys: [.character("y")],
             in: [.events],
             docker: "docker events --format '{{json .}}'",
-            refusal: { $0.event == nil ? "no event is chosen" : nil },
+            refusal: { $0.event == nil ? "no event is selected" : nil },
             perform: { $0.openRawEvent() }
         ),
         Action(
             "event.jsonOfAll",
-            "All events as JSON, one a line",
+            "All events as JSON, one per line",
             keys: [.character("Y")],
             in: [.events],
             docker: "docker events --format '{{json .}}'",
-            refusal: { $0.event == nil ? "no event is chosen" : nil },
+            refusal: { $0.event == nil ? "no event is selected" : nil },
             perform: { $0.openRawEvents() }
         ),
         Action(
             "event.owner",
-            "What it belongs to: a task's service, a service's stack",
+            "Go to the owner: a task's service or a service's stack",
             hint: "owner",
             keys: [.character("J")],
             in: [.events],
@@ -60,7 +60,7 @@ enum DeckActions {
         ),
         Action(
             "event.node",
-            "Its node",
+            "Go to the node",
             hint: "node",
             keys: [.character("o")],
             in: [.events],
@@ -70,7 +70,7 @@ enum DeckActions {
         ),
         Action(
             "deck.logs.open",
-            "The whole log",
+            "Open the full log",
             hint: "open",
             keys: [.enter],
             in: [.deckLogs],

@@ -1,11 +1,13 @@
 import Cells
 
-/// Where the deck's panes are; those without a place are not seen.
+/// The positions of the dashboard's panes.
+///
+/// A pane without a position is hidden.
 struct DeckLayout: Hashable, Sendable {
     private var places: [DeckPage.Pane: Rect] = [:]
 
     init(_ deck: DeckPage, in content: Rect) {
-        // Half of 200 columns, with the line between the halves, is one less than 100.
+        // Use 99 so that each half of a split 200-column screen qualifies despite the divider.
         if content.columns >= 99, content.rows >= 18 {
             spread(
                 content,
@@ -28,9 +30,9 @@ struct DeckLayout: Hashable, Sendable {
         let (upper, rest) = content.splitTop(
             height ?? min(max(6, wish), content.rows * 2 / 5)
         )
-        // The map needs a row a service, a heading and a legend; the log gets what is left.
+        // The map needs one row per service, a heading and a legend. The log gets the rest.
         let mapWish = max(rest.rows / 3, min(services + 4, rest.rows * 2 / 3))
-        // Without a frame a pane has no title.
+        // Keep enough rows for a frame, because the frame holds the pane's title.
         let least = PaneLayout.fewestFramedRows
         let mapRows = max(least, min(mapWish, rest.rows - least))
         let (middle, lower) = rest.splitTop(mapRows)
@@ -45,6 +47,6 @@ struct DeckLayout: Hashable, Sendable {
         places[pane] ?? Rect(row: 0, column: 0, rows: 0, columns: 0)
     }
     func isVisible(_ pane: DeckPage.Pane) -> Bool { places[pane] != nil }
-    /// The rows of a pane's table.
+    /// Returns the number of table rows that fit in a pane.
     func height(of pane: DeckPage.Pane) -> Int { PaneLayout(rect(of: pane)).tableBody.rows }
 }

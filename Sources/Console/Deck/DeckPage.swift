@@ -1,6 +1,6 @@
 import Basics
 
-/// The overview: several panes at once, one of which has the focus.
+/// The dashboard: several panes, one of which has the focus.
 struct DeckPage: Sendable {
     enum Pane: Int, Hashable, Sendable, CaseIterable {
         case services, nodes, map, events, logs
@@ -21,11 +21,13 @@ struct DeckPage: Sendable {
     var nodes = TablePage(.nodes)
     var split = DeckSplit()
     var mapTop = 0
-    /// The event that is chosen, counted from the newest; 0 follows what comes.
+    /// The selected event, counted from the newest.
+    ///
+    /// At 0, the selection follows new events.
     var eventIndex = 0
-    /// The service whose lines the log pane shows.
+    /// The service shown in the log pane.
     var logService: ServiceID?
-    /// When the selection came to rest on another service.
+    /// The time at which the selection moved to another service.
     var logWantedSince: WallTime?
 
     mutating func moveFocus(by step: Int) {

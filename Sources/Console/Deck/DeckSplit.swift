@@ -1,7 +1,7 @@
 import Cells
 import SwarmModel
 
-/// How the deck's space is shared out, in hundredths.
+/// The sizes of the dashboard's panes, in percent.
 struct DeckSplit: Hashable, Sendable {
     enum Border: Hashable, Sendable {
         case columns, rows
@@ -9,7 +9,7 @@ struct DeckSplit: Hashable, Sendable {
 
     /// The width of the left panes.
     var left = 55
-    /// The height of the upper panes; `nil` = as they need.
+    /// The height of the upper panes, or `nil` to fit their contents.
     var upper: Int?
 
     static let range = 20...80

@@ -1,12 +1,12 @@
 import Cells
 
-/// Where the parts of the replica map are, and how far it can be moved.
+/// The geometry and scroll range of the replica map.
 struct MapLayout {
     let scale: MapScale
     let body: Rect
-    /// Empty where there is no room.
+    /// Empty if the legend does not fit.
     let legend: Rect
-    /// How many rows it has, and how many of them are seen at once.
+    /// The total number of rows, and the number of visible rows.
     let rowCount: Int
     let height: Int
 
@@ -23,7 +23,7 @@ struct MapLayout {
             }
     }
 
-    /// The first row when the last one is in sight.
+    /// The maximum scroll offset.
     var lastTop: Int { max(0, rowCount - height) }
 }
 

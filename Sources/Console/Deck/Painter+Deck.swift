@@ -33,7 +33,7 @@ extension Painter {
         if layout.isVisible(.logs) { drawDeckLogs(deck, in: layout.rect(of: .logs)) }
     }
 
-    /// The borders that can be dragged: only where all panes are seen.
+    /// Registers the draggable borders, which exist only when all panes are visible.
     private mutating func addBorders(_ layout: DeckLayout) {
         guard layout.isVisible(.services), layout.isVisible(.nodes), layout.isVisible(.map) else {
             return
@@ -61,7 +61,7 @@ extension Painter {
 
     // MARK: - Events
 
-    /// The newest on top, so that what has just happened is seen at once.
+    /// Draws the events pane, newest event first.
     private mutating func drawEvents(_ deck: DeckPage, in rect: Rect) {
         let events = model.shownEvents
         let isFocused = deck.focus == .events
@@ -70,7 +70,7 @@ extension Painter {
         let area = pane.inner
         if events.isEmpty {
             grid.write(
-                localized("nothing has happened yet").safe,
+                localized("no events yet").safe,
                 row: area.row,
                 column: area.column + 1,
                 slot: .dim,

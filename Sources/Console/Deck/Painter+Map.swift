@@ -4,21 +4,21 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// How much of the cluster the map shows for each cell.
+/// The replica map's level of detail.
 enum MapScale: Hashable, Sendable {
-    /// A row for each service, a column of cells for each node, a glyph for each task.
+    /// One row per service, one column per node and one symbol per task.
     case matrix(nodeWidth: Int)
-    /// A row for each node, a glyph for each task.
+    /// One row per node and one symbol per task.
     case strips
-    /// A glyph for each node.
+    /// One symbol per node.
     case nodes
 
-    /// The finest scale that fits.
+    /// Returns the most detailed scale that fits.
     static func fitting(_ cluster: ClusterState, in area: Rect) -> MapScale {
         let nodes = max(1, cluster.nodeOrder.count)
         let tasks = cluster.store.taskTally.live
         let names = serviceNameWidth(cluster, in: area)
-        // A column more for tasks without a node.
+        // Add a column for unassigned tasks.
         let columns = nodes + (cluster.store.taskTally.waiting > 0 ? 1 : 0)
         let width = (area.columns - names) / columns
         let perNode = (tasks + nodes - 1) / nodes
@@ -33,7 +33,8 @@ enum MapScale: Hashable, Sendable {
 
     private static let nodeWidths = 5...14
 
-    /// As wide as the longest name in sight, as far as the nodes leave room.
+    /// Returns the width of the longest service name, limited to the space that the node columns
+    /// leave.
     static func serviceNameWidth(_ cluster: ClusterState, in area: Rect) -> Int {
         let longest = cluster.serviceOrder.prefix(60).reduce(0) {
             max($0, cluster.store.service($1)?.name.utf8.count ?? 0)
@@ -64,8 +65,8 @@ extension Painter {
     private static func scaleWords(_ scale: MapScale) -> LocalizedText {
         switch scale {
         case .matrix: " services × nodes"
-        case .strips: " a row a node"
-        case .nodes: " a glyph a node"
+        case .strips: " one row per node"
+        case .nodes: " one symbol per node"
         }
     }
 
@@ -108,7 +109,7 @@ extension Painter {
         drawWaiting(cluster, rowOf, in: waiting.intersection(body))
     }
 
-    /// Tasks that have no node yet would be on no node's column.
+    /// Draws unassigned tasks, which belong in no node's column.
     private mutating func drawWaiting(
         _ cluster: ClusterState,
         _ rowOf: [ServiceID: Int],
@@ -138,7 +139,9 @@ extension Painter {
         grid.write(name, row: place.row, column: place.column, slot: slot, in: place)
     }
 
-    /// One node's tasks, each service's in its row; more than fit are counted.
+    /// Draws a node's tasks in their services' rows.
+    ///
+    /// A count is shown when the tasks do not fit.
     private mutating func drawNodeColumn(
         _ tasks: [SwarmTask],
         _ rowOf: [ServiceID: Int],
@@ -180,7 +183,10 @@ extension Painter {
         }
     }
 
-    /// The state gives the glyph, the version its hue; trouble has a colour of its own.
+    /// Draws a task.
+    ///
+    /// The symbol shows its state and the color shows its spec version, except that problems have
+    /// their own colors.
     private mutating func drawGlyph(
         _ task: SwarmTask,
         _ cluster: ClusterState,
@@ -189,7 +195,7 @@ extension Painter {
         in place: Rect
     ) {
         let look = TaskAppearance(task)
-        // What a node that does not answer said last is not what is.
+        // The last reported state is unreliable while the node is not ready.
         let isKnown = task.nodeID.flatMap { cluster.store.node($0) }?.status.state == .ready
         let isUp = task.state == .running || look.slot == .progress
         let slot =
@@ -200,7 +206,7 @@ extension Painter {
         grid.write(look.sign, row: row, column: column, slot: slot, in: place)
     }
 
-    // MARK: - A row a node
+    // MARK: - One row per node
 
     private mutating func drawStrips(_ cluster: ClusterState, top: Int, in area: Rect) {
         let names = min(12, max(4, area.columns / 5))
@@ -212,7 +218,7 @@ extension Painter {
         }
     }
 
-    // MARK: - A glyph a node
+    // MARK: - One symbol per node
 
     private mutating func drawNodeGlyphs(_ cluster: ClusterState, top: Int, in area: Rect) {
         guard area.columns > 0 else { return }
@@ -248,7 +254,7 @@ extension Painter {
     private static let full: SafeText = "●"
     private static let half: SafeText = "◐"
 
-    // MARK: - The legend
+    // MARK: - Legend
 
     private mutating func drawLegend(_ scale: MapScale, in rect: Rect) {
         var line: Line
@@ -258,11 +264,11 @@ extension Painter {
                 Span("● running ", .text), Span("◐ starting ", .progress),
                 Span("○ preparing ", .progress),
                 Span("· pending ", .warn), Span("◌ stopping ", .off), Span("✗ failed ", .bad),
-                Span("hue = version", .dim),
+                Span("color = version", .dim),
             ]
         case .nodes:
             line = [
-                Span("● all run ", .ok), Span("◐ some do not ", .progress),
+                Span("● all running  ", .ok), Span("◐ partly running  ", .progress),
                 Span("- not active ", .off),
                 Span("✗ down ", .bad), Span("· empty", .dim),
             ]
@@ -273,12 +279,12 @@ extension Painter {
 }
 
 extension ClusterState {
-    /// How long a failed task is still seen in its node's place.
+    /// How long a failed task remains on the map.
     static let failureStays = Duration.seconds(10)
 
-    /// The tasks that the map shows on a node, by service and slot.
+    /// Returns the tasks that the map shows on a node, sorted by service and slot.
     ///
-    /// O(tasks of the node), in the order of services and slots.
+    /// The cost depends only on the number of tasks on the node.
     func mapTasks(on node: NodeID) -> [SwarmTask] {
         store.tasks(on: node).filter { task in
             if task.isLive { return true }

@@ -2,13 +2,13 @@ import Basics
 import Cells
 import SwarmModel
 
-/// Gives each version of a service's spec a hue, so that an update is seen to sweep.
+/// Assigns a color to each spec version of a service, to make an update's progress visible.
 ///
-/// Neighbouring versions never share one. A version keeps its hue as long as it is remembered.
+/// Consecutive versions always differ in color. A version keeps its color until it is evicted.
 struct VersionHues: Sendable {
     private struct Versions: Sendable {
         var known: [UInt64] = []
-        /// How many versions were forgotten at the front.
+        /// The number of old versions that were evicted.
         var forgotten = 0
     }
 
@@ -29,7 +29,9 @@ struct VersionHues: Sendable {
         services[service.id] = versions
     }
 
-    /// The hue of a task's version; tasks of forgotten versions look off.
+    /// Returns the color for a task's spec version.
+    ///
+    /// Evicted versions use the inactive style.
     func slot(service: ServiceID, version: UInt64?) -> StyleRole {
         guard let versions = services[service], let version,
             let index = versions.known.firstIndex(of: version)

@@ -4,12 +4,12 @@ import ClusterSession
 import Operations
 import SwarmModel
 
-/// A change that the user is asked about: what to do to which object.
+/// A change that needs the user's confirmation: an action and its target.
 indirect enum Change: Hashable, Sendable {
     case availability(NodeID, NodeAvailability)
-    /// skep's own drain, so many tasks of a service at a time.
+    /// skep's safe drain, which moves `parallelism` tasks of a service at a time.
     case safeDrain(NodeID, parallelism: UInt64)
-    /// As few tasks as possible go to other nodes.
+    /// Balances the nodes by moving as few tasks as possible.
     case rebalance(RebalancePlan)
     case role(NodeID, NodeRole)
     case nodeLabels(NodeID)
@@ -29,38 +29,39 @@ indirect enum Change: Hashable, Sendable {
     case serviceLabels(ServiceID)
     case forceUpdate(ServiceID)
     case resumeUpdate(ServiceID)
-    /// To the release with this number, or to the previous good release.
+    /// Rolls back to the release with this number, or to the previous good release.
     case rollback(ServiceID, to: Int? = nil)
-    /// To Swarm's previous spec, as `docker service rollback` does.
+    /// Rolls back to Swarm's previous spec, as `docker service rollback` does.
     case swarmRollback(ServiceID)
     /// Removes the markers of one node's moves, or all leftover markers.
     case cleanup(NodeID?)
     case removeService(ServiceID)
-    /// A change of a service with flags of `docker service update`.
+    /// A service change with additional `docker service update` flags.
     case flagged(Change, [ServiceFlag])
 
     case killContainer(TaskID)
-    /// A network, config, secret or volume.
+    /// Removes a network, config, secret or volume.
     case removeObject(ObjectReference)
     case removeStack(String)
     case deployStack(OperationID, StackCall)
-    /// What a deployment had made when it failed.
+    /// Undoes the completed steps of a failed deployment.
     case takeBackStack(OperationID, name: String, made: [SafeText])
     case createFromFile(FileObjectKind, name: String, path: String)
     case createNetwork(String)
     case editSpec(ObjectReference, SpecEdit)
     case holdUpdate(ServiceID)
     case rotateData(DataRotation)
-    /// What a docker line wants to do.
+    /// A change requested by a docker command line.
     case docker(DockerChange)
-    /// Of the images and volumes on nodes' disks.
+    /// A change to the images or volumes on the nodes' disks.
     case storage(StorageChange)
-    /// An earlier moment becomes the present, and what came until that was asked is undone.
+    /// Rewinds the cluster to an earlier moment, undoing everything between then and `asked`.
     ///
-    /// What is kept of that time is forgotten with the whole cluster when its console ends, or not.
+    /// If `isForgotten` is set, the saved journal is deleted with the cluster when its console
+    /// exits.
     case branch(Moment, asked: Moment, isForgotten: Bool)
 
-    /// The object whose version counts; `nil` if the change makes something new.
+    /// The object whose version is checked, or `nil` if the change creates an object.
     var subject: ObjectReference? {
         switch self {
         case .availability(let id, _), .safeDrain(let id, _), .role(let id, _), .nodeLabels(let id),
@@ -84,7 +85,7 @@ indirect enum Change: Hashable, Sendable {
         }
     }
 
-    /// Whether only a simulated cluster can do it.
+    /// Whether the change requires a simulated cluster.
     var isSimulationOnly: Bool {
         switch self {
         case .addNode, .leave, .forceNewCluster, .unlock, .fault, .branch: true
@@ -98,7 +99,9 @@ indirect enum Change: Hashable, Sendable {
         }
     }
 
-    /// Whether a majority of the managers must agree: not where it is about machines as such.
+    /// Whether the change needs a manager quorum.
+    ///
+    /// Changes made directly on a machine do not.
     var needsQuorum: Bool {
         switch self {
         case .leave, .forceNewCluster, .unlock, .fault, .killContainer, .branch, .storage: false
@@ -114,10 +117,10 @@ indirect enum Change: Hashable, Sendable {
     }
 }
 
-/// What the console is to do once the user has agreed.
+/// The action to perform after the user confirms a dialog.
 enum ConfirmedAction: Hashable, Sendable {
     case command(ClusterCommand)
-    /// Several, one after the other.
+    /// Several commands, run in order.
     case commands([ClusterCommand])
     case removeStack(String)
     case deployStack(OperationID)
@@ -133,14 +136,14 @@ enum ConfirmedAction: Hashable, Sendable {
     case storage(StorageChange)
 }
 
-/// What a box offers besides what it asks about.
+/// An alternative that a dialog offers next to its main action.
 enum AlternativeAction: Hashable, Sendable {
-    /// skep's own drain: no replica less meanwhile; and the docker commands for it.
+    /// A safe drain, which keeps all replicas running, and its equivalent docker commands.
     case safeDrain(NodeID, docker: QuotedCommand)
-    /// Nodes pull the new image before the update begins.
+    /// Pulls the new image on the nodes before the update starts.
     case pullFirst(PullOrder)
 
-    /// The word on the button.
+    /// The button label.
     var verb: LocalizedText {
         switch self {
         case .safeDrain: "Safe drain"
@@ -148,7 +151,7 @@ enum AlternativeAction: Hashable, Sendable {
         }
     }
 
-    /// What it is when it is asked about by itself.
+    /// The equivalent standalone change.
     var change: Change {
         switch self {
         case .safeDrain(let id, _): .safeDrain(id, parallelism: ConsoleModel.drainParallelism)
@@ -156,7 +159,7 @@ enum AlternativeAction: Hashable, Sendable {
         }
     }
 
-    /// The same as docker commands.
+    /// The equivalent docker commands.
     var docker: QuotedCommand {
         switch self {
         case .safeDrain(_, let docker): docker
@@ -165,33 +168,33 @@ enum AlternativeAction: Hashable, Sendable {
     }
 }
 
-/// What a box says about a change, as things stand now.
+/// The contents of a change's dialog, based on the current cluster state.
 struct DialogContent: Sendable {
-    /// `Drain node3`.
+    /// The title, such as `Drain node3`.
     var title: LocalizedText
-    /// What somebody may regret; it stands first.
+    /// Warnings, which are shown first.
     var dangers: [Line] = []
-    /// What will happen, in words.
+    /// A description of the change's effects.
     var lines: [Line] = []
-    /// The same as a docker command.
+    /// The equivalent docker command.
     var docker: QuotedCommand
-    /// The word on the button.
+    /// The button label.
     var verb: LocalizedText
-    /// Whether data or work is lost for good.
+    /// Whether the change permanently destroys data or work.
     var isDestructive = false
-    /// Why it is not done by default.
+    /// The reason that the change is rejected by default.
     var refusal: LocalizedText?
-    /// The name that has to be typed first.
+    /// The name that the user must type to confirm.
     var confirmName: String?
-    /// What the input field asks for; `nil` without one.
+    /// The label of the input field, or `nil` if there is no field.
     var fieldLabel: LocalizedText?
-    /// What is wrong with what was typed.
+    /// The validation error for the input.
     var fieldError: LocalizedText?
-    /// `nil` while there is nothing to do.
+    /// The action to perform, or `nil` if there is nothing to do.
     var action: ConfirmedAction?
-    /// What a live engine is told beside a command.
+    /// Additional request options for a live engine.
     var options = RequestOptions()
-    /// A second way to do it, with a button of its own.
+    /// An alternative action with its own button.
     var alternative: AlternativeAction?
 
     init(title: LocalizedText, docker: QuotedCommand, verb: LocalizedText) {

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 
 extension ConsoleModel {
-    /// Opens the box of a change; nothing happens before it is agreed to.
+    /// Opens the confirmation dialog for a change.
     mutating func ask(
         _ change: Change,
         input: String? = nil,
@@ -25,7 +25,7 @@ extension ConsoleModel {
         return []
     }
 
-    /// Asks about a change of everything that is marked, or of the selection if nothing is.
+    /// Opens a dialog for all marked objects, or for the selection if none is marked.
     mutating func askAboutMarked(_ change: (ObjectReference) -> Change?) -> [ConsoleEffect] {
         let marked = table?.markedInOrder ?? []
         let subjects = marked.isEmpty ? [selection].compactMap(\.self) : marked
@@ -83,7 +83,7 @@ extension ConsoleModel {
         }
     }
 
-    /// Does what a box asks about, if nothing is in the way.
+    /// Performs a dialog's action unless a guard rejects it.
     mutating func accept(_ dialog: Dialog) -> [ConsoleEffect] {
         let needsQuorum = dialog.parts.contains { $0.change.needsQuorum }
         if let reason = situation.standstill(needsQuorum: needsQuorum) {
@@ -109,7 +109,8 @@ extension ConsoleModel {
         }
     }
 
-    /// Says in the box itself, too, why it cannot be done: a tall one covers all messages.
+    /// Shows a rejection in the dialog as well as in a toast, because a tall dialog hides the
+    /// toasts.
     private mutating func refuse(_ dialog: Dialog, _ reason: LocalizedText) -> [ConsoleEffect] {
         var dialog = dialog
         dialog.show([reason.localized])
@@ -143,7 +144,7 @@ extension ConsoleModel {
         return [effect]
     }
 
-    /// Starts a command that needs no box.
+    /// Starts a command that needs no confirmation.
     mutating func start(
         _ command: ClusterCommand,
         title: String,
@@ -175,7 +176,7 @@ extension ConsoleModel {
         return words.safe
     }
 
-    // MARK: - Outcomes
+    // MARK: - Results
 
     mutating func handle(
         _ id: OperationID,
@@ -209,19 +210,19 @@ extension ConsoleModel {
         return []
     }
 
-    /// Where the time that was given up is kept, and for how long.
+    /// Describes where the history discarded by a branch is saved, and for how long.
     private func words(of outcome: CommandOutcome, _ id: OperationID) -> [String] {
         guard let path = outcome.createdID,
             case .branch(_, _, let isForgotten)? = operations[id]?.change
         else { return [] }
         return [
             isForgotten
-                ? localized("what came after it is kept until this console ends, in \(path)")
-                : localized("what came after it is kept in \(path)")
+                ? localized("the discarded history is saved in \(path) until this console exits")
+                : localized("the discarded history is saved in \(path)")
         ]
     }
 
-    /// Somebody was faster: shows the question again, with what is different now.
+    /// Reopens the dialog after a version conflict, showing the fields that changed.
     private mutating func askAgain(_ operation: Operation) {
         guard let cluster, let change = operation.change,
             change.subject.map({ cluster.exists($0) }) ?? true
@@ -235,14 +236,14 @@ extension ConsoleModel {
         )
         let current = change.subject.flatMap { cluster.subject($0) }
         let fields = current.map { cluster.differences(from: operation.known, to: $0) } ?? []
-        again.show([localized("it was changed by somebody else meanwhile")] + fields)
+        again.show([localized("another client changed this object")] + fields)
         again.markUnread()
         open(late: again, after: operation.at)
     }
 }
 
 extension ConfirmedAction {
-    /// Whether it is one operation of several steps, to be stopped between two of them.
+    /// Whether this is a multi-step operation that can be stopped between steps.
     fileprivate var hasSteps: Bool {
         switch self {
         case .removeStack, .rotateData, .takeBackStack: true
@@ -250,7 +251,8 @@ extension ConfirmedAction {
         }
     }
 
-    /// What carries it out as one operation; `nil` for what has operations of its own.
+    /// Returns the effect that runs this action as one operation, or `nil` if the action manages
+    /// its own operations.
     fileprivate func effect(_ id: OperationID, _ options: RequestOptions) -> ConsoleEffect? {
         switch self {
         case .command(let command) where options != RequestOptions(): .send(command, options, id)
@@ -269,7 +271,9 @@ extension ConfirmedAction {
 }
 
 extension ConsoleModel {
-    /// Moves the text of a box, no further than to its end: the way back would seem to do nothing.
+    /// Scrolls a dialog's text.
+    ///
+    /// The offset is clamped so that scrolling back responds immediately.
     func scroll(_ dialog: inout Dialog, by rows: Int) {
         let last = Painter(model: self, size: size).layout(of: dialog).lastTop
         dialog.scroll = min(max(0, min(dialog.scroll, last) + rows), last)

@@ -1,25 +1,26 @@
 import Basics
 
-// Questions that nobody has pressed a key for: they come with an answer, or out of an editor.
+// Dialogs that open asynchronously, after a response arrives or an editor exits.
 extension ConsoleModel {
-    /// How long no key must have been pressed before such a question may take the next ones.
+    /// How long the keyboard must be idle before a deferred dialog opens.
     private static let quiet = Duration.seconds(1)
 
-    /// Opens a dialog, or keeps it until nobody is typing.
+    /// Opens a dialog, or defers it until the user stops typing.
     ///
     /// - Parameters:
-    ///   - dialog: the question.
-    ///   - start: when what it came of was begun; who has pressed no key since waits for it.
+    ///   - dialog: The dialog to open.
+    ///   - start: The time of the originating request. The dialog opens immediately if no key was
+    ///     pressed since then.
     mutating func open(late dialog: Dialog, after start: WallTime) {
         guard layer == nil, lastInput <= start else {
             lateDialog = dialog
-            toast("a question waits: \(dialog.contents.title)", .warning)
+            toast("confirmation pending: \(dialog.contents.title)", .warning)
             return
         }
         layer = .dialog(dialog)
     }
 
-    /// Opens the box that waits, as things stand now.
+    /// Opens the deferred dialog, updated to the current cluster state.
     mutating func openLateDialog() {
         guard var dialog = lateDialog, layer == nil, let cluster, now >= lastInput + Self.quiet
         else {
@@ -31,7 +32,7 @@ extension ConsoleModel {
         layer = .dialog(dialog)
     }
 
-    /// When a box that waits may open.
+    /// The earliest time at which the deferred dialog can open.
     var nextLateDialog: WallTime? {
         lateDialog == nil || layer != nil ? nil : lastInput + Self.quiet
     }

@@ -1,14 +1,14 @@
 import Basics
 import Cells
 
-/// One change of a box, bound to an object and its version.
+/// One change in a dialog, bound to an object and its version.
 struct DialogItem: Sendable {
     let change: Change
-    /// What the object is called, also when it is gone.
+    /// The object's name, kept in case the object is removed.
     let name: String
-    /// The version that the user was shown.
+    /// The version that was shown to the user.
     private(set) var version: UInt64
-    /// The object as the user was shown it.
+    /// The object as it was shown to the user.
     private(set) var known: RowSubject?
     fileprivate(set) var contents: DialogContent
 
@@ -20,10 +20,12 @@ struct DialogItem: Sendable {
         known = change.subject.flatMap { cluster.subject($0) }
     }
 
-    /// Whether it would be done if the user agreed.
+    /// Whether the change will be applied if the user confirms.
     var isPossible: Bool { contents.refusal == nil && contents.action != nil }
 
-    /// Takes the newest version over; returns what became different, `nil` if the object is gone.
+    /// Updates the item to the latest version.
+    ///
+    /// Returns the changed fields, or `nil` if the object no longer exists.
     mutating func check(against cluster: ClusterState) -> [String]? {
         guard let subject = change.subject else { return [] }
         guard let current = cluster.version(of: subject), let object = cluster.subject(subject)
@@ -36,16 +38,16 @@ struct DialogItem: Sendable {
     }
 }
 
-/// A question about one change or several, each bound to an object and its version.
+/// A confirmation dialog for one or more changes, each bound to an object and its version.
 struct Dialog: Sendable {
     enum Focus: Hashable, Sendable {
         case field, cancel, accept
-        /// The second way to do it.
+        /// The button for the alternative action.
         case alternative
     }
 
     private(set) var parts: [DialogItem]
-    /// The key or command line that it came from, for the operation log.
+    /// The key or command line that opened the dialog, for the operation log.
     let origin: SafeText
     var field: LineEditor
     /// The field's text before any edit, which separates the user's changes from other clients'.
@@ -53,16 +55,20 @@ struct Dialog: Sendable {
     /// Until the user enters something, the field follows changes by other clients.
     private var hasUserInput: Bool
     var focus: Focus
-    /// Whether nobody can have read it as it is now: then the first enter changes nothing.
+    /// Whether the user may not have read the current contents.
+    ///
+    /// If so, the first Enter is ignored.
     private(set) var isUnread = false
-    /// Whether the user has gone from button to button; enter needs none of that.
+    /// Whether the user has moved the focus.
+    ///
+    /// Enter works without moving it.
     private(set) var hasMoved = false
-    /// What became different while the box was open.
+    /// The changes that occurred while the dialog was open.
     private(set) var notice: [String] = []
     var scroll = 0
     private(set) var contents: DialogContent
 
-    /// Asks about at least one change.
+    /// Creates a dialog for at least one change.
     init(
         _ changes: [Change],
         input: String?,
@@ -88,15 +94,15 @@ struct Dialog: Sendable {
     /// The change, if there is only one.
     var change: Change? { parts.count == 1 ? parts.first?.change : nil }
 
-    /// The second way to do it, while that is what enter would do.
+    /// The alternative action, if its button has the focus.
     var chosenAlternative: AlternativeAction? { focus == .alternative ? contents.alternative : nil }
 
     var hasField: Bool { contents.fieldLabel != nil || contents.confirmName != nil }
 
-    /// What enter would do, as docker's command line says it.
+    /// The docker command that is equivalent to pressing Enter.
     var dockerLine: String { (chosenAlternative?.docker ?? contents.docker).text }
 
-    /// Whether everything is there that the change needs.
+    /// Whether the change is allowed and all required input is valid.
     var isReady: Bool {
         guard contents.refusal == nil, contents.fieldError == nil,
             parts.contains(where: \.isPossible)
@@ -104,7 +110,7 @@ struct Dialog: Sendable {
         return contents.confirmName.map { $0 == field.text } ?? true
     }
 
-    /// Reads the situation anew, after a key or a snapshot.
+    /// Rebuilds the contents after a key press or a snapshot.
     mutating func refresh(in cluster: ClusterState) {
         var reader = DialogBuilder(cluster: cluster, changes: parts.map(\.change))
         if field.text != originalInput { hasUserInput = true }
@@ -124,24 +130,26 @@ struct Dialog: Sendable {
         }
     }
 
-    /// What opens or changes while somebody types must not take a key that was meant for before.
+    /// Prevents a dialog that opens or changes during typing from being confirmed by accident.
     mutating func markUnread() { isUnread = true }
     mutating func markRead() { isUnread = false }
 
-    /// Whether enter would do it.
+    /// Whether Enter confirms the change.
     var isArmed: Bool { focus == .accept || focus == .alternative }
 
-    /// Compares with the newest state; if an object moved, says how and asks again.
+    /// Compares the objects with the latest state.
     ///
-    /// When nothing is left to ask about, the box stays and says so: what is being typed must not
-    /// come to the screen beneath.
+    /// If one changed, the dialog shows the differences and must be confirmed again.
+    ///
+    /// If all objects were removed, the dialog stays open with a notice, so that typed keys do not
+    /// reach the screen underneath.
     mutating func check(against cluster: ClusterState) {
         var kept: [DialogItem] = []
         var changed: [String] = []
         for var part in parts {
             let name = part.name
             guard let fields = part.check(against: cluster) else {
-                changed.append(localized("\(name) is gone"))
+                changed.append(localized("\(name) no longer exists"))
                 continue
             }
             changed += parts.count == 1 ? fields : fields.map { "\(name): \($0)" }
@@ -156,7 +164,7 @@ struct Dialog: Sendable {
         refresh(in: cluster)
     }
 
-    /// All objects are gone: only the way out is left.
+    /// Leaves only Cancel available, after all objects were removed.
     private mutating func end(in cluster: ClusterState) {
         let title = contents.title
         refresh(in: cluster)
@@ -168,7 +176,7 @@ struct Dialog: Sendable {
 
     mutating func moveFocus(by step: Int) {
         defer { (hasMoved, isUnread) = (true, false) }
-        // The button that enter presses from the start is the first that tab comes to.
+        // The first Tab highlights the default button instead of moving past it.
         if !hasMoved, focus == .accept, step > 0 { return }
         var order: [Focus] = hasField ? [.field, .cancel] : [.cancel]
         if isReady { order.append(.accept) }
@@ -179,7 +187,7 @@ struct Dialog: Sendable {
 }
 
 extension DialogContent {
-    /// What a box says about several changes: all the names, and each one's own words.
+    /// Merges the contents of several changes, prefixing each line with its object's name.
     fileprivate init(merging parts: [DialogItem]) {
         guard parts.count > 1, let first = parts.first else {
             self = parts.first?.contents ?? DialogBuilder.gone("object")
@@ -188,7 +196,7 @@ extension DialogContent {
         let possible = parts.filter(\.isPossible)
         let kind = first.change.subject.map { ClusterState.kindWord(of: $0) } ?? "object"
         let count = Amount.count(parts.count, kind)
-        // The parts of a typed docker line all carry that same line.
+        // All parts of a typed docker command line carry the same line.
         var seen: Set<QuotedCommand> = [""]
         let commands = possible.map(\.contents.docker).filter { seen.insert($0).inserted }
         self.init(
@@ -208,7 +216,7 @@ extension DialogContent {
             }
             if let reason = part.contents.refusal {
                 lines.append([
-                    Span(name + ": ", .accent), Span("✗ left out, \(reason)", .bad),
+                    Span(name + ": ", .accent), Span("✗ skipped: \(reason)", .bad),
                 ])
             }
         }
@@ -216,7 +224,7 @@ extension DialogContent {
         guard possible.isEmpty else { return }
         fieldError = parts.lazy.compactMap(\.contents.fieldError).first
         if fieldLabel == nil || parts.allSatisfy({ $0.contents.refusal != nil }) {
-            refusal = "none of them can be done"
+            refusal = "none of these changes can be applied"
         }
     }
 }

@@ -3,10 +3,10 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What a change does, and does not do, for tasks that wait for a node.
+/// Warnings about how a change affects pending tasks.
 ///
-/// After a change of a service that replaces none of its tasks, the scheduler tries those that wait
-/// once more and then never again (NSN-3): room that comes later does not help them.
+/// After a service change that replaces no tasks, the scheduler retries the pending tasks once and
+/// then never again (NSN-3), even if resources become available.
 extension DialogBuilder {
     func tellWaiting(_ contents: inout DialogContent) {
         switch contents.action {
@@ -30,7 +30,7 @@ extension DialogBuilder {
         }
     }
 
-    /// Whether a task waits for what others take: room, or a port.
+    /// Returns whether a task is pending because resources or a port are in use.
     private static func lacksRoom(_: Service, _ task: SwarmTask) -> Bool {
         ["insufficient resources", "port already in use"].contains {
             task.status.error.contains($0)
@@ -43,7 +43,7 @@ extension DialogBuilder {
         _ contents: inout DialogContent
     ) {
         guard store.tally(of: service.id).waiting > 0 else { return }
-        // Those that wait are the first to go when there are to be fewer (REP-25).
+        // Pending tasks are removed first when a service is scaled down (REP-25).
         let replicas = (service.spec.mode.replicas ?? 0, spec.mode.replicas ?? 0)
         let leaving = replicas.1 < replicas.0 ? Int(clamping: replicas.0 - replicas.1) : 0
         let count =
@@ -53,7 +53,7 @@ extension DialogBuilder {
             } - leaving
         guard count > 0 else { return }
         contents.warn(
-            "\(Amount.count(count, "task")) without a node: Swarm tries once more after this, then only a forced update (r) helps"
+            "\(Amount.count(count, "task")) pending: Swarm retries only once after this change; after that, force an update (r)"
         )
     }
 
@@ -73,7 +73,7 @@ extension DialogBuilder {
         }
         guard !names.isEmpty else { return }
         contents.warn(
-            "\(Amount.list(names)): waiting tasks go on waiting, only a forced update (r) places them"
+            "\(Amount.list(names)): pending tasks will stay pending until you force an update (r)"
         )
     }
 }

@@ -4,12 +4,12 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Says what a change would do, from the cluster as it is.
+/// Builds the dialog contents for a change from the current cluster state.
 struct DialogBuilder {
     let cluster: ClusterState
     /// The text of the input field before the user edited it.
     var originalInput = ""
-    /// Nodes that are drained together: none of them takes the others' tasks.
+    /// Nodes that are drained together, and so cannot receive each other's tasks.
     private let leaving: Set<NodeID>
 
     init(cluster: ClusterState, changes: [Change]) {
@@ -24,13 +24,13 @@ struct DialogBuilder {
 
     var store: Store { cluster.store }
 
-    /// The text that all changes would begin with, or an empty string if they differ.
+    /// Returns the initial input that all changes share, or an empty string if they differ.
     func commonInput(for changes: [Change]) -> String {
         let inputs = Set(changes.map { firstInput(for: $0) })
         return (inputs.count == 1 ? inputs.first : nil) ?? ""
     }
 
-    /// What the input field begins with.
+    /// Returns the initial text of the input field.
     func firstInput(for change: Change) -> String {
         switch change {
         case .flagged(let change, _): return firstInput(for: change)
@@ -53,7 +53,7 @@ struct DialogBuilder {
             superviseIfUpdating(&contents)
             tellWaiting(&contents)
         } else {
-            // Nothing is to be confirmed that cannot be done.
+            // Do not require a typed name for a change that is rejected.
             contents.confirmName = nil
         }
         return contents
@@ -115,8 +115,8 @@ struct DialogBuilder {
     }
 
     static func gone(_ kind: String) -> DialogContent {
-        var contents = DialogContent(title: "\(word: kind) is gone", docker: "", verb: "OK")
-        contents.refusal = "the \(word: kind) is gone"
+        var contents = DialogContent(title: "\(word: kind) not found", docker: "", verb: "OK")
+        contents.refusal = "the \(word: kind) no longer exists"
         return contents
     }
 
@@ -128,11 +128,13 @@ struct DialogBuilder {
         let snapshot = cluster.snapshot
         let time = Age.timeOfDay(nanoseconds: snapshot.wallTime(of: moment).nanoseconds)
         var contents = DialogContent(title: "Branch at \(time)", docker: "", verb: "Branch")
-        contents.say("The cluster goes back to \(time) and stands still there.")
-        contents.say("To let it run: F9 shows the clock, and space starts it.")
-        contents.warn("what happened since then, \(Age.text(now - moment)), is undone")
-        contents.say("The journal as it is now is kept as a file beside the cluster's own.", .dim)
-        if isForgotten { contents.say("Both go when this cluster's console ends.", .dim) }
+        contents.say("The cluster rewinds to \(time) and its clock is paused.")
+        contents.say("To resume, press F9 to show the clock, then press Space.")
+        contents.warn("all changes in the last \(Age.text(now - moment)) will be undone")
+        contents.say("A copy of the current journal is saved next to the cluster's journal.", .dim)
+        if isForgotten {
+            contents.say("Both files are deleted when this cluster's console exits.", .dim)
+        }
         contents.action = .branch(moment)
         return contents
     }

@@ -11,12 +11,14 @@ extension Painter {
         }
     }
 
-    // MARK: - Boxes
+    // MARK: - Dialogs
 
-    /// Where boxes may stand: below the line that says which cluster they are about.
+    /// The area for dialogs.
+    ///
+    /// It leaves the header line with the cluster name visible.
     private var boxArea: Rect { Rect(grid.size).splitTop(layout.header.rows > 1 ? 1 : 0).rest }
 
-    /// What a box says, and where its parts are.
+    /// A dialog's text and the positions of its parts.
     struct DialogLayout {
         let lines: [Line]
         let frame: Rect
@@ -24,7 +26,7 @@ extension Painter {
         let field: Rect
         let buttons: Rect
 
-        /// The first line when the last one is in sight.
+        /// The maximum scroll offset.
         var lastTop: Int { max(0, lines.count - text.rows) }
     }
 
@@ -52,7 +54,7 @@ extension Painter {
         drawButtons(dialog, in: box.buttons)
     }
 
-    /// Says at the frame that there is more above or below.
+    /// Draws arrows at the frame when there is more text above or below.
     private mutating func drawMore(top: Int, count: Int, in text: Rect, of place: Rect) {
         if top > 0 {
             grid.write("↑", row: text.row, column: place.endColumn - 2, slot: .accent, in: place)
@@ -71,11 +73,11 @@ extension Painter {
     private func lines(of dialog: Dialog, width: Int) -> [Line] {
         var lines: [Line] = []
         if !dialog.notice.isEmpty {
-            lines += Self.wrap(Line("Changed while you were reading:", .bad, .bold), width)
+            lines += Self.wrap(Line("Changed since this dialog opened:", .bad, .bold), width)
             for words in dialog.notice { lines += Self.wrap(Line("  " + words, .bad), width) }
         }
         if let refusal = dialog.contents.refusal {
-            lines += Self.wrap(Line("✗ refused: \(refusal)", .bad, .bold), width)
+            lines += Self.wrap(Line("✗ rejected: \(refusal)", .bad, .bold), width)
         }
         for line in dialog.contents.dangers + dialog.contents.lines {
             lines += Self.wrap(line, width)
@@ -96,7 +98,7 @@ extension Painter {
         }
         if !dialog.dockerLine.isEmpty {
             let line: Line = [
-                Span("$ " + dialog.dockerLine, .accent), Span("  ^y copies it", .dim),
+                Span("$ " + dialog.dockerLine, .accent), Span("  ^y: copy", .dim),
             ]
             lines += Self.wrap(line, width)
         }
@@ -164,20 +166,21 @@ extension Painter {
         }
     }
 
-    /// What leads to the change from where the focus is.
+    /// Returns the key hint for the dialog's current state and focus.
     private func advice(_ dialog: Dialog) -> LocalizedText {
         guard dialog.isReady else {
             return dialog.contents.confirmName != nil && dialog.contents.refusal == nil
-                ? "type the name, then enter; esc cancels" : "esc cancels"
+                ? "Type the name, then Enter · Esc: cancel" : "Esc: cancel"
         }
-        if dialog.isUnread { return "enter, and enter again; esc cancels" }
+        let verb = (dialog.chosenAlternative?.verb ?? dialog.contents.verb).localized.lowercased()
+        if dialog.isUnread { return "Enter twice: \(verb) · Esc: cancel" }
         return switch dialog.focus {
-        case .cancel: "enter or esc cancels; tab goes on"
-        case .field, .accept, .alternative: "enter does it; esc cancels"
+        case .cancel: "Enter or Esc: cancel · Tab: next"
+        case .field, .accept, .alternative: "Enter: \(verb) · Esc: cancel"
         }
     }
 
-    // MARK: - The menu
+    // MARK: - Menu
 
     private mutating func drawMenu(_ menu: Menu) {
         let actions = model.menuActions
@@ -188,7 +191,7 @@ extension Painter {
         )
         hits.cover()
         grid.fill(place)
-        grid.box(place, title: localized("what can be done here").safe, focused: true)
+        grid.box(place, title: localized("available actions").safe, focused: true)
         let inner = place.inset(rows: 1, columns: 2)
         let top = max(0, min(menu.index - inner.rows / 2, actions.count - inner.rows))
         drawMore(top: top, count: actions.count, in: inner, of: place)

@@ -4,9 +4,9 @@ import ClusterSession
 import DockerCommands
 import SwarmModel
 
-// Docker lines on their way: their output, and what they ask first.
+// Handles the output and confirmation dialogs of running docker command lines.
 extension ConsoleModel {
-    /// Takes in what a line has written, and how it ended.
+    /// Records a command's output and exit code.
     mutating func handle(docker id: OperationID, _ pieces: [ShellRun.Piece], status: Int32?) {
         transcript.add(pieces, status: status, to: id)
         if let status {
@@ -27,7 +27,7 @@ extension ConsoleModel {
         if status != nil { showStart(of: id) }
     }
 
-    /// Goes back to where a long answer begins, if it is the newest.
+    /// Scrolls to the start of a command's output, if it is the latest command.
     private mutating func showStart(of id: OperationID) {
         guard case .text(var page) = pages.top.body,
             let height = transcript.height(of: id, width: layout.logArea.columns)
@@ -40,7 +40,7 @@ extension ConsoleModel {
         if case .text(let page) = pages.top.body { page.content == .docker } else { false }
     }
 
-    /// Asks about the changes of a line, as a key would.
+    /// Opens the same confirmation dialog for a command's changes that a key would open.
     mutating func handle(
         docker id: OperationID,
         asks question: DockerQuestion
@@ -81,7 +81,7 @@ extension ConsoleModel {
         return []
     }
 
-    /// Agrees to the changes of a docker line.
+    /// Confirms the changes of a docker command line.
     mutating func agree(to dialog: Dialog) -> [ConsoleEffect]? {
         let parts = dialog.parts.filter(\.isPossible)
         let agreed = parts.compactMap(\.dockerChange)
@@ -100,7 +100,8 @@ extension ConsoleModel {
         return [.answerDocker(first.run, agreed: agreed.flatMap(\.indices))]
     }
 
-    /// Answers for a box that was closed, and ends what nobody sees any more.
+    /// Declines the changes of a dismissed dialog, and stops streaming commands whose page was
+    /// closed.
     mutating func settleDocker() -> [ConsoleEffect] {
         if transcript.entries.isEmpty { return [] }
         var effects: [ConsoleEffect] = []
@@ -115,7 +116,9 @@ extension ConsoleModel {
         return effects
     }
 
-    /// Does what control-c does in a shell; `nil` where no line is under way on the screen.
+    /// Interrupts running commands, like Ctrl-C in a shell.
+    ///
+    /// Returns `nil` if none is running on this screen.
     mutating func stopDockerLines() -> [ConsoleEffect]? {
         guard layer == nil, isDockerSeen else { return nil }
         let running = transcript.takeRunning()

@@ -4,30 +4,34 @@ package import DockerCommands
 import SwarmModel
 import SwarmStore
 
-/// What a docker line asks before it changes something.
+/// The changes that a docker command line needs the user to confirm.
 package enum DockerQuestion: Hashable, Sendable {
     case changes(CommandPlan)
-    /// With what it would change.
+    /// A stack deployment and its plan.
     case deployStack(StackCall, StackPlanText)
     case removeStack(String)
 }
 
-/// A change that a docker line wants to make, to be agreed to.
+/// A change from a docker command line that awaits confirmation.
 struct DockerChange: Hashable, Sendable {
     let run: OperationID
-    /// The line as it was typed.
+    /// The command line as typed.
     let line: String
     let question: DockerQuestion
-    /// Which of the plan's commands it is about; the first one stands for a stack.
+    /// The indices of the planned commands that this change covers.
+    ///
+    /// A stack change uses index 0.
     let indices: [Int]
 
-    /// What the cluster is asked for; nothing where a stack has its own way.
+    /// The cluster commands to send.
+    ///
+    /// Stack changes are handled separately and have none.
     var commands: [ClusterCommand] {
         guard case .changes(let plan) = question else { return [] }
         return indices.map { plan.commands[$0] }
     }
 
-    /// The change that a key makes, if one does the same.
+    /// Returns the equivalent key-driven change, if there is one.
     func byKey(in store: Store) -> Change? {
         switch question {
         case .deployStack(let call, _): .deployStack(run, call)
@@ -36,7 +40,7 @@ struct DockerChange: Hashable, Sendable {
         }
     }
 
-    /// The object whose version counts.
+    /// The object whose version is checked.
     var subject: ObjectReference? {
         if case .removeStack(let name) = question { return .stack(name) }
         guard commands.count == 1 else { return nil }
@@ -55,7 +59,7 @@ struct DockerChange: Hashable, Sendable {
         }
     }
 
-    /// Whether a majority of the managers must agree to any of it.
+    /// Whether any of the commands needs a manager quorum.
     var needsQuorum: Bool {
         guard case .changes = question else { return true }
         return !commands.allSatisfy { command in
@@ -70,7 +74,7 @@ struct DockerChange: Hashable, Sendable {
 }
 
 extension ConfirmedAction {
-    /// The same as a key has it done, where that is more than commands.
+    /// The equivalent key-driven action for stack changes, which involve more than plain commands.
     var byKey: ConfirmedAction {
         guard case .docker(let change) = self else { return self }
         switch change.question {
@@ -82,7 +86,8 @@ extension ConfirmedAction {
 }
 
 extension Change {
-    /// The change that a key makes with the same command; `nil` where it is only one of a docker line.
+    /// Creates the key-driven change that sends the same command, or returns `nil` if there is
+    /// none.
     init?(sameAs command: ClusterCommand, in store: Store) {
         switch command {
         case .removeService(let id): self = .removeService(id)
@@ -115,7 +120,9 @@ extension Change {
 }
 
 extension DialogBuilder {
-    /// The box that a key would open, with the line that was typed; else what the line changes.
+    /// Builds the equivalent key's dialog with the typed command line.
+    ///
+    /// Without an equivalent key, the dialog lists the planned changes.
     func dockerContents(_ change: DockerChange) -> DialogContent {
         var contents: DialogContent
         if let same = change.byKey(in: store) {
@@ -157,11 +164,11 @@ extension DialogBuilder {
         }
         contents.isDestructive = plan.isDestructive
         if plan.isDestructive {
-            contents.warn("there is no way back")
+            contents.warn("this cannot be undone")
             contents.confirmName = first?.name
         }
         if plan.awaitsServices {
-            contents.say("z on the service shows how its tasks turn.", .dim)
+            contents.say("Press z on the service to watch the rollout.", .dim)
         }
         contents.action = plan.commands.first.map { .command($0) }
         return contents
@@ -169,7 +176,7 @@ extension DialogBuilder {
 }
 
 extension PlannedChange {
-    /// What is done to what, as one text: the verb does not come first in every language.
+    /// The action and its object as one translatable text, because word order varies by language.
     fileprivate var title: LocalizedText {
         switch kind {
         case .create: "Create \(word: object) \(name)"

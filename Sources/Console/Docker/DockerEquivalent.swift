@@ -1,33 +1,35 @@
 import DockerCommands
 
-/// How the console does what a docker line does: who knows the one learns the other.
+/// Finds the console key or command that is equivalent to a docker command, to help Docker users
+/// learn the console.
 struct DockerEquivalent {
     private let call: Invocation
 
     init(_ call: Invocation) {
-        // Docker has two commands for this one.
+        // `docker service update --rollback` is the same as `docker service rollback`.
         self.call =
             call.command == ["service", "update"] && call.isOn("rollback")
             ? Invocation(command: ["service", "rollback"], arguments: call.arguments) : call
     }
 
-    /// `the same by key: s (Scale, services)`, or `the same here: :services`; `nil` if there is none.
+    /// Returns a hint such as `console key: s (Scale, services)` or `console command: :services`,
+    /// or `nil` if there is no equivalent.
     func words(in keymap: Keymap) -> LocalizedText? {
         guard CommandPlan.isFor(call) else {
-            return closest(Self.commands).map { "the same here: :\($0.usage)" }
+            return closest(Self.commands).map { "console command: :\($0.usage)" }
         }
         guard let action = closest(Self.changes), let place = action.contexts.first else {
             return nil
         }
         let keys = keymap.words(for: action.id)
         return keys.isEmpty
-            ? nil : "the same by key: \(keys) (\(action.title), \(word: place.title))"
+            ? nil : "console key: \(keys) (\(action.title), \(word: place.title))"
     }
 
     private static let commands = read(CommandRegistry.all, \.docker)
     private static let changes = read(ActionRegistry.all.filter { $0.risk != .none }, \.docker)
 
-    /// Those that name a docker command, with it taken apart.
+    /// Returns the entries that have a docker command, each with its parsed command.
     private static func read<Entry>(
         _ entries: [Entry],
         _ docker: (Entry) -> String
@@ -40,7 +42,7 @@ struct DockerEquivalent {
         }
     }
 
-    /// The one of which the docker command is this one, with the most flags in common.
+    /// Returns the entry with the same docker command and the most flags in common.
     private func closest<Entry>(_ entries: [(entry: Entry, call: Invocation)]) -> Entry? {
         var best: (entry: Entry, flags: Int)?
         for (entry, own) in entries {
@@ -51,7 +53,7 @@ struct DockerEquivalent {
         return best?.entry
     }
 
-    /// Flags that change nothing in what is done.
+    /// Flags that do not affect the change itself.
     private static let neutral: Set<String> = ["detach", "quiet"]
 
     private func isLike(_ own: Invocation) -> Bool {
@@ -59,12 +61,12 @@ struct DockerEquivalent {
             zip(values, call.values(flag)).contains { Self.fits($1, $0) }
         }
         guard isSame, CommandPlan.isFor(call) else { return isSame }
-        // Only part of a change is not the same.
+        // An entry that covers only part of the change is not equivalent.
         return Set(call.flags.keys).subtracting(Self.neutral)
             == Set(own.flags.keys).subtracting(Self.neutral)
     }
 
-    /// Whether a value is an example's, in which capitals stand for anything.
+    /// Returns whether a value matches an example in which uppercase text is a placeholder.
     private static func fits(_ value: String, _ example: String) -> Bool {
         guard let open = example.firstIndex(where: \.isUppercase) else { return value == example }
         return value.hasPrefix(example[..<open])

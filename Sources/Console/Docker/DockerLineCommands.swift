@@ -3,40 +3,42 @@ import Cells
 import DockerCommands
 package import Localization
 
-/// Docker's own lines at the console's prompt.
+/// Docker commands typed at the console prompt.
 enum DockerLineCommands {
     static let all: [Command] = [
         Command(
             "docker COMMAND …",
-            "a docker command on this cluster, also with $(…), pipes and > FILE",
+            "run a docker command on this cluster; supports $(…), pipes and > FILE",
             aliases: ["docker-compose"],
             docker: "docker COMMAND",
             counts: 0...500
         ) { model, call throws(CommandRefusal) in try model.runDocker(call.line) },
         Command(
-            "cd FOLDER",
-            "where the paths of files begin from now on",
+            "cd DIRECTORY",
+            "change the working directory for file paths",
             aliases: ["pwd"],
             counts: 0...500
         ) { model, call throws(CommandRefusal) in try model.runDocker(call.line) },
     ]
 }
 
-/// A docker line that is to be carried out.
+/// A docker command line to run.
 package struct DockerCall: Hashable, Sendable {
     package let line: String
-    /// How many columns help may take.
+    /// The width available for help output.
     package let width: Int
-    /// The program's own version.
+    /// skep's version.
     package let version: String
-    /// Of what skep itself has to say meanwhile: the console's when the line was typed.
+    /// The language for skep's own messages, captured when the line was typed.
     package let language = Wording.language
 }
 
 extension ConsoleModel {
-    /// Carries a docker line out, and shows what it writes.
+    /// Runs a docker command line and shows its output.
     mutating func runDocker(_ line: String) throws(CommandRefusal) -> [ConsoleEffect] {
-        guard replay == nil else { throw CommandRefusal("a recording has no docker commands") }
+        guard replay == nil else {
+            throw CommandRefusal("docker commands are not available in a recording")
+        }
         let call = Self.onlyCall(of: line)
         if let call, let effects = try askAsCommand(call, line: line) { return effects }
         var effects: [ConsoleEffect] = []
@@ -55,7 +57,9 @@ extension ConsoleModel {
         return effects + [.runDocker(typed, id)]
     }
 
-    /// The one docker command that a line consists of; `nil` if there is more to it.
+    /// Parses a line that consists of a single docker command.
+    ///
+    /// Returns `nil` for any other line.
     private static func onlyCall(of line: String) -> Invocation? {
         guard let words = (try? ShellScript.read(line))?.onlyCommand,
             case .call(let call)? = try? DockerGrammar.read(words)
@@ -63,14 +67,14 @@ extension ConsoleModel {
         return call
     }
 
-    /// Stacks have a plan and a box of their own.
+    /// Routes stack commands to the console's own plan page and dialog.
     private mutating func askAsCommand(
         _ call: Invocation,
         line: String
     ) throws(CommandRefusal) -> [ConsoleEffect]? {
         switch call.command {
         case ["stack", "deploy"]:
-            // The line says what it lacks.
+            // Let the docker command report its own usage error.
             guard let stack = try? StackCall(call, input: nil) else { return nil }
             if let reason = situation.standstill { throw CommandRefusal(reason) }
             return planStack(stack, line: (":" + line).safe)
@@ -88,7 +92,7 @@ extension ConsoleModel {
 }
 
 extension ShellScript {
-    /// The words of its only command; `nil` if something runs before or after it, or within.
+    /// The arguments of the script's only command, or `nil` if the script runs other commands too.
     var onlyCommand: [String]? {
         guard pipelines.count == 1, pipelines[0].target == nil, pipelines[0].stages.count == 1
         else { return nil }
@@ -97,7 +101,7 @@ extension ShellScript {
 }
 
 extension [ShellWord] {
-    /// The words themselves; `nil` if something has to run for them first.
+    /// The literal words, or `nil` if any word contains a command substitution.
     fileprivate var plainWords: [String]? {
         var words: [String] = []
         for word in self {

@@ -2,31 +2,35 @@ import Basics
 import Cells
 import DockerCommands
 
-/// The docker lines that were typed, with what they have written, as a terminal keeps them.
+/// The scrollback of typed docker command lines and their output.
 struct DockerTranscript: Sendable {
     struct Entry: Sendable {
         let id: OperationID
         let line: SafeText
         let startedAt: WallTime
         fileprivate(set) var output: [Line] = []
-        /// What is not yet a whole line.
+        /// Output after the last newline.
         fileprivate var rest = ""
-        /// The exit code, once it has ended.
+        /// The exit code, once the command exits.
         fileprivate(set) var status: Int32?
-        /// Whether something came before its end: it goes on until somebody stops it.
+        /// Whether output arrived before the command exited.
+        ///
+        /// Such a command is assumed to run until stopped.
         fileprivate(set) var isStreaming = false
         fileprivate(set) var isStopped = false
-        /// How the console does the same.
+        /// A hint about the equivalent console key or command.
         let equivalent: LocalizedText?
-        /// The output as it fits the page.
+        /// The output, wrapped to the page width.
         fileprivate var fitted = FittedOutput()
     }
 
     private(set) var entries: [Entry] = []
-    /// The line whose change the user is asked about.
+    /// The command whose confirmation dialog is open.
     var asked: OperationID?
 
-    /// All lines together; the oldest go first.
+    /// The maximum total number of output lines.
+    ///
+    /// The oldest lines are dropped first.
     private static let lineLimit = 10_000
 
     mutating func begin(
@@ -38,7 +42,7 @@ struct DockerTranscript: Sendable {
         entries.append(Entry(id: id, line: line, startedAt: now, equivalent: equivalent))
     }
 
-    /// Takes in what a line has written.
+    /// Appends a command's output.
     mutating func add(_ pieces: [ShellRun.Piece], status: Int32?, to id: OperationID) {
         guard let index = entries.lastIndex(where: { $0.id == id }) else { return }
         for piece in pieces {
@@ -72,10 +76,14 @@ struct DockerTranscript: Sendable {
         }
     }
 
-    /// The lines that go on though nobody sees them any more; each is told once.
+    /// Marks the streaming commands as stopped after their page closes.
+    ///
+    /// Each ID is returned only once.
     mutating func takeUnseen() -> [OperationID] { takeRunning(where: \.isStreaming) }
 
-    /// The lines that are under way; each is told once.
+    /// Marks the running commands as stopped.
+    ///
+    /// Each ID is returned only once.
     mutating func takeRunning(where isMeant: (Entry) -> Bool = { _ in true }) -> [OperationID] {
         entries.indices.filter { index in
             entries[index].status == nil && !entries[index].isStopped && isMeant(entries[index])
@@ -88,13 +96,15 @@ struct DockerTranscript: Sendable {
 
     subscript(id: OperationID) -> Entry? { entries.last { $0.id == id } }
 
-    /// All lines as they stand on a page; rows of tables are not cut into several.
+    /// Returns the page's lines.
+    ///
+    /// Table rows are not wrapped.
     mutating func lines(width: Int) -> [Line] {
-        if entries.isEmpty { return [Line("Type a line: docker service ls", .dim)] }
+        if entries.isEmpty { return [Line("Type a command, such as docker service ls", .dim)] }
         return entries.indices.flatMap { entries[$0].lines(width: width) }
     }
 
-    /// How many lines of the page the newest entry takes; `nil` for any other.
+    /// Returns the number of page lines for the latest entry, or `nil` for any other entry.
     mutating func height(of id: OperationID, width: Int) -> Int? {
         guard entries.last?.id == id else { return nil }
         return entries[entries.count - 1].lines(width: width).count
@@ -108,18 +118,20 @@ extension DockerTranscript.Entry {
         var lines = typed.wrapped(toWidth: width, indent: 2) + fitted.lines
         if status == nil {
             let isEndless = isStreaming && !isStopped
-            lines.append(isEndless ? Line("^c ends it", .dim) : Line("…", .progress))
+            lines.append(isEndless ? Line("press ^c to stop", .dim) : Line("…", .progress))
         }
-        if fitted.isCut { lines.append(Line("left and right move the columns into sight", .dim)) }
+        if fitted.isCut { lines.append(Line("press left or right to see more columns", .dim)) }
         if let equivalent, status == 0 { lines.append(Line(equivalent, .dim)) }
         return lines + [Line()]
     }
 }
 
-/// Lines cut to a width, of which only new ones are looked at again.
+/// Output wrapped to a width.
+///
+/// Only new lines are processed on each update.
 private struct FittedOutput {
     private(set) var lines: [Line] = []
-    /// Whether a row goes on beyond the page.
+    /// Whether a table row is wider than the page.
     private(set) var isCut = false
     private var width = 0
     private var count = 0
@@ -139,7 +151,7 @@ private struct FittedOutput {
 }
 
 extension Line {
-    /// Whether it stands in columns, and is no log.
+    /// Whether the line looks like a table row rather than a log line.
     fileprivate var isRow: Bool {
         let text = text.string.drop { $0 == " " }
         return text.contains("   ") && !text.contains("    | ")

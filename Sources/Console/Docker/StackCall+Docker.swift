@@ -2,12 +2,12 @@ import ClusterSession
 package import DockerCommands
 
 extension StackCall {
-    /// Takes `docker stack deploy` over as it was read.
+    /// Creates the call from a parsed `docker stack deploy` command.
     ///
     /// - Parameters:
-    ///   - line: the docker command.
-    ///   - input: what `-` stands for among its files; `nil` where nothing comes in.
-    /// - Throws: what docker says of a line that names no files, or a wrong word.
+    ///   - line: The docker command.
+    ///   - input: The stdin contents for the file `-`, or `nil` if there is no piped input.
+    /// - Throws: Docker's error for a missing Compose file or an invalid option.
     package init(_ line: Invocation, input: String?) throws(CommandFailure) {
         let files = line.values("compose-file").flatMap { $0.split(separator: ",") }.map(
             String.init
@@ -16,7 +16,7 @@ extension StackCall {
             throw CommandFailure("Please specify a Compose file (with --compose-file)")
         }
         if files.contains("-"), input == nil {
-            throw CommandFailure("- stands for what a command before it prints, and a |")
+            throw CommandFailure("- reads from stdin, but no input is piped to this command")
         }
         var options = StackOptions()
         options.prune = line.isOn("prune")

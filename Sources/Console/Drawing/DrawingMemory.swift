@@ -4,15 +4,15 @@ import ClusterSession
 import Localization
 import SwarmStore
 
-/// Parts of the last frame, to be shown again while they would be drawn alike.
+/// A cache of the previous frame's parts, which are reused while their content is unchanged.
 ///
-/// A key that moves the cursor changes neither the cells of a table nor what stands above it. A part
-/// is known again by everything that it shows; one that the last frame did not have is forgotten.
+/// Moving the cursor changes neither the table cells nor the header. Each part is keyed by
+/// everything that it shows. Parts that the previous frame did not use are evicted.
 package struct DrawingMemory: Sendable {
     private var last: [KeptPart] = []
     private var current: [KeptPart] = []
-    // What a step of the cursor goes on from: the frame, the console in it, and of that the table in
-    // focus and the hints.
+    // The base for cursor-only redraws: the frame, the console within it, the focused table and the
+    // hints.
     var frame: Grid?
     var console: Grid?
     var table: DrawnTable?
@@ -31,46 +31,47 @@ package struct DrawingMemory: Sendable {
     }
 
     fileprivate mutating func keep(_ part: KeptPart) {
-        // Steps of the cursor begin no frame, and may go on for long.
+        // Cursor-only redraws do not start a new frame, so replace the old part to bound memory
+        // use.
         if frame != nil {
             current.removeAll { $0.rect == part.rect }
         }
         current.append(part)
     }
 
-    /// The cells of the part that was kept last.
+    /// The cells of the most recently cached part.
     var newestCells: Grid? { current.last?.cells }
 }
 
-/// A table as it stands in a frame.
+/// A table as drawn in a frame.
 struct DrawnTable: Sendable {
     let rect: Rect
-    /// Without title, marks and cursor.
+    /// The cells without the title, marks and cursor.
     let cells: Grid
     let showsAges: Bool
     let firstRow: Int
     let nameWidth: Int
-    /// The row of the cursor in the list.
+    /// The cursor's index in the list.
     var index: Int
 }
 
-/// What a part was drawn from.
+/// The inputs that a cached part was drawn from.
 enum PartContent: Equatable, Sendable {
     case header(HeaderContent)
     case table(TableContent)
 }
 
-/// What decides how anything about the cluster looks: which snapshot is shown, and when.
+/// The cache key for any cluster content: the displayed snapshot and the time.
 struct ClusterLook: Equatable, Sendable {
     let source: ClusterSource
     let era: UInt64
     let version: UInt64
     let moment: Moment
-    /// Two snapshots of one moment came one after the other.
+    /// Distinguishes two snapshots with the same cluster time.
     let receivedAt: WallTime
-    /// Ages go on with the whole seconds of the wall's clock.
+    /// Ages change on whole seconds of real time.
     let second: Int64
-    /// What nodes have told of their disks.
+    /// The version of the disk contents that the nodes reported.
     let held: Int
     let language: Language
 }
@@ -84,7 +85,7 @@ private struct KeptPart: Sendable {
 }
 
 extension Painter {
-    /// `nil` while there is no cluster.
+    /// The current cache key, or `nil` before the first snapshot.
     var clusterLook: ClusterLook? {
         model.cluster.map {
             ClusterLook(
@@ -100,10 +101,10 @@ extension Painter {
         }
     }
 
-    /// Draws a part, or shows again what the last frame had there.
+    /// Draws a part, or copies it from the previous frame.
     ///
-    /// `content` is everything that the part depends on; `nil` has it drawn always. `draw` stays inside
-    /// of `rect`, and returns a number that its caller needs.
+    /// `content` must include everything that the part depends on. Pass `nil` to always draw.
+    /// `draw` must stay inside `rect`. Its result is cached with the part and returned.
     mutating func drawKept(
         _ content: PartContent?,
         in rect: Rect,

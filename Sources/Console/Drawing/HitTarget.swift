@@ -1,26 +1,26 @@
 import Cells
 import SwarmModel
 
-/// What lies under a place of the screen, for the mouse.
+/// A screen element that responds to the mouse.
 enum HitTarget: Hashable, Sendable {
     case pane(DeckPage.Pane)
-    /// A row of a table, by its number in the list.
+    /// A table row, by its index in the list.
     case row(Int)
     case heading(ColumnID)
     case event(Int)
-    /// A line of a page of text.
+    /// A line of a text page.
     case line(Int)
-    /// A hint, by the id of its action.
+    /// A key hint, by its action ID.
     case hint(String)
-    /// How many screens are above the crumb.
+    /// A breadcrumb, by the number of screens above it in the stack.
     case crumb(Int)
     case button(Dialog.Focus)
     case menu(Int)
-    /// The border between left and right panes, or between upper and middle ones.
+    /// The border between the left and right panes, or between the upper and middle panes.
     case split(DeckSplit.Border)
 }
 
-/// Where everything is that the mouse can act on, in the order in which it was drawn.
+/// The screen regions that respond to the mouse, in drawing order.
 struct HitMap: Sendable {
     struct Part: Sendable {
         let rect: Rect
@@ -35,10 +35,10 @@ struct HitMap: Sendable {
 
     mutating func add(_ parts: some Sequence<Part>) { self.parts.append(contentsOf: parts) }
 
-    /// Forgets everything: what is drawn next lies over it, and takes all clicks.
+    /// Removes all regions, so that the overlay drawn next receives every click.
     mutating func cover() { parts.removeAll() }
 
-    /// Everything at a place, what was drawn last first.
+    /// Returns the targets at a position, topmost first.
     func targets(at place: Position) -> [HitTarget] {
         parts.reversed().filter { $0.rect.contains(row: place.row, column: place.column) }
             .map(\.target)

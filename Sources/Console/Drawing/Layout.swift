@@ -1,17 +1,17 @@
 import Cells
 
-/// Where the parts of the screen are.
+/// The positions of the screen's regions.
 ///
-/// Pure arithmetic: a size in, rectangles out.
+/// The layout is a pure function of the size and options.
 struct ScreenLayout: Hashable, Sendable {
     let header: Rect
     let crumbs: Rect
     let content: Rect
-    /// The text of a lesson, while one is open.
+    /// The lesson text, while a lesson is open.
     let lesson: Rect
-    /// The line of time, while the past is shown.
+    /// The timeline, while history is shown.
     let timeline: Rect
-    /// Hints, or the line that is typed.
+    /// The key hints or the input line.
     let footer: Rect
 
     init(
@@ -43,11 +43,11 @@ struct ScreenLayout: Hashable, Sendable {
     var logArea: Rect { PaneLayout(content).inner }
 }
 
-/// A pane with its frame, where there is room for one.
+/// The layout of a pane, which has a frame if there is room.
 struct PaneLayout: Hashable, Sendable {
     let frame: Rect
     let isFramed: Bool
-    /// What is inside of the frame.
+    /// The area inside the frame.
     let inner: Rect
 
     static let fewestFramedRows = 5
@@ -59,12 +59,12 @@ struct PaneLayout: Hashable, Sendable {
     }
 
     var hasHeading: Bool { inner.rows >= 3 }
-    /// Where a table's rows go, below its heading.
+    /// The area for table rows, below the heading.
     var tableBody: Rect { hasHeading ? inner.splitTop(1).rest : inner }
 }
 
 extension ConsoleModel {
-    /// The layout for the size that the console was last told.
+    /// The layout for the last reported terminal size.
     var layout: ScreenLayout { layout(for: size) }
 
     func layout(for size: Size) -> ScreenLayout {

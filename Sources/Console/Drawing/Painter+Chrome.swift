@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What the lines above all screens are drawn from, while the present is shown.
+/// The inputs to the header while the present is shown.
 struct HeaderContent: Equatable, Sendable {
     let look: ClusterLook
     let connection: ConnectionState
@@ -12,7 +12,7 @@ struct HeaderContent: Equatable, Sendable {
 }
 
 extension Painter {
-    // MARK: - The header
+    // MARK: - Header
 
     mutating func drawHeader(in rect: Rect) {
         guard !rect.isEmpty else { return }
@@ -47,13 +47,13 @@ extension Painter {
             return
         }
         drawParts(first, row: rect.row, in: rect)
-        // That the data is old, or the picture held, comes first: it is cut rather than left out.
+        // A stale or frozen notice comes first, so it is truncated rather than omitted.
         let isLost = if case .lost = model.connection { true } else { false }
         let isOld = isLost || model.frozen != nil
         drawParts(isOld ? condition + second : second + condition, row: rect.row + 1, in: rect)
     }
 
-    /// Writes as many parts as fit, from the first on.
+    /// Draws the parts in order, skipping any that do not fit.
     private mutating func drawParts(_ parts: [Line], row: Int, in rect: Rect) {
         var column = rect.column
         for (index, part) in parts.enumerated() where !part.isEmpty {
@@ -63,7 +63,9 @@ extension Painter {
         }
     }
 
-    /// Whose console it is; a long name is cut short where the managers would have no room else.
+    /// Returns the cluster badge and name.
+    ///
+    /// A long name is truncated to leave room for the manager status.
     private func identity(in rect: Rect) -> [Line] {
         guard let source = model.cluster?.snapshot.source else { return identity(called: "") }
         let line = identity(called: source.name)
@@ -71,7 +73,7 @@ extension Painter {
         let room = rect.columns - rest.reduce(0, +)
         if (line.first?.width ?? 0) <= room { return line }
         let least = identity(called: "").first?.width ?? 0
-        let name = source.shortName.safe.truncated(toWidth: max(6, room - least))
+        let name = source.shortName.safe.truncated(toWidth: max(4, room - least))
         return identity(called: name.string)
     }
 
@@ -89,7 +91,8 @@ extension Painter {
         return [[Span("skep ", .title), badge, Span(" " + name, .accent)]]
     }
 
-    /// The cluster that numbers are told of; `nil` where nothing was ever heard, as of a locked engine.
+    /// The cluster to show counts for, or `nil` if no data was ever received, as with a locked
+    /// engine.
     private var known: ClusterState? {
         guard let cluster = model.cluster else { return nil }
         return cluster.snapshot.lostContact != nil && cluster.nodeOrder.isEmpty ? nil : cluster
@@ -97,14 +100,14 @@ extension Painter {
 
     private var managers: [Line] {
         guard let cluster = known else { return [] }
-        if cluster.isWithoutSwarm { return [Line("in no swarm yet", .dim)] }
+        if cluster.isWithoutSwarm { return [Line("not in a swarm yet", .dim)] }
         let managers = cluster.snapshot.managers
         let slot: StyleRole = managers.hasQuorum ? (managers.tolerance == 0 ? .warn : .text) : .bad
         let loss: LocalizedText =
             managers.hasQuorum
             ? (managers.tolerance == 0
-                ? "survives no loss"
-                : "survives \(Amount.count(managers.tolerance, "loss", "losses"))")
+                ? "no fault tolerance"
+                : "tolerates \(Amount.count(managers.tolerance, "failure"))")
             : "NO QUORUM"
         var parts: [Line] = [
             [
@@ -127,7 +130,7 @@ extension Painter {
         let nodes: StyleRole = cluster.readyNodes == total ? .text : .bad
         let (running, wanted) = (cluster.runningTasks, cluster.store.taskTally.wanted)
         let tasks: StyleRole = running < wanted ? .warn : .text
-        // Nobody notes what becomes of nodes and tasks then.
+        // Without a quorum, node and task status is not updated.
         let isBlind =
             model.connection == .connected && !cluster.isWithoutSwarm
             && !cluster.snapshot.managers.hasQuorum
@@ -141,7 +144,8 @@ extension Painter {
         return caution + parts
     }
 
-    /// What the two numbers before it lack, by name: a node that is gone, else a service.
+    /// Names the cause of a shortfall in the counts: a node that is not ready, or else a service
+    /// with missing tasks.
     private func missing(in cluster: ClusterState) -> Line {
         let absent =
             cluster.readyNodes == cluster.nodeOrder.count
@@ -154,13 +158,14 @@ extension Painter {
                 : Line("\(name) and \(absent.count - 1) more are not ready", .bad)
         }
         guard cluster.runningTasks < cluster.store.taskTally.wanted else { return Line() }
-        // The tallies alone are looked through: there may be thousands of services.
+        // Use only the tallies, because there may be thousands of services.
         for id in cluster.serviceOrder {
             let tally = cluster.store.tally(of: id)
             guard tally.running < tally.wanted, let service = cluster.store.service(id) else {
                 continue
             }
-            // An update that starts first wants more tasks than replicas, and lacks none of these.
+            // A start-first update has more desired tasks than replicas. The extra tasks are not
+            // missing replicas.
             let wanted = min(
                 tally.wanted,
                 service.spec.mode.replicas.map(Int.init(clamping:)) ?? .max
@@ -171,7 +176,8 @@ extension Painter {
         return Line()
     }
 
-    /// What is out of the ordinary: a clock that does not run as the wall's, old data, no changes.
+    /// Notices for unusual conditions: stale data, a frozen display, a modified clock and read-only
+    /// mode.
     private var condition: [Line] {
         guard let cluster = model.cluster else { return [] }
         var parts: [Line] = []
@@ -184,7 +190,7 @@ extension Painter {
             let count = Amount.count(frozen.unseen, "change")
             parts.append(
                 Line(
-                    " HELD at \(at) · \(count) unseen · \(model.settings.keymap.words(for: "freeze")) goes on ",
+                    " FROZEN at \(at) · \(count) hidden · \(model.settings.keymap.words(for: "freeze")): resume ",
                     .match
                 )
             )
@@ -214,7 +220,7 @@ extension Painter {
         speed == speed.rounded() && speed < 1e9 ? "\(Int(speed))" : "\(speed)"
     }
 
-    // MARK: - Crumbs
+    // MARK: - Breadcrumbs
 
     mutating func drawCrumbs(in rect: Rect) {
         guard !rect.isEmpty else { return }
@@ -244,7 +250,8 @@ extension Painter {
 
     private static let crumbSign: SafeText = " › "
 
-    /// The first one and as many of the last ones as there is room for, with a gap between.
+    /// Returns the first breadcrumb and as many of the last ones as fit, leaving room for an
+    /// ellipsis.
     private static func crumbsInSight(_ widths: [Int], in room: Int) -> [Int] {
         let between = crumbSign.width
         guard let last = widths.indices.last, last > 1,
@@ -261,7 +268,7 @@ extension Painter {
 
     private func crumb(of page: Page) -> SafeText {
         switch page.body {
-        case .deck: return localized("deck").safe
+        case .deck: return localized("dashboard").safe
         case .table(let table):
             guard let scope = table.kind.scopeName(in: model.cluster) else {
                 return table.kind.noun.localized.safe
@@ -286,13 +293,13 @@ extension Painter {
         switch model.layer {
         case .prompt(let prompt): drawPrompt(prompt, in: line)
         case .training(let bar): drawTrainingBar(bar, in: line)
-        // They have the keys, and say themselves what these do.
+        // These overlays take the keyboard input and show their own hints.
         case .dialog, .menu, .themes: break
         case nil: drawHints(hinted, in: layout.footer)
         }
     }
 
-    /// Draws the hints over those of the last frame, if another selection has made them others.
+    /// Redraws the key hints if the new selection changed them.
     mutating func redrawHints() {
         let hinted = hinted
         guard hinted != memory.hints else { return }
@@ -308,7 +315,9 @@ extension Painter {
         )
     }
 
-    /// Keys of this screen, with those dimmed that a guard refuses now.
+    /// Draws the screen's key hints.
+    ///
+    /// Actions that a guard currently rejects are dimmed.
     private mutating func drawHints(_ hinted: [HintedAction], in rect: Rect) {
         memory.hints = hinted
         guard !rect.isEmpty else { return }
@@ -339,7 +348,7 @@ extension Painter {
         }
     }
 
-    /// What stands at the end of every bar: the way to what has no room, to commands and to help.
+    /// Returns the hints that end every hint bar: hidden panes, the command line and help.
     private func standingHints(width: Int) -> [(id: String, line: Line)] {
         var hints: [(String, LocalizedText)] = [("help", "help")]
         if width >= 60 { hints.insert(("command", "command"), at: 0) }
@@ -381,7 +390,7 @@ extension Painter {
         }
     }
 
-    /// Lines above the command line, for what has no room in it.
+    /// Draws text above the command line when it does not fit on that line.
     private mutating func drawAbove(_ rect: Rect, _ lines: [Line]) {
         let lines = lines.suffix(rect.row)
         for (offset, line) in lines.enumerated() {
@@ -392,7 +401,7 @@ extension Painter {
         }
     }
 
-    /// What the command takes, once its name stands there.
+    /// Returns the usage of the command being typed, once its name is recognized.
     private func usage(of prompt: Prompt) -> SafeText? {
         let words = CommandWords.split(prompt.editor.text)
         guard let first = words.first, let command = try? CommandRegistry.command(first) else {

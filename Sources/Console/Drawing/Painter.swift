@@ -2,15 +2,15 @@ import Basics
 package import Cells
 import Localization
 
-/// Draws the screen that a model describes.
+/// Draws the screen for a model.
 ///
-/// A function of the model and the size alone.
+/// The result depends only on the model and the size.
 package func view(_ model: ConsoleModel, size: Size) -> Grid {
     var memory = DrawingMemory()
     return view(model, size: size, keeping: &memory)
 }
 
-/// The same, with parts of the last frame where they would be drawn alike.
+/// Draws the screen, reusing unchanged parts of the previous frame.
 func view(_ model: ConsoleModel, size: Size, keeping memory: inout DrawingMemory) -> Grid {
     Wording.$language.withValue(model.settings.language) {
         var painter = Painter(model: model, size: size)
@@ -24,16 +24,16 @@ func view(_ model: ConsoleModel, size: Size, keeping memory: inout DrawingMemory
 
 /// Draws one frame.
 ///
-/// What it costs depends on what is seen, never on the cluster's size.
+/// The cost depends on the visible content, never on the cluster size.
 struct Painter {
     private(set) var model: ConsoleModel
     let layout: ScreenLayout
     var grid: Grid
-    /// Table rows whose cells were made, for tests that hold the costs down.
+    /// The number of table rows built, for performance tests.
     var rowsBuilt = 0
-    /// What the mouse can act on.
+    /// The regions that respond to the mouse.
     var hits = HitMap()
-    /// Parts of the last frame.
+    /// The cached parts of the previous frame.
     var memory = DrawingMemory()
 
     init(model: ConsoleModel, size: Size) { self.init(model: model, over: Grid(size: size)) }
@@ -76,14 +76,14 @@ struct Painter {
         grid.write(words, row: place.row, column: place.column, slot: .dim, in: rect)
     }
 
-    /// Shows the text cursor, at the right edge if it is beyond.
+    /// Shows the text cursor, clamped to the right edge.
     mutating func placeCursor(row: Int, column: Int) {
         let place = Position(row: row, column: min(column, grid.columns - 1))
         guard grid.bounds.contains(row: place.row, column: place.column) else { return }
         grid.cursor = place
     }
 
-    /// Draws a frame with a title, where there is room; returns the inside.
+    /// Draws a titled frame if there is room, and returns the pane's layout.
     mutating func drawFrame(_ rect: Rect, title: Line, isFocused: Bool) -> PaneLayout {
         let pane = PaneLayout(rect)
         guard pane.isFramed else { return pane }
@@ -92,7 +92,7 @@ struct Painter {
         return pane
     }
 
-    /// Writes into the top line of a frame.
+    /// Draws a title in a frame's top border.
     mutating func drawTitle(_ title: Line, on rect: Rect) {
         let place = rect.rows(0..<1).inset(rows: 0, columns: 2)
         let text = title.truncated(toWidth: max(0, place.columns - 2))
@@ -106,21 +106,21 @@ struct Painter {
 }
 
 extension ConsoleModel {
-    /// Puts what is held, or past, in the place of the present.
+    /// Replaces the current state with the frozen or historical state being viewed.
     fileprivate mutating func showWhatIsLookedAt() {
         (cluster, rollouts) = (shownCluster, shownRollouts)
     }
 }
 
 extension Line {
-    /// The line cut with an ellipsis to a width.
+    /// Returns the line truncated to a width, with an ellipsis.
     func truncated(toWidth width: Int) -> Line {
         guard self.width > width else { return self }
         var left = width
         var kept: [Span] = []
         for var span in spans {
             guard span.text.width < left else {
-                // A wide letter may leave a column free, which is not for the next span.
+                // A wide character may leave one column free. The next span must not fill it.
                 span.text = (span.text + "…").truncated(toWidth: left)
                 kept.append(span)
                 break

@@ -5,7 +5,7 @@ import SwarmModel
 import SwarmStore
 
 extension DialogBuilder {
-    /// What a fault would do to machines, managers and tasks, as things stand now.
+    /// Describes a fault's effect on machines, managers and tasks in the current state.
     func faultContents(_ plan: FaultPlan) -> DialogContent {
         let links = LinkStatus(cluster.snapshot.topology)
         let faults = plan.faults(over: links)
@@ -32,13 +32,14 @@ extension DialogBuilder {
         case .kill(let nodes): "Power off \(names(nodes))"
         case .start(let nodes): "Power on \(names(nodes))"
         case .isolate(let nodes): "Isolate \(names(nodes))"
-        case .links(let left, let right, .cut): "Cut \(names(left)) off \(names(right))"
-        case .links(let left, let right, _): "Trouble between \(names(left)) and \(names(right))"
+        case .links(let left, let right, .cut): "Partition \(names(left)) from \(names(right))"
+        case .links(let left, let right, _):
+            "Degrade the links between \(names(left)) and \(names(right))"
         case .mend(let ends, let others):
             others.isEmpty
                 ? "Reconnect \(names(ends))"
-                : "Mend the links between \(names(ends)) and \(names(others))"
-        case .heal: "Heal all links"
+                : "Restore the links between \(names(ends)) and \(names(others))"
+        case .heal: "Restore all links"
         }
     }
 
@@ -47,10 +48,10 @@ extension DialogBuilder {
         case .kill: "Power off"
         case .start: "Power on"
         case .isolate: "Isolate"
-        case .links(_, _, .cut): "Cut"
-        case .links: "Trouble"
-        case .mend: "Mend"
-        case .heal: "Heal"
+        case .links(_, _, .cut): "Partition"
+        case .links: "Degrade"
+        case .mend: "Restore"
+        case .heal: "Restore"
         }
     }
 
@@ -62,7 +63,7 @@ extension DialogBuilder {
         Amount.list(ends.map { cluster.name(of: $0) })
     }
 
-    // MARK: - What happens
+    // MARK: - Effects
 
     private func describe(
         _ plan: FaultPlan,
@@ -73,38 +74,41 @@ extension DialogBuilder {
         case .kill(let nodes):
             contents.say(
                 nodes.count == 1
-                    ? "The machine loses its power: engine and containers are gone at once."
-                    : "The machines lose their power: engine and containers are gone at once."
+                    ? "The machine loses power. Its engine and containers stop immediately."
+                    : "The machines lose power. Their engines and containers stop immediately."
             )
             let count = tasks(on: nodes)
             let amount = Amount.count(count, "task")
             if count > 0 {
-                contents.say(count == 1 ? "\(amount) runs there." : "\(amount) run there.", .dim)
+                contents.say(
+                    count == 1 ? "\(amount) is running there." : "\(amount) are running there.",
+                    .dim
+                )
             }
         case .start(let nodes):
             contents.say(
                 nodes.count == 1
-                    ? "The machine starts with an engine and no containers."
-                    : "The machines start with an engine and no containers."
+                    ? "The machine boots and starts its engine, with no containers running."
+                    : "The machines boot and start their engines, with no containers running."
             )
         case .isolate(let nodes):
             contents.say(
                 nodes.count == 1
-                    ? "It is cut off from all other machines; containers there run on."
-                    : "They are cut off from all other machines; containers there run on."
+                    ? "The machine is disconnected from all others. Its containers keep running."
+                    : "The machines are disconnected from all others. Their containers keep running."
             )
         case .links(let left, let right, let trouble):
             say(trouble, left, right, links, into: &contents)
-        case .mend: contents.say("What was done to these links is taken back.")
+        case .mend: contents.say("The faults on these links are removed.")
         case .heal:
             let topology = links.topology
             guard !topology.troubled.isEmpty || !topology.isolated.isEmpty else {
-                contents.refusal = "no link is in trouble"
+                contents.refusal = "no link has a fault"
                 return
             }
             for link in topology.troubled {
                 let ends = "\(cluster.name(of: link.one)) – \(cluster.name(of: link.other))"
-                contents.say("\(ends): \(link.quality.words), no longer")
+                contents.say("\(ends): restored (was \(link.quality.words))")
             }
             if !topology.isolated.isEmpty {
                 contents.say("reconnected: \(names(topology.isolated))")
@@ -127,20 +131,23 @@ extension DialogBuilder {
             ])
         }
         switch trouble {
-        case .cut: contents.say("Nothing passes between the two sides any more.")
+        case .cut: contents.say("All traffic between the two sides is blocked.")
         case .latency(let latency, let jitter):
             let more: LocalizedText =
-                jitter > .zero ? ", up to \(Age.milliseconds(jitter)) more" : ""
+                jitter > .zero ? " plus up to \(Age.milliseconds(jitter)) of jitter" : ""
             contents.say(
-                "Each message takes \(Age.milliseconds(latency)) one way\(more): "
-                    + "\(Age.milliseconds(latency * 2)) there and back."
+                "Latency is \(Age.milliseconds(latency)) one way\(more) "
+                    + "(\(Age.milliseconds(latency * 2)) round trip)."
             )
-            contents.say("Managers wait 2 s for each other, agents 5 s for a manager.", .dim)
+            contents.say(
+                "Calls time out after 2s between managers, and after 5s from agents.",
+                .dim
+            )
         case .loss(let loss):
             contents.say(
-                "\(LinkQuality.percent(loss)) of the packets are lost and sent again: calls are late."
+                "\(LinkQuality.percent(loss)) of packets are lost and retransmitted, which delays calls."
             )
-            if loss >= 0.5 { contents.say("From one half on, calls no longer get through.", .warn) }
+            if loss >= 0.5 { contents.say("At 50% loss or more, calls fail.", .warn) }
         }
     }
 
@@ -148,7 +155,7 @@ extension DialogBuilder {
         nodes.reduce(0) { sum, node in sum + store.tasks(on: node).count { $0.isLive } }
     }
 
-    // MARK: - The managers
+    // MARK: - Managers
 
     private func tellManagers(
         _ before: ManagerContact,
@@ -159,32 +166,35 @@ extension DialogBuilder {
         guard !before.managers.isEmpty else { return }
         let isSame = before.words == after.words
         contents.lines.append([
-            Span(isSame ? "quorum stays: " : "quorum now:   ", .dim), Span(before.words, .manager),
+            Span(isSame ? "quorum unchanged: " : "quorum before: ", .dim),
+            Span(before.words, .manager),
         ])
         if !isSame {
             let slot: StyleRole = after.hasQuorum ? .manager : .bad
-            contents.lines.append([Span("quorum then:  ", .dim), Span(after.words, slot)])
+            contents.lines.append([Span("quorum after:  ", .dim), Span(after.words, slot)])
         }
         if after.hasQuorum {
             tellElection(before, after, into: &contents)
         } else if before.hasQuorum {
             contents.warn(
                 after.majority.count == 1
-                    ? "the quorum is lost: \(after.quorum) of \(after.managers.count) managers are "
-                        + "needed, \(after.majority.count) is left"
-                    : "the quorum is lost: \(after.quorum) of \(after.managers.count) managers are "
-                        + "needed, \(after.majority.count) are left"
+                    ? "quorum will be lost: \(after.quorum) of \(after.managers.count) "
+                        + "managers are required, but only \(after.majority.count) remains"
+                    : "quorum will be lost: \(after.quorum) of \(after.managers.count) "
+                        + "managers are required, but only \(after.majority.count) remain"
             )
-            contents.say("Until it is back nothing can be changed and no task is replaced.")
-            contents.say("What runs goes on running, and published ports go on answering.", .dim)
+            contents.say("Without quorum, you cannot make changes and tasks are not replaced.")
+            contents.say("Running tasks and published ports keep working.", .dim)
             if let leader = after.leader, after.up.contains(leader) {
                 contents.say(
-                    "\(cluster.nodeName(leader)) gives up leading within about 20 s.",
+                    "\(cluster.nodeName(leader)) steps down as leader within about 20s.",
                     .dim
                 )
             }
         } else {
-            contents.warn("there is still no quorum: \(after.quorum) managers must find each other")
+            contents.warn(
+                "still no quorum: \(after.quorum) managers must be able to reach each other"
+            )
         }
     }
 
@@ -193,26 +203,27 @@ extension DialogBuilder {
         _ after: ManagerContact,
         into contents: inout DialogContent
     ) {
-        let share: LocalizedText = "\(after.majority.count) of \(after.managers.count) remain"
+        let share: LocalizedText =
+            "\(after.majority.count) of \(after.managers.count) managers remain"
         guard before.hasQuorum, let leader = before.leader else {
             if !before.hasQuorum {
-                contents.say("The quorum is back: a leader is elected in 10-20 s.", .ok)
+                contents.say("Quorum is restored. A leader is elected in 10-20s.", .ok)
             }
             return
         }
         guard !after.leaderStays else { return }
         let name = cluster.nodeName(leader)
-        contents.warn("\(name) leads; \(share), a new leader in 10-20 s")
-        contents.say("Changes wait until then.", .dim)
+        contents.warn("\(name) is the leader; \(share) and elect a new leader in 10-20s")
+        contents.say("Changes are delayed until the election ends.", .dim)
         if after.up.contains(leader) {
             contents.say(
-                "\(name) may take itself for the leader a while longer, but can commit nothing.",
+                "\(name) may briefly still act as leader, but cannot commit changes.",
                 .dim
             )
         }
     }
 
-    // MARK: - The machines
+    // MARK: - Machines
 
     private func tellStrays(
         _ before: ManagerContact,
@@ -223,8 +234,8 @@ extension DialogBuilder {
         if case .kill(let nodes) = plan, after.hasQuorum {
             contents.say(
                 nodes.count == 1
-                    ? "The managers see it down after about 15 s and replace the tasks then."
-                    : "The managers see them down after about 15 s and replace the tasks then.",
+                    ? "After about 15s, the managers mark the node down and replace its tasks."
+                    : "After about 15s, the managers mark the nodes down and replace their tasks.",
                 .dim
             )
             tellLoss(of: nodes, areRemoved: false, &contents)
@@ -235,27 +246,31 @@ extension DialogBuilder {
             let count = tasks(on: lost)
             contents.warn(
                 lost.count == 1
-                    ? "\(names(lost)) is seen down after about 15 s"
-                    : "\(names(lost)) are seen down after about 15 s"
+                    ? "\(names(lost)) is marked down after about 15s"
+                    : "\(names(lost)) are marked down after about 15s"
             )
             if count > 0 {
                 contents.say(
-                    "\(Amount.count(count, "task")) there run on, and are started anew where they may."
+                    "\(Amount.count(count, "task")) will keep running there. Swarm starts replacements where possible."
                 )
             }
         }
         let still = Set(after.strays)
         let back = before.strays.filter { !still.contains($0) && !plan.gained.contains($0) }
         if !back.isEmpty, after.hasQuorum {
-            contents.say("Back within seconds: \(names(back)).", .ok)
-            contents.say("What was replaced meanwhile is one too many then, and is stopped.")
+            contents.say("Reconnecting within seconds: \(names(back)).", .ok)
+            contents.say("Old tasks that were already replaced are then stopped.")
         }
     }
 
-    /// What would do the same to real machines.
+    /// Adds the command that causes the same fault on real machines.
     private func tellTool(_ plan: FaultPlan, into contents: inout DialogContent) {
         switch plan {
-        case .kill: contents.say("No docker command does that: it is the plug.", .dim)
+        case .kill:
+            contents.say(
+                "There is no docker equivalent. This is like pulling the power cable.",
+                .dim
+            )
         case .start: break
         case .isolate: contents.docker = "ip link set eth0 down"
         case .links(_, let right, .cut):
@@ -267,20 +282,20 @@ extension DialogBuilder {
             contents.docker = .joining(["tc qdisc add dev eth0 root netem delay"] + words)
         case .links(_, _, .loss(let loss)):
             contents.docker = "tc qdisc add dev eth0 root netem loss \(LinkQuality.percent(loss))"
-        // Whoever copies what ends all rules would end docker's own as well.
+        // Show no command, because flushing all rules would also remove Docker's own rules.
         case .mend, .heal: contents.docker = ""
         }
     }
 }
 
 extension FaultPlan {
-    /// Machines that lose their power.
+    /// The machines that are powered off.
     fileprivate var lost: Set<NodeID> {
         if case .kill(let nodes) = self { return Set(nodes) }
         return []
     }
 
-    /// Machines that get it back.
+    /// The machines that are powered on.
     fileprivate var gained: Set<NodeID> {
         if case .start(let nodes) = self { return Set(nodes) }
         return []

@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Commands that bring trouble to a simulated cluster's machines and links, and end it.
+/// Commands that inject and remove machine and link faults in a simulated cluster.
 enum FaultCommands {
     static let verbs = ["isolate", "kill", "latency", "loss", "partition", "start"]
     private static let usage =
@@ -12,20 +12,20 @@ enum FaultCommands {
     static let all: [Command] = [
         Command(
             "fault kill|start|isolate|partition|latency|loss …",
-            "trouble for simulated machines and links; fault alone says how",
+            "inject a simulated machine or link fault; run fault alone for usage",
             arguments: [.fault, .linkEnd, .linkEnd, .text, .words(["jitter"]), .text],
             counts: 0...6
         ) { model, call throws(CommandRefusal) in
             guard !call.words.isEmpty else { throw CommandRefusal("usage: \(usage)") }
             if !model.isTrial { try model.requireSimulation() }
             let plan = try FaultReader(try model.resolver(), call).plan()
-            // Links are not looked into on a live cluster; machines are lost there, too.
+            // Machine faults can be forecast for a live cluster, but link faults cannot.
             if plan.isAboutLinks { try model.requireSimulation() }
             return try model.ask(.fault(plan), call: call)
         },
         Command(
             "heal [A [B]]",
-            "mend all links, one node's, or those between two ends",
+            "restore all links, an isolated node, or the links between A and B",
             arguments: [.linkEnd, .linkEnd],
             counts: 0...2
         ) { model, call throws(CommandRefusal) in
@@ -33,7 +33,7 @@ enum FaultCommands {
             let reader = FaultReader(try model.resolver(), call)
             return try model.ask(.fault(try reader.mending()), call: call)
         },
-        Command("zones", "data centres, and the links between them", aliases: ["links"]) {
+        Command("zones", "show zones and the links between them", aliases: ["links"]) {
             model,
             _ throws(CommandRefusal) in
             model.openText(.zones)
@@ -41,7 +41,7 @@ enum FaultCommands {
     ]
 }
 
-/// Reads what is typed after `fault` and `heal`.
+/// Parses the arguments of `fault` and `heal`.
 private struct FaultReader {
     let resolver: NameResolver
     let call: Command.Call
@@ -65,12 +65,14 @@ private struct FaultReader {
         }
     }
 
-    /// The older form: `fault NODE on|off`.
+    /// Parses the older syntax, `fault NODE on|off`.
     private func power() throws(CommandRefusal) -> FaultPlan {
         let word = call.word(1)
         guard call.words.count == 2, ["on", "up", "off", "down"].contains(word) else {
             let known = Amount.list(FaultCommands.verbs)
-            throw CommandRefusal("fault knows \(known), and NODE on|off; not \(call.word(0))")
+            throw CommandRefusal(
+                "unknown fault \(call.word(0)); the choices are \(known), or NODE on|off"
+            )
         }
         let node = try resolver.node(call.word(0)).id
         return word == "on" || word == "up" ? .start([node]) : .kill([node])
@@ -84,14 +86,14 @@ private struct FaultReader {
             for end in ends {
                 guard case .node = end else {
                     throw CommandRefusal(
-                        "heal \(call.word(0)) what? say heal \(call.word(0)) B, or heal alone"
+                        "\(call.word(0)) includes a zone, so name the other side: heal \(call.word(0)) B, or heal for all links"
                     )
                 }
             }
             let links = LinkStatus(resolver.cluster.snapshot.topology)
             if let end = ends.first(where: { !links.isIsolated($0) }) {
                 throw CommandRefusal(
-                    "\(resolver.cluster.name(of: end)) is not isolated; heal alone mends all links"
+                    "\(resolver.cluster.name(of: end)) is not isolated; run heal without arguments to restore all links"
                 )
             }
             return .mend(ends, [])
@@ -104,19 +106,19 @@ private struct FaultReader {
             }
             guard isTroubled else {
                 throw CommandRefusal(
-                    "nothing was done to the link between \(call.word(0)) and \(call.word(1)); "
-                        + "zones lists what was"
+                    "the link between \(call.word(0)) and \(call.word(1)) has no fault; "
+                        + "see :zones for the active faults"
                 )
             }
             return .mend(left, right)
         }
     }
 
-    // MARK: - Parts
+    // MARK: - Arguments
 
     private func nodes(_ verb: String) throws(CommandRefusal) -> [NodeID] {
         guard call.words.count >= 2 else {
-            throw CommandRefusal("which node? fault \(verb) NODE[,NODE …]")
+            throw CommandRefusal("missing node; usage: fault \(verb) NODE[,NODE …]")
         }
         var nodes: [NodeID] = []
         for word in call.words.dropFirst().flatMap({ $0.split(separator: ",") }) {
@@ -131,10 +133,10 @@ private struct FaultReader {
         count: Int
     ) throws(CommandRefusal) -> ([LinkEnd], [LinkEnd]) {
         guard call.words.count >= count else {
-            throw CommandRefusal("two sides are needed: \(example)")
+            throw CommandRefusal("two sides are required, for example: \(example)")
         }
         if call.words.count > count, count == 3 {
-            throw CommandRefusal("a side of several is written with commas: node1,node2")
+            throw CommandRefusal("separate the nodes on one side with commas: node1,node2")
         }
         let left = try ends(call.word(1))
         let right = try ends(call.word(2))
@@ -159,7 +161,7 @@ private struct FaultReader {
                 ends.append(.node(node.id))
             } else {
                 throw CommandRefusal(
-                    "neither a node nor a zone is called \(part); zones are \(Amount.list(zones))"
+                    "no such node or zone: \(part); the zones are \(Amount.list(zones))"
                 )
             }
         }
@@ -182,7 +184,7 @@ private struct FaultReader {
 
     private func time(_ word: String) throws(CommandRefusal) -> Duration {
         guard let time = GoDuration.parse(word), time >= .zero, time <= .seconds(600) else {
-            throw CommandRefusal("\(word) is no time of a link: write 400ms or 1.5s")
+            throw CommandRefusal("invalid duration \(word); use up to 10m, such as 400ms or 1.5s")
         }
         return time
     }
@@ -192,7 +194,7 @@ private struct FaultReader {
         let word = call.word(3)
         let number = word.hasSuffix("%") ? Double(word.dropLast()).map { $0 / 100 } : Double(word)
         guard call.words.count == 4, let share = number, (0...1).contains(share) else {
-            throw CommandRefusal("\(word) is no share: it must be from 0% to 100%")
+            throw CommandRefusal("invalid loss rate \(word); use 0% to 100%")
         }
         return .links(left, right, .loss(share))
     }

@@ -2,9 +2,9 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// What is to be done to machines and links on purpose, or taken back.
+/// A machine or link fault to inject or remove.
 enum FaultPlan: Hashable, Sendable {
-    /// What becomes of a link.
+    /// A link fault.
     enum Trouble: Hashable, Sendable {
         case cut
         case latency(Duration, jitter: Duration)
@@ -14,13 +14,15 @@ enum FaultPlan: Hashable, Sendable {
     case kill([NodeID])
     case start([NodeID])
     case isolate([NodeID])
-    /// Every link between the one side and the other.
+    /// Applies a fault to every link between the two sides.
     case links([LinkEnd], [LinkEnd], Trouble)
-    /// Takes back what was done to those very links; without an other side, an isolation.
+    /// Removes the faults on exactly these links.
+    ///
+    /// If the second side is empty, it ends an isolation.
     case mend([LinkEnd], [LinkEnd])
     case heal
 
-    /// The faults one by one, as the links are now.
+    /// Expands the plan into individual faults, based on the current link status.
     func faults(over links: LinkStatus) -> [Fault] {
         switch self {
         case .kill(let nodes): return nodes.map { .powerOff($0) }
@@ -41,7 +43,7 @@ enum FaultPlan: Hashable, Sendable {
         left.flatMap { one in right.map { (one, $0) } }
     }
 
-    /// One trouble does not take another back: a slow link may lose packets, too.
+    /// Combines a fault with the link's existing faults, so a slow link can also lose packets.
     private static func fault(
         _ one: LinkEnd,
         _ other: LinkEnd,
@@ -62,7 +64,7 @@ enum FaultPlan: Hashable, Sendable {
 }
 
 extension FaultPlan {
-    /// Whether it is about ways between machines, and not about machines as wholes.
+    /// Whether the plan affects links rather than whole machines.
     var isAboutLinks: Bool {
         switch self {
         case .kill, .start, .isolate: false

@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// How well machines and zones reach each other, as the cluster's reading says.
+/// The link quality between machines and zones, according to the cluster's topology.
 struct LinkStatus: Sendable {
     private(set) var topology: NetworkTopology
     private let zones: [NodeID: String]
@@ -16,7 +16,7 @@ struct LinkStatus: Sendable {
         self.zones = zones
     }
 
-    /// The same once those faults have been brought about.
+    /// Returns the status after the faults are applied.
     func after(_ faults: [Fault]) -> LinkStatus {
         var reading = self
         for fault in faults {
@@ -46,12 +46,14 @@ struct LinkStatus: Sendable {
         }
     }
 
-    /// What was done to the link between exactly these ends; `nil` if nothing was.
+    /// Returns the fault on the link between exactly these endpoints, or `nil` if there is none.
     func trouble(between one: LinkEnd, and other: LinkEnd) -> LinkQuality? {
         topology.troubled.first { $0.joins(one, other) }?.quality
     }
 
-    /// How messages pass between two machines; a cut anywhere counts before all else.
+    /// Returns the link quality between two machines.
+    ///
+    /// A cut at any level takes precedence.
     func quality(between one: NodeID, and other: NodeID) -> LinkQuality {
         if one == other { return .immediate }
         if topology.isolated.contains(one) || topology.isolated.contains(other) { return .cut }
@@ -69,7 +71,8 @@ struct LinkStatus: Sendable {
         return known.first(where: \.isCut) ?? known.first ?? healthy
     }
 
-    /// How messages pass between two ends as a whole, exceptions for single machines aside.
+    /// Returns the overall link quality between two endpoints, ignoring faults on individual
+    /// machines within a zone.
     func quality(between one: LinkEnd, and other: LinkEnd) -> LinkQuality {
         if let known = trouble(between: one, and: other) { return known }
         switch (one, other) {
@@ -81,7 +84,7 @@ struct LinkStatus: Sendable {
         }
     }
 
-    /// The machines that an end stands for.
+    /// Returns the machines that an endpoint includes.
     func nodes(of end: LinkEnd) -> [NodeID] {
         switch end {
         case .node(let node): [node]
@@ -97,13 +100,13 @@ extension NetworkTopology.Link {
 }
 
 extension LinkQuality {
-    /// `cut`, `400ms ±50ms, 20% lost`, `0ms`.
+    /// A short description, such as `cut`, `400ms ±50ms, 20% lost` or `0ms`.
     var words: String {
         if isCut { return localized("cut") }
         var words = Age.milliseconds(latency)
         if jitter > .zero { words += " ±\(Age.milliseconds(jitter))" }
         if loss > 0 { words += localized(", \(Self.percent(loss)) lost") }
-        if duplication > 0 { words += localized(", \(Self.percent(duplication)) twice") }
+        if duplication > 0 { words += localized(", \(Self.percent(duplication)) duplicated") }
         return words
     }
 
@@ -114,7 +117,7 @@ extension LinkQuality {
 }
 
 extension ClusterState {
-    /// What an end of a link is called.
+    /// Returns the display name of a link endpoint.
     func name(of end: LinkEnd) -> String {
         switch end {
         case .node(let node): nodeName(node).string

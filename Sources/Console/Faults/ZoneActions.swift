@@ -1,7 +1,7 @@
 import Cells
 import ClusterSession
 
-/// Keys of the managers, of zones and of trouble.
+/// Actions for managers, zones and faults.
 enum ZoneActions {
     static let all: [Action] = [
         Action(
@@ -21,7 +21,7 @@ enum ZoneActions {
         ) { $0.openText(.zones) },
         Action(
             "node.fault",
-            "Trouble: kill, start, isolate, partition, latency, loss (simulated clusters)",
+            "Inject a fault: kill, start, isolate, partition, latency, loss (simulated clusters)",
             hint: "fault",
             keys: [.character("f")],
             in: [.nodes, .zones],
@@ -33,7 +33,7 @@ enum ZoneActions {
         ),
         Action(
             "zones.heal",
-            "Mend all links (simulated clusters)",
+            "Restore all links (simulated clusters)",
             hint: "heal",
             keys: [.character("h")],
             in: [.zones],
@@ -45,7 +45,7 @@ enum ZoneActions {
                 }
                 let topology = situation.cluster?.snapshot.topology
                 return topology.map { $0.troubled.isEmpty && $0.isolated.isEmpty } ?? true
-                    ? "no link is in trouble" : nil
+                    ? "no link has a fault" : nil
             },
             perform: { $0.ask(.fault(.heal)) }
         ),

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Data centres with their machines, and how well they reach each other.
+/// Formats the zones page: each zone's machines and the links between zones.
 struct ZonesText {
     let cluster: ClusterState
     private static let nodeLimit = 10
@@ -15,7 +15,7 @@ struct ZonesText {
 
     func lines() -> [Line] {
         guard !topology.zones.isEmpty else {
-            return [Line("This cluster does not tell where its machines stand.", .dim)]
+            return [Line("This cluster does not report zones.", .dim)]
         }
         var text = Description()
         tell(into: &text)
@@ -35,21 +35,21 @@ struct ZonesText {
         return text.lines
     }
 
-    /// Whether all reach each other, and whom nobody reaches.
+    /// Adds the summary, which reports link faults and the nodes that the leader cannot reach.
     private func tell(into text: inout Description) {
         let count = topology.troubled.count + topology.isolated.count
         if !topology.strayed.isEmpty {
             let names = Amount.list(topology.strayed.map { cluster.nodeName($0).string })
-            text.answer("Out of the leader's reach: \(names)", .bad, help: Self.help)
+            text.answer("Unreachable from the leader: \(names)", .bad, help: Self.help)
         } else if count > 0 {
             let links = Amount.count(count, "link")
-            text.answer("\(links) not as they should be", .warn, help: Self.help)
+            text.answer("Faults on \(links)", .warn, help: Self.help)
         } else {
-            text.answer("All machines reach each other", .ok)
+            text.answer("All machines can reach each other", .ok)
         }
     }
 
-    private static let help: LocalizedText = "what helps: h mends all links"
+    private static let help: LocalizedText = "Fix: press h to restore all links"
 
     private var nameWidth: Int {
         min(16, max(8, topology.zones.map { name(of: $0).width }.max() ?? 0) + 2)
@@ -82,7 +82,8 @@ struct ZonesText {
         return line
     }
 
-    /// A node's name with its sign: a leader is starred, one that is down is crossed out.
+    /// Returns a node's name with a status symbol: a star for the leader and a cross for a down
+    /// node.
     private static func span(of node: Node) -> Span {
         let name = node.displayName.safe
         if node.status.state == .down { return Span("✗" + name, .bad) }
@@ -102,7 +103,7 @@ struct ZonesText {
             }
         }
         let cellWidth = cells.joined().reduce(8) { max($0, $1.text.width + 2) }
-        text.section("Links, one way")
+        text.section("Link latency (one way)")
         var heading: Line = [Span(SafeText.space.repeated(width + 2), .text)]
         for zone in zones { heading += Span(name(of: zone).padded(toWidth: cellWidth), .dim) }
         text.line(heading)
@@ -128,7 +129,7 @@ struct ZonesText {
 
     private func troubles(into text: inout Description) {
         let count = topology.troubled.count + topology.isolated.count
-        text.section("Troubles (\(count))")
+        text.section("Faults (\(count))")
         if count == 0 { text.line(Line("  none", .dim)) }
         for link in topology.troubled {
             text.line([
@@ -139,15 +140,15 @@ struct ZonesText {
         for node in topology.isolated {
             text.line([
                 Span("  " + cluster.nodeName(node), .text),
-                Span("  isolated: cut off from all others", .bad),
+                Span("  isolated from all other nodes", .bad),
             ])
         }
         guard !topology.strayed.isEmpty else { return }
-        text.section("Out of the leader's reach (\(topology.strayed.count))")
+        text.section("Unreachable from the leader (\(topology.strayed.count))")
         for node in topology.strayed {
             text.line([
                 Span("  " + cluster.nodeName(node).spaced(toWidth: 16), .bad),
-                Span(" its containers run on, unseen", .dim),
+                Span(" its containers keep running, unmanaged", .dim),
             ])
         }
     }

@@ -1,38 +1,46 @@
 import Cells
 
-/// Something a key does: one entry of the list that keys, hints, help and docs come from.
+/// An action that a key performs.
 ///
-/// A class, since each frame lists and sorts the actions of its screen.
+/// Key bindings, hints, help and docs are all generated from the actions.
+///
+/// It is a class to avoid copies, because every frame lists and sorts the screen's actions.
 final class Action: Sendable {
-    /// What an action may do to the cluster.
+    /// An action's effect on the cluster.
     enum Risk: String, Hashable, Sendable, CaseIterable {
-        /// Only looks.
+        /// Read-only.
         case none
-        /// Changes the cluster, and can be changed back.
+        /// Makes a reversible change.
         case change
-        /// Ends something for good.
+        /// Makes an irreversible change.
         case destroy
     }
 
-    /// A stable name, such as `node.drain`.
+    /// A stable ID, such as `node.drain`.
     let id: String
     let title: LocalizedText
-    /// A short title for the hint bar; `nil` keeps it out of there.
+    /// A short title for the hint bar, or `nil` to omit the action from the bar.
     let hint: LocalizedText?
-    /// The keys it has, unless the user gives it others.
+    /// The default keys, which the user can override.
     let keys: [Key]
     let contexts: [KeyGroup]
     let risk: Risk
-    /// The docker command that does or shows the same; empty for moving about.
+    /// The equivalent docker command.
+    ///
+    /// It is empty for navigation.
     let docker: String
-    /// Whether it is about the selected object, where it is a key of a list of objects.
+    /// Whether the action applies to the selected object when it is used in an object list.
     let isAboutSelection: Bool
-    /// Whether it is refused without a selected object; one that the zones have is not.
+    /// Whether the action requires a selected object.
+    ///
+    /// Actions that also work on the zones page do not.
     let needsSelection: Bool
     let isOnEnter: Bool
-    /// Whether it takes one object only, while others are marked.
+    /// Whether the action supports only one object, and is rejected while others are marked.
     let isForOne: Bool
-    /// Why it cannot be done now, beyond what holds for everything; `nil` when it can.
+    /// The action's own guard, checked after the common guards.
+    ///
+    /// It returns a reason to reject the action, or `nil`.
     let refusal: @Sendable (ActionContext) -> LocalizedText?
     let perform: @Sendable (inout ConsoleModel) -> [ConsoleEffect]
 
@@ -71,7 +79,7 @@ final class Action: Sendable {
         .images, .objects,
     ]
 
-    /// The same with the keys that the user has given it.
+    /// Returns a copy with the user's keys.
     func rebound(to keys: [Key]) -> Action {
         Action(
             id,
@@ -89,7 +97,7 @@ final class Action: Sendable {
     }
 }
 
-/// All actions there are, and how a key finds its own.
+/// All built-in actions.
 enum ActionRegistry {
     static let all: [Action] =
         GlobalActions.all + ListActions.all + TableActions.all + DeckActions.all

@@ -3,64 +3,64 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// What guards look at: the cluster, the session, and what is selected.
+/// The input to guards: the cluster, the session and the selection.
 struct ActionContext: Sendable {
     let cluster: ClusterState?
     let isReadOnly: Bool
     let connection: ConnectionState
     let selection: ObjectReference?
-    /// Whether actions are about several marked objects, which they judge one by one.
+    /// Whether actions apply to the marked objects, which are then checked individually.
     let isAboutMarks: Bool
-    /// Whether something else is marked than what is selected.
+    /// Whether any object other than the selection is marked.
     var marksOthers = false
-    /// Whether what is shown is not the present.
+    /// Whether history or a recording is shown.
     let isPast: Bool
-    /// The plan that is looked at.
+    /// The stack plan on the current page.
     var plan: StackDeploymentState?
-    /// Whether the plugin that is looked at still runs.
+    /// Whether the plugin on the current page is still running.
     var isPluginAtWork = false
-    /// How far the safe drain that is looked at has come; `nil` on other pages.
+    /// The phase of the safe drain on the current page, or `nil` on other pages.
     var drainPhase: SafeDrain.Phase?
-    /// Whether a rebalance is under way.
+    /// Whether a rebalance is in progress.
     var isRebalancing = false
-    /// Whether nodes pull an image, or are pruned.
+    /// Whether an image pull or a prune is in progress on the nodes.
     var isStorageAtWork = false
-    /// The event under the cursor, on a list of events.
+    /// The selected event in an event list.
     var event: ClusterEvent?
-    /// Why no work of several steps can be stopped from here; `nil` if one can.
+    /// The reason that no operation can be stopped from this page, or `nil` if one can.
     var whyNotStopped: LocalizedText?
 
-    /// Why nothing may be changed now, whatever it is; `nil` when it may.
+    /// The reason that all changes are currently blocked, or `nil` if changes are allowed.
     var standstill: LocalizedText? { standstill(needsQuorum: true) }
 
-    /// The same for what may need no manager at all.
+    /// Like `standstill`, for a change that may not need a quorum.
     func standstill(needsQuorum: Bool) -> LocalizedText? {
         if cluster?.snapshot.replay != nil, let reason = cluster?.readOnlyReason { return reason }
         if isReadOnly { return "this console is read-only" }
-        guard let cluster else { return "the cluster has not answered yet" }
+        guard let cluster else { return "the cluster has not responded yet" }
         if case .lost(_, let reason) = connection {
-            return "the cluster does not answer: \(reason)"
+            return "the cluster is unreachable: \(reason)"
         }
         if let reason = cluster.readOnlyReason { return reason }
         if needsQuorum, cluster.isWithoutSwarm {
-            return "there is no swarm yet: :docker swarm init begins one"
+            return "there is no swarm yet; create one with :docker swarm init"
         }
         if needsQuorum, !cluster.snapshot.managers.hasQuorum {
-            return "the managers have no quorum: changes cannot be made"
+            return "cannot make changes: the managers have no quorum"
         }
         return nil
     }
 
-    /// Why machines and links cannot be brought into trouble from here; `nil` when they can.
+    /// The reason that faults cannot be injected from this console, or `nil` if they can.
     var whyNotSimulated: LocalizedText? {
         switch cluster?.snapshot.source {
         case .simulated: nil
-        case .served: "only the skep that runs this cluster can do that to it"
-        case .live, nil: "only a simulated cluster can do that"
+        case .served: "available only in the skep process that runs this cluster"
+        case .live, nil: "available only in a simulated cluster"
         }
     }
 
-    /// Whether something is selected, and is still there.
+    /// Whether an object is selected and still exists.
     var hasSelectedObject: Bool { selection.map { cluster?.exists($0) == true } ?? false }
 
     var node: Node? {
@@ -73,10 +73,11 @@ struct ActionContext: Sendable {
         return cluster?.store.service(id)
     }
 
-    /// Why nothing is done to a container that no swarm started; `nil` for anything else.
+    /// The reason to reject task actions on a standalone container, or `nil` for any other
+    /// selection.
     var whyNoTask: LocalizedText? {
         guard case .container? = selection else { return nil }
-        return "it is no task of the swarm: the docker command on its node is for that"
+        return "this container is not a swarm task; use docker on its node"
     }
 
     var task: SwarmTask? {
@@ -86,7 +87,9 @@ struct ActionContext: Sendable {
 }
 
 extension ClusterState {
-    /// Why nothing may be changed, in the session's own words or, of the past, in ours.
+    /// The reason that the cluster is read-only.
+    ///
+    /// Only the console's own reason, for viewing history, is translated.
     var readOnlyReason: LocalizedText? {
         snapshot.readOnlyReason.map {
             $0 == ConsoleModel.pastReason.english
@@ -96,19 +99,20 @@ extension ClusterState {
 }
 
 extension Action {
-    /// Why the action cannot be done now; `nil` when it can.
+    /// Returns the reason that the action is unavailable, or `nil` if it is available.
     ///
-    /// The one place where guards live. `hasObject` spares looking it up, for who asks of many actions.
+    /// All guards are evaluated here. Pass `hasObject` to avoid repeating the lookup when checking
+    /// many actions.
     func whyNot(in situation: ActionContext, hasObject: Bool? = nil) -> LocalizedText? {
         if risk != .none, let reason = situation.standstill { return reason }
         if needsSelection {
             guard let selection = situation.selection else { return "nothing is selected" }
             guard hasObject ?? situation.hasSelectedObject else {
-                return "the \(word: ClusterState.kindWord(of: selection)) is gone"
+                return "the \(word: ClusterState.kindWord(of: selection)) no longer exists"
             }
         }
         if isForOne, situation.marksOthers {
-            return "it is for one at a time; take the marks away first"
+            return "works on one object at a time; clear the marks first"
         }
         return refusal(situation)
     }

@@ -1,6 +1,6 @@
 import Cells
 
-/// Keys that work everywhere.
+/// Actions that are available on every screen.
 enum GlobalActions {
     static let all: [Action] = [
         Action("command", "Command line", hint: "command", keys: [.character(":")], in: [.global]) {
@@ -19,7 +19,7 @@ enum GlobalActions {
         },
         Action(
             "menu",
-            "What can be done here",
+            "Menu of available actions",
             hint: "menu",
             keys: [.character("m")],
             in: [.global]
@@ -30,13 +30,24 @@ enum GlobalActions {
         Action("back", "Back", hint: "back", keys: [.escape, .character("q")], in: [.global]) {
             $0.goBack()
         },
-        Action("page.toggle", "The view before, and back", keys: [.character("-")], in: [.global]) {
+        Action(
+            "page.toggle",
+            "Switch to the previous view and back",
+            keys: [.character("-")],
+            in: [.global]
+        ) {
             $0.travel { $0.toggle() }
         },
-        Action("page.older", "Older view in the history", keys: [.character("[")], in: [.global]) {
+        Action("page.older", "Go back in the view history", keys: [.character("[")], in: [.global])
+        {
             $0.travel { $0.travel(-1) }
         },
-        Action("page.newer", "Newer view in the history", keys: [.character("]")], in: [.global]) {
+        Action(
+            "page.newer",
+            "Go forward in the view history",
+            keys: [.character("]")],
+            in: [.global]
+        ) {
             $0.travel { $0.travel(1) }
         },
         Action(
@@ -45,11 +56,11 @@ enum GlobalActions {
             keys: [.control("r"), .function(5)],
             in: [.global]
         ) { _ in [.refresh] },
-        Action("header", "Header on or off", keys: [.control("e")], in: [.global]) {
+        Action("header", "Show or hide the header", keys: [.control("e")], in: [.global]) {
             $0.showsHeader.toggle()
             return []
         },
-        Action("crumbs", "Crumbs on or off", keys: [.control("g")], in: [.global]) {
+        Action("crumbs", "Show or hide the breadcrumbs", keys: [.control("g")], in: [.global]) {
             $0.showsCrumbs.toggle()
             return []
         },
@@ -57,7 +68,7 @@ enum GlobalActions {
             $0.openHelp(commandsFirst: true)
             return []
         },
-        Action("save", "Save what is shown to a file", keys: [.control("s")], in: [.global]) {
+        Action("save", "Save this view to a file", keys: [.control("s")], in: [.global]) {
             $0.save()
         },
         Action("training", "Training bar: clock and faults", keys: [.function(9)], in: [.global]) {

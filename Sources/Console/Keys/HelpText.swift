@@ -1,7 +1,7 @@
 import Basics
 import Cells
 
-/// The help: all keys of a screen and all commands, from the registries.
+/// Generates the help page from the registries: the screen's keys and all commands.
 enum HelpText {
     private static let keyWidth = 16
     private static let commandWidth = 28
@@ -13,7 +13,7 @@ enum HelpText {
         keymap: Keymap = .standard,
         width: Int = .max
     ) -> [Line] {
-        // What does not fit goes on below, in the column of what is said.
+        // Wrapped lines are indented to the description column.
         let keys = keyLines(for: surface, keymap).flatMap {
             $0.wrapped(toWidth: width, indent: keyWidth + 2)
         }
@@ -34,7 +34,7 @@ enum HelpText {
                 $0.contexts.contains(context) && listed.insert($0.id).inserted
             }
             guard !actions.isEmpty else { continue }
-            // Groups of one title that follow each other are one to the reader.
+            // Consecutive groups with the same title share one heading.
             if context.title != lastTitle {
                 if !lines.isEmpty { lines.append(Line()) }
                 lines.append(Line(context.title.localized, .heading))
@@ -51,19 +51,22 @@ enum HelpText {
             Span("  " + column(keys, keyWidth), .key), Span(action.title, .text),
         ]
         if action.risk != .none {
-            line += Span(action.risk == .destroy ? "  ✗ asks first" : "  ▲ asks first", .warn)
+            line += Span(
+                action.risk == .destroy ? "  ✗ asks to confirm" : "  ▲ asks to confirm",
+                .warn
+            )
         }
         if !action.docker.isEmpty { line += Span("   $ " + action.docker, .dim) }
         return line
     }
 
-    /// A first column: filled up, and never cut.
+    /// Pads the first column without truncating it.
     private static func column(_ text: SafeText, _ width: Int) -> SafeText {
         text + SafeText.space.repeated(max(2, width - text.width))
     }
 
     private static var commandLines: [Line] {
-        [Line("Commands after :", .title)]
+        [Line("Commands (press : first)", .title)]
             + CommandRegistry.all.map { command in
                 var line: Line = [
                     Span("  " + column(command.usage.safe, commandWidth), .key),
@@ -76,11 +79,11 @@ enum HelpText {
 }
 
 extension KeyGroup {
-    /// What a group of keys is called in the help.
+    /// The group's heading in the help.
     var title: String {
         switch self {
         case .global: "everywhere"
-        case .list: "moving"
+        case .list: "navigation"
         case .table: "tables"
         case .objects: "the selected object"
         case .nodes: "nodes"
@@ -92,7 +95,7 @@ extension KeyGroup {
         case .secrets: "secrets"
         case .volumes: "volumes"
         case .images: "images"
-        case .deck: "deck"
+        case .deck: "dashboard"
         case .map: "replica map"
         case .events: "events"
         case .deckLogs: "log pane"
@@ -113,7 +116,7 @@ extension KeyGroup {
         case .swarm: "swarm"
         case .output: "output"
         case .records: "records"
-        case .atWork: "work of several steps"
+        case .atWork: "multi-step operations"
         }
     }
 }

@@ -2,12 +2,12 @@ import Cells
 import SwarmModel
 import SwarmStore
 
-/// Keys that lead from an object to what it belongs to.
+/// Actions that jump from an object to a related object.
 enum JumpActions {
     static let all: [Action] = [
         Action(
             "owner.stack",
-            "Its stack",
+            "Go to the stack",
             keys: [.character("J")],
             in: [.services, .networks, .configs, .secrets, .volumes, .images],
             docker: "docker stack services STACK",
@@ -15,9 +15,9 @@ enum JumpActions {
                 if case .image(let name)? = situation.selection,
                     let stacks = situation.cluster?.image(named: name)?.stacks, stacks.count > 1
                 {
-                    return "services of \(stacks.count) stacks name it"
+                    return "this image is used by \(stacks.count) stacks"
                 }
-                return situation.stack == nil ? "it belongs to no stack" : nil
+                return situation.stack == nil ? "not part of a stack" : nil
             },
             perform: { model in
                 guard let stack = model.situation.stack else { return [] }
@@ -26,7 +26,7 @@ enum JumpActions {
         ),
         Action(
             "volume.node",
-            "Its node",
+            "Go to the node",
             hint: "node",
             keys: [.character("o")],
             in: [.volumes],
@@ -47,7 +47,7 @@ enum JumpActions {
         },
         Action(
             "service.images",
-            "Its image, and who else names it",
+            "Go to the image and the services that use it",
             keys: [.character("u")],
             in: [.services],
             docker: "docker service ls"

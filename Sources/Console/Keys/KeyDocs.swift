@@ -1,30 +1,34 @@
 import Cells
 
-/// The page about keys and commands, made from the registries so that it cannot be wrong.
+/// Generates the key and command reference from the registries, so that it matches the code.
 package enum KeyDocs {
-    /// The whole of `docs/keys.md`.
+    /// The contents of `docs/keys.md`.
     package static var markdown: String {
         var text = """
             # Keys and commands
 
-            This page is made from the console's own list of actions; a test holds it current.
+            This page is generated from the console's list of actions. A test checks that it is \
+            up to date.
 
-            Whatever changes the cluster asks first, in a box that names the object, says what
-            will happen, the danger first, and shows the docker command that does the same. Enter
-            does it; what cannot be undone wants the object's name typed before.
-            `▲` marks what changes the cluster, `✗` what ends something for good.
-            Letters with shift are written large: `M` is shift-m. `^d` is control-d.
-            `keys:` in the configuration gives other keys to an action, by its id.
+            Every change to the cluster opens a confirmation dialog. The dialog names the \
+            object and shows
+            any warnings, the effects and the equivalent docker command. Press Enter to \
+            confirm. For an
+            irreversible change, you must type the object's name first.
+
+            - `▲` marks an action that changes the cluster. `✗` marks an irreversible action.
+            - An uppercase letter means Shift: `M` is Shift-M. `^d` is Ctrl-D.
+            - To rebind an action, add its ID under `keys:` in the configuration file.
 
             """
         for context in KeyGroup.allCases { text += section(context) }
         return text + commands
     }
 
-    /// Each action with its id and its keys, for those who give it others.
+    /// Lists each action's ID and keys, for users who want to rebind them.
     ///
-    /// - Parameter keymap: the keys as they are now.
-    /// - Returns: a line for each, in columns.
+    /// - Parameter keymap: The current key bindings.
+    /// - Returns: One line per action, in aligned columns.
     package static func list(_ keymap: Keymap) -> [String] {
         let rows = keymap.all.map { action in
             let keys = action.keys.map(\.description).joined(separator: " ")
@@ -34,7 +38,7 @@ package enum KeyDocs {
             text + String(repeating: " ", count: max(0, width - text.count))
         }
         let idWidth = rows.map(\.0.count).max() ?? 0
-        // The tabs' nine keys stand for themselves.
+        // Ignore the long list of nine tab keys when sizing the column.
         let keyWidth = rows.map(\.1.count).filter { $0 <= 20 }.max() ?? 0
         return rows.map { padded($0.0, idWidth) + "  " + padded($0.1, keyWidth) + "  " + $0.2 }
     }
@@ -43,7 +47,10 @@ package enum KeyDocs {
         let actions = ActionRegistry.all.filter { $0.contexts.first == context }
         guard !actions.isEmpty else { return "" }
         var text =
-            "\n## \(heading(of: context))\n\n| keys | what | docker | id |\n|---|---|---|---|\n"
+            """
+            \n## \(heading(of: context))\n\n| Keys | Action | Docker equivalent | ID \
+            |\n|---|---|---|---|\n
+            """
         for action in actions {
             let keys = action.keys.map { "`\($0.description)`" }.joined(separator: " ")
             text +=
@@ -71,11 +78,13 @@ package enum KeyDocs {
     private static var commands: String {
         var text = """
 
-            ## Commands after `:`
+            ## Commands
 
-            A command may be cut short while it stays clear, names too; tab completes both.
+            Press `:` to type a command. You can shorten a command or an object name to any \
+            unique prefix.
+            Tab completes both.
 
-            | command | what | docker |
+            | Command | Description | Docker equivalent |
             |---|---|---|
 
             """
@@ -87,7 +96,7 @@ package enum KeyDocs {
 
     private static func code(_ words: String) -> String { words.isEmpty ? "" : cell("`\(words)`") }
 
-    /// A bar would end the cell.
+    /// Escapes `|`, which would end a Markdown table cell.
     private static func cell(_ words: String) -> String {
         words.split(separator: "|", omittingEmptySubsequences: false).joined(separator: "\\|")
     }

@@ -1,26 +1,30 @@
 package import Cells
 
-/// Which key does what: the console's own keys, what the user has put in their place, and plugins.
+/// The key bindings: the defaults, the user's overrides and plugin keys.
 package struct Keymap: Sendable {
-    /// Keys instead of an action's own, by its id; none = no key.
+    /// The user's keys, by action ID.
+    ///
+    /// An empty list unbinds the action.
     package let overrides: [String: [Key]]
     package let plugins: [Plugin]
-    /// All actions, with the keys that they have now.
+    /// All actions, with their effective keys.
     let all: [Action]
-    /// Of several that a screen has, the last one gets the key.
+    /// The actions for each key.
+    ///
+    /// If several apply to a screen, the last one wins.
     private let byKey: [Key: [Action]]
     private let byID: [String: Action]
-    /// The most special ones first.
+    /// The actions for each screen, most specific first.
     private let bySurface: [ScreenKind: [Action]]
-    /// Those of them that a bar may hint at.
+    /// The actions for each screen that can appear in the hint bar.
     private let withHints: [ScreenKind: [Action]]
 
-    /// Actions whose default key was free in an earlier release.
+    /// Actions whose default key was unbound in an earlier release.
     ///
-    /// A user's own binding keeps that key.
+    /// If the user has bound that key, the user's binding takes precedence.
     private static let yielding = ["service.pause"]
 
-    /// The keys as they come.
+    /// The default key bindings.
     package static let standard = Keymap()
 
     package init(overrides: [String: [Key]] = [:], plugins: [Plugin] = []) {
@@ -61,13 +65,13 @@ package struct Keymap: Sendable {
         byID = Dictionary(all.map { ($0.id, $0) }) { first, _ in first }
     }
 
-    /// Actions of a surface; the most special ones first.
+    /// Returns a screen's actions, most specific first.
     func actions(on surface: ScreenKind) -> [Action] { bySurface[surface] ?? [] }
 
-    /// Actions of a surface as a bar of that width hints at them; the help lists all.
+    /// Returns the actions for a hint bar of the given width, in display order.
     ///
-    /// The user's own come first, but leave room for the others where it is short. What enter does
-    /// is followed by what matters now, and what cannot be done stands last.
+    /// Plugins come first, limited to two in a narrow bar. They are followed by the Enter action,
+    /// the suggested next steps, other available actions and finally unavailable actions.
     func hinted(on surface: ScreenKind, width: Int, in situation: ActionContext) -> [HintedAction] {
         let steps = situation.nextSteps
         var (own, entering, next) = ([HintedAction](), [HintedAction](), [HintedAction]())
@@ -93,7 +97,7 @@ package struct Keymap: Sendable {
         return own + possible + refused
     }
 
-    /// What every bar ends with.
+    /// The IDs of the actions that end every hint bar.
     static let standing = ["command", "help"]
 
     func action(for key: Key, on surface: ScreenKind) -> Action? {
@@ -101,18 +105,18 @@ package struct Keymap: Sendable {
         return byKey[key]?.last { $0.works(in: places) }
     }
 
-    /// The keys of an action as hints write them.
+    /// Returns an action's first key, formatted for hints.
     func words(for id: String) -> String {
         byID[id]?.keys.first?.description ?? ""
     }
 
-    /// The ids that keys can be put to.
+    /// The action IDs that keys can be bound to.
     package static var actionIDs: [String] { ActionRegistry.all.map(\.id) }
 
-    /// The places that a plugin can be in.
+    /// The screens that a plugin can be assigned to.
     package static var pluginPlaces: [String] { Plugin.places.map(\.rawValue) }
 
-    /// Keys that two actions want on one screen, which must not be.
+    /// The keys that are bound to two actions on the same screen, which is an error.
     package var conflicts: [KeyConflict] {
         var found: [KeyConflict] = []
         for surface in ScreenKind.allCases {
@@ -146,7 +150,7 @@ extension Keymap: Hashable {
     }
 }
 
-/// An action as the bar of hints has it.
+/// An action in the hint bar.
 struct HintedAction: Equatable, Sendable {
     let action: Action
     let isRefused: Bool
@@ -156,13 +160,13 @@ struct HintedAction: Equatable, Sendable {
     }
 }
 
-/// One key that two actions want.
+/// A key that is bound to two actions.
 package struct KeyConflict: Hashable, Sendable {
     package let key: Key
-    /// The ids of the actions.
+    /// The IDs of the two actions.
     package let first: String
     package let second: String
-    /// The first screen where they meet.
+    /// The first screen on which the conflict occurs.
     package private(set) var screen = ""
 
     init(key: Key, first: String, second: String) {

@@ -1,6 +1,6 @@
 import Cells
 
-/// Moving up and down, wherever there is something to move in.
+/// Actions that move the cursor in any list or text.
 enum ListActions {
     static let all: [Action] = [
         Action("down", "Down", keys: [.down, .character("j")], in: [.list]) {
@@ -13,8 +13,10 @@ enum ListActions {
         Action("page.up", "Page up", keys: [.pageUp, .control("b")], in: [.list]) {
             $0.move(.pages(-1))
         },
-        Action("top", "To the top", keys: [.home, .character("g")], in: [.list]) { $0.move(.top) },
-        Action("bottom", "To the bottom", keys: [.end, .character("G")], in: [.list]) {
+        Action("top", "Go to the top", keys: [.home, .character("g")], in: [.list]) {
+            $0.move(.top)
+        },
+        Action("bottom", "Go to the bottom", keys: [.end, .character("G")], in: [.list]) {
             $0.move(.bottom)
         },
     ]
@@ -26,7 +28,7 @@ enum Movement: Hashable, Sendable {
     case pages(Int)
     case top, bottom
 
-    /// The row to go to from `row`, among `count` rows.
+    /// Returns the destination row when moving from `row` in a list of `count` rows.
     func target(from row: Int, count: Int, height: Int) -> Int {
         switch self {
         case .rows(let rows): row + rows

@@ -2,9 +2,11 @@ import ClusterSession
 import Operations
 import SwarmModel
 
-/// The keys that matter on the selected row now, by how it stands.
+/// Suggests actions based on the status of the selected object.
 extension ActionContext {
-    /// The ids of actions, the first one first; none where all is well.
+    /// The suggested action IDs, most useful first.
+    ///
+    /// The list is empty for a healthy object.
     var nextSteps: [String] {
         if let service { return steps(for: service) }
         if let node {

@@ -1,4 +1,6 @@
-/// A group of keys that belong together; a screen has several.
+/// A group of related keys.
+///
+/// Each screen uses several groups.
 enum KeyGroup: String, Hashable, Sendable, CaseIterable {
     case global, list, table
     case nodes, services, service, tasks, stacks, networks, configs, secrets, volumes, images
@@ -8,7 +10,7 @@ enum KeyGroup: String, Hashable, Sendable, CaseIterable {
     case deployed, output, records, atWork, rebalance, forwards, disks
 }
 
-/// What the user looks at, as far as keys go.
+/// The kind of a screen, which determines its key bindings.
 enum ScreenKind: Hashable, Sendable, CaseIterable {
     case nodes, managers, services, tasks, stacks, networks, configs, secrets, volumes, images
     case deckServices, deckNodes, deckMap, deckEvents, deckLogs
@@ -16,7 +18,7 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
     case swarm, eventPage, aliases, messages, output, lessons
     case whatIf, why, safeDrain, deployed, docker, rebalance, checks, reach, forwards, disks
 
-    /// The groups of keys that work here.
+    /// The key groups that are active on this screen.
     var contexts: [KeyGroup] {
         switch self {
         case .nodes, .managers: [.global, .list, .table, .objects, .nodes]
@@ -56,7 +58,7 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// What the help calls it.
+    /// The screen's name in the help.
     var title: String {
         switch self {
         case .nodes: "nodes"
@@ -69,11 +71,11 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .secrets: "secrets"
         case .volumes: "volumes"
         case .images: "images"
-        case .deckServices: "deck · services"
-        case .deckNodes: "deck · nodes"
-        case .deckMap: "deck · replica map"
-        case .deckEvents: "deck · events"
-        case .deckLogs: "deck · logs"
+        case .deckServices: "dashboard · services"
+        case .deckNodes: "dashboard · nodes"
+        case .deckMap: "dashboard · replica map"
+        case .deckEvents: "dashboard · events"
+        case .deckLogs: "dashboard · logs"
         case .rollout: "rollout"
         case .logs: "logs"
         case .help: "help"
@@ -94,11 +96,11 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .output: "output"
         case .docker: "docker"
         case .whatIf: "what if"
-        case .why: "why here"
+        case .why: "placement"
         case .safeDrain: "safe drain"
         case .rebalance: "rebalance"
         case .checks: "checks"
-        case .reach: "ways to nodes"
+        case .reach: "node access"
         case .forwards: "forwarded ports"
         case .disks: "disks"
         }
