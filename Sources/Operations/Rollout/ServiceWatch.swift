@@ -283,20 +283,29 @@ extension ServiceWatch {
         return occasion == .presence && isPast ? nil : status
     }
 
+    /// Removes Swarm's leading rollback status from an update message, so that it is not repeated.
+    private static func cause(in message: String) -> String {
+        let prefixes = ["update rolled back", "rollback paused"].flatMap { status in
+            ["\(status): ", "\(status) due to "]
+        }
+        guard let prefix = prefixes.first(where: { message.hasPrefix($0) }) else { return message }
+        return String(message.dropFirst(prefix.count))
+    }
+
     private func rollback(
         _ status: UpdateStatus,
         of service: Service,
         in snapshot: ClusterSnapshot
     ) -> State {
-        var reason = text.updateMessage(of: service, in: snapshot)
+        let cause = Self.cause(in: text.updateMessage(of: service, in: snapshot))
+        var reason = cause
         // Its end says nothing of its beginning.
         if case .rollingBack(let words) = state { reason = words }
         switch status.state {
         case .rollbackStarted: return .rollingBack(reason)
         case .rollbackPaused:
-            return .failed(
-                "\(reason); the rollback is paused: \(text.updateMessage(of: service, in: snapshot))"
-            )
+            let paused = "the rollback is paused: \(cause)"
+            return .failed(reason == cause ? paused : "\(reason); \(paused)")
         default: return .failed("was rolled back: \(reason)")
         }
     }
