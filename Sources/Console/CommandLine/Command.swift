@@ -159,7 +159,7 @@ extension ConsoleModel {
 
     /// Runs an alias's expansion.
     ///
-    /// The alias is disabled meanwhile, so it cannot recurse.
+    /// The alias is disabled during the run, so it cannot recurse.
     private mutating func run(
         line: String,
         of alias: CommandAlias
