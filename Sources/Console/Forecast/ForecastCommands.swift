@@ -6,9 +6,8 @@ import SwarmModel
 enum ForecastCommands {
     private static let verbs = [
         "activate", "demote", "deploy", "drain", "env", "fault", "force-new-cluster", "heal",
-        "hold",
-        "image", "join", "kill", "label", "leave", "pause", "promote", "rebalance", "resume", "rm",
-        "rollback",
+        "image", "join", "kill", "label", "leave", "pause", "pause-update", "promote", "rebalance",
+        "resume", "rm", "rollback",
         "rotate", "safe-drain", "scale", "stack", "start", "update",
     ]
 

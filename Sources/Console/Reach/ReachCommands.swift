@@ -4,8 +4,9 @@ import SwarmModel
 enum ReachCommands {
     static let all: [Command] = [
         Command(
-            "reach [NODE]",
+            "access [NODE]",
             "test the connection to the engine of one node or all nodes, and suggest fixes",
+            aliases: ["reach"],
             arguments: [.node],
             counts: 0...1
         ) { model, call throws(CommandRefusal) in
