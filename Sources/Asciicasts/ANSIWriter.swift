@@ -1,25 +1,30 @@
 package import Cells
 package import Theming
 
-/// Writes grids as a terminal wants them: escape sequences for what differs from the grid before.
+/// Encodes grids as terminal escape sequences.
+///
+/// Only the cells that differ from the previous grid are written.
 package struct ANSIWriter: Sendable {
     private var styles: [ResolvedStyle]
     private var shown: Grid?
 
-    /// - Parameter theme: the looks of the slots; true colours are written.
+    /// - Parameter theme: the styles of the roles. Colors are written as true color.
     package init(theme: Theme) { styles = Self.styles(of: theme) }
 
     private static func styles(of theme: Theme) -> [ResolvedStyle] {
         StyleRole.allCases.map { theme.style(for: $0, depth: .trueColor) }
     }
 
-    /// Other looks: the next grid is written whole.
+    /// Switches the theme.
+    ///
+    /// The next grid is written in full.
     package mutating func use(_ theme: Theme) {
         styles = Self.styles(of: theme)
         shown = nil
     }
 
-    /// What brings the terminal from the grid before to this one; empty if nothing differs.
+    /// Returns the output that turns the previous grid into this one, or an empty string if they
+    /// are equal.
     package mutating func text(for grid: Grid) -> String {
         let difference = GridDiff(from: shown, to: grid)
         guard !difference.isEmpty else { return "" }

@@ -1,15 +1,15 @@
-/// A terminal's recording as asciinema plays it: asciicast, version 2.
+/// A terminal recording in asciinema's asciicast format, version 2.
 ///
-/// The first line is an object, each other one an event: `[seconds, "o", "what was written"]`.
+/// The first line is a header object. Every other line is an event: `[seconds, "o", "output"]`.
 ///
 /// - Source: docs.asciinema.org/manual/asciicast/v2.
 package struct Asciicast: Sendable {
     package var columns: Int
     package var rows: Int
     package var title: String?
-    /// Seconds since 1970 when the recording began.
+    /// The start of the recording, in seconds since 1970.
     package var timestamp: Int64?
-    /// Pauses longer than so many seconds are shown as long as this only.
+    /// The player shortens longer pauses to this many seconds.
     package var idleLimit: Double?
 
     package init(columns: Int, rows: Int) {
@@ -17,7 +17,7 @@ package struct Asciicast: Sendable {
         self.rows = rows
     }
 
-    /// The first line, with its end.
+    /// The header line, including its newline.
     package var header: String {
         var fields = ["\"version\": 2", "\"width\": \(columns)", "\"height\": \(rows)"]
         if let timestamp { fields.append("\"timestamp\": \(timestamp)") }
@@ -27,20 +27,21 @@ package struct Asciicast: Sendable {
         return "{" + fields.joined(separator: ", ") + "}\n"
     }
 
-    /// What happens in a recording.
+    /// An event in a recording.
     package enum Event: Hashable, Sendable {
-        /// The program wrote it.
+        /// Output from the program.
         case output(String)
-        /// A chapter begins.
+        /// The start of a chapter.
         case marker(String)
         case resize(columns: Int, rows: Int)
     }
 
-    /// An event's line, with its end.
+    /// Encodes an event as one line, including its newline.
     ///
     /// - Parameters:
-    ///   - event: what happens.
-    ///   - time: since the beginning; never less than that of the line before.
+    ///   - event: the event to encode.
+    ///   - time: the time since the start of the recording. It must not be less than the previous
+    ///     event's time.
     /// - Returns: JSON on one line.
     package static func line(_ event: Event, at time: Duration) -> String {
         let (code, data): (String, String) =
@@ -52,7 +53,7 @@ package struct Asciicast: Sendable {
         return "[\(seconds(time)), \"\(code)\", \(quoted(data))]\n"
     }
 
-    /// `12.034567`, exact to the microsecond.
+    /// Formats a time with microsecond precision, such as `12.034567`.
     private static func seconds(_ time: Duration) -> String {
         let micros = max(0, time / .microseconds(1))
         let whole = Int64(micros)
@@ -60,7 +61,9 @@ package struct Asciicast: Sendable {
         return "\(whole / 1_000_000)." + String(repeating: "0", count: 6 - rest.count) + rest
     }
 
-    /// A text as JSON has it: control characters never stand there as they are.
+    /// Quotes a string as JSON.
+    ///
+    /// Control characters are always escaped.
     static func quoted(_ text: String) -> String {
         var quoted = "\""
         for scalar in text.unicodeScalars {
@@ -77,16 +80,18 @@ package struct Asciicast: Sendable {
     }
 }
 
-/// Bytes as text, whose last character may not be complete yet: the rest waits for more.
+/// Decodes a UTF-8 stream.
+///
+/// An incomplete last character is buffered until more bytes arrive.
 package struct TextPieces: Sendable {
     private var pending: [UInt8] = []
 
     package init() {}
 
-    /// Takes bytes and gives the text that is complete.
+    /// Adds bytes and returns the characters that are complete.
     package mutating func feed(_ bytes: some Sequence<UInt8>) -> String {
         pending += bytes
-        // A character has at most four bytes; look where the last one begins.
+        // A character has at most four bytes. Find the start of the last character.
         var end = pending.count
         for back in 1...4 where back <= pending.count {
             let byte = pending[pending.count - back]

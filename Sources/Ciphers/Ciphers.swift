@@ -1,18 +1,21 @@
 import COpenSSL
 
-// What skep needs of cryptography, done by the system's OpenSSL (1.1.1 and newer).
+// skep's cryptography, implemented with the system's OpenSSL (1.1.1 or later).
 
 package enum OpenSSL {
-    /// Makes the library ready; to be read before anything else of it is used.
+    /// Initializes the library.
     ///
-    /// It would otherwise read the machine's settings, which may name modules that a program with OpenSSL linked in
-    /// cannot load, and tidy up at the program's exit, while other threads may still use it (OPENSSL_init_crypto(3)).
+    /// Read this property before any other OpenSSL call.
+    ///
+    /// By default, OpenSSL loads the system configuration, which may name modules that a statically
+    /// linked program cannot load. It also cleans up at exit, while other threads may still be
+    /// using it (OPENSSL_init_crypto(3)).
     package static let isReady =
         OPENSSL_init_ssl(UInt64(OPENSSL_INIT_NO_ATEXIT | OPENSSL_INIT_NO_LOAD_CONFIG), nil) == 1
 }
 
 package enum SHA256 {
-    /// The digest of all pieces, one after the other.
+    /// Returns the digest of the concatenated pieces.
     package static func digest(of pieces: [UInt8]...) -> [UInt8] {
         _ = OpenSSL.isReady
         let context = EVP_MD_CTX_new()
@@ -25,9 +28,11 @@ package enum SHA256 {
     }
 }
 
-/// AES-256-GCM: without the key nobody reads a sealed text, nor changes it unseen.
+/// AES-256-GCM authenticated encryption.
+///
+/// Without the key, sealed data cannot be read or modified undetected.
 package struct AESGCM: Sendable {
-    /// It was sealed with another key or for another purpose, or was changed.
+    /// The data was sealed with a different key or purpose, or was modified.
     package struct Mismatch: Error {}
 
     package static let keyLength = 32
@@ -42,7 +47,7 @@ package struct AESGCM: Sendable {
         self.key = key
     }
 
-    /// A key that nobody had before.
+    /// Generates a random key.
     package static func newKey() -> [UInt8] { random(keyLength) }
 
     private static func random(_ count: Int) -> [UInt8] {
@@ -50,7 +55,7 @@ package struct AESGCM: Sendable {
         return (0..<count).map { _ in UInt8.random(in: 0...255, using: &system) }
     }
 
-    /// A fresh nonce, the text in cipher, and the tag that proves it.
+    /// Encrypts data and returns a new nonce, the ciphertext and the authentication tag.
     package func seal(_ plain: [UInt8], for purpose: [UInt8]) throws(Mismatch) -> [UInt8] {
         let nonce = Self.random(Self.nonceLength)
         var tag = [UInt8](repeating: 0, count: Self.tagLength)
@@ -93,9 +98,11 @@ package struct AESGCM: Sendable {
     }
 }
 
-/// Signatures by Ed25519; a key is known by its seed of 32 bytes.
+/// Ed25519 signatures.
+///
+/// A key is identified by its 32-byte seed.
 package enum Ed25519 {
-    /// `nil` for no seed.
+    /// Returns the public key, or `nil` if the seed is invalid.
     package static func publicKey(ofSeed seed: [UInt8]) -> [UInt8]? {
         withKey(seed) { key in
             var bytes = [UInt8](repeating: 0, count: 32)
@@ -119,7 +126,7 @@ package enum Ed25519 {
 
     private static func withKey(_ seed: [UInt8], _ body: (OpaquePointer) -> [UInt8]?) -> [UInt8]? {
         _ = OpenSSL.isReady
-        // The number is a macro's of a macro's.
+        // `EVP_PKEY_ED25519` is a macro that expands to another macro, so the NID is used directly.
         guard let key = EVP_PKEY_new_raw_private_key(NID_ED25519, nil, seed, seed.count) else {
             return nil
         }

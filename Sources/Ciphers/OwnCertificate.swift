@@ -1,13 +1,15 @@
 import COpenSSL
 
-/// Certificates that nobody else vouches for: who is to trust one knows its digest.
+/// Self-signed certificates.
+///
+/// A peer trusts such a certificate by pinning its digest.
 package enum OwnCertificate {
     private static let lifetime = 20 * 365 * 86_400
 
-    /// Makes a new key and its certificate.
+    /// Generates a key and a certificate for it.
     ///
-    /// - Parameter name: whose it is.
-    /// - Returns: both as PEM; `nil` if OpenSSL cannot.
+    /// - Parameter name: the subject's common name.
+    /// - Returns: the certificate and the key as PEM, or `nil` if OpenSSL fails.
     package static func make(for name: String) -> [UInt8]? {
         let seed = AESGCM.newKey()
         guard OpenSSL.isReady, let text = BIO_new(BIO_s_mem()) else { return nil }
@@ -19,7 +21,7 @@ package enum OwnCertificate {
         guard let certificate = X509_new() else { return nil }
         defer { X509_free(certificate) }
         let names = X509_get_subject_name(certificate)
-        // Clocks may differ by a day.
+        // Allow for a day of clock skew.
         guard X509_set_version(certificate, 2) == 1,
             ASN1_INTEGER_set(X509_get_serialNumber(certificate), 1) == 1,
             X509_gmtime_adj(X509_getm_notBefore(certificate), -86_400) != nil,
@@ -44,7 +46,8 @@ package enum OwnCertificate {
         return count == bytes.count ? bytes : nil
     }
 
-    /// The SHA-256 digest of the first certificate in a PEM text; `nil` if there is none.
+    /// Returns the SHA-256 digest of the first certificate in the PEM data, or `nil` if there is
+    /// none.
     package static func digest(ofPEM pem: [UInt8]) -> [UInt8]? {
         guard OpenSSL.isReady, let text = BIO_new_mem_buf(pem, Int32(pem.count)) else { return nil }
         defer { BIO_free(text) }

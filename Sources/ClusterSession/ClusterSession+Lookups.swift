@@ -1,9 +1,9 @@
 package import Basics
 package import SwarmModel
 
-/// A network that was asked for by name.
+/// A network that was looked up by name.
 package struct FoundNetwork: Hashable, Sendable {
-    /// `nil` for one that an engine has for itself.
+    /// `nil` for a network that is local to an engine.
     package var id: NetworkID?
     /// `swarm` or `local`.
     package var scope: String
@@ -15,7 +15,7 @@ package struct FoundNetwork: Hashable, Sendable {
 }
 
 extension ClusterSession {
-    /// All networks are in the snapshot.
+    /// By default, the snapshot lists every network.
     package func network(called name: String) async throws(EngineError) -> FoundNetwork? { nil }
 
     package func holds(_ data: [UInt8], in secret: Secret) async -> Bool? { nil }

@@ -1,113 +1,126 @@
 package import Basics
 package import SwarmModel
 
-/// What the console and the stack commands need of a cluster, embedded or real.
+/// The interface that the console and the stack commands use to access an embedded or real cluster.
 package protocol ClusterSession: Sendable {
-    /// The newest snapshot.
+    /// Returns the latest snapshot.
     func snapshot() async -> ClusterSnapshot
 
-    /// Snapshots as they come, newest only: a slow reader misses some and holds nobody up.
+    /// Streams snapshots, buffering only the latest.
+    ///
+    /// A slow reader skips snapshots and never blocks the cluster.
     func snapshots() async -> AsyncStream<ClusterSnapshot>
 
-    /// Carries a command out; returns when the cluster has accepted it for good.
+    /// Runs a command and returns when the cluster has committed it.
     ///
-    /// - Throws: the refusal, in the engine's own words.
+    /// - Throws: the engine's error if the command is rejected.
     func perform(_ command: ClusterCommand) async throws(EngineError) -> CommandOutcome
 
-    /// The same, with what an engine is told beside it; a cluster without registries has no use for that.
+    /// Runs a command with additional request options.
+    ///
+    /// A cluster without registries ignores them.
     func perform(
         _ command: ClusterCommand,
         options: RequestOptions
     ) async throws(EngineError) -> CommandOutcome
 
-    /// Asks the image's registry what a tag stands for, as somebody who is logged in there if one is.
+    /// Resolves an image tag in its registry, using the user's registry login if there is one.
     ///
-    /// - Returns: `nil` where images come from no registry.
-    /// - Throws: that the registry does not tell.
+    /// - Returns: `nil` if this cluster's images do not come from a registry.
+    /// - Throws: an error if the registry does not resolve the tag.
     func resolveImage(_ image: String) async throws(EngineError) -> ResolvedImage?
 
-    /// The same as the docker command asks: with credentials if those are sent, else without.
+    /// Resolves an image tag as the docker CLI does, using credentials only if the options send
+    /// them.
     ///
-    /// - Throws: docker's warning that the registry does not tell; or that the credentials cannot be had.
+    /// - Throws: docker's warning if the registry does not resolve the tag, or an error if the
+    ///   credentials are unavailable.
     func resolveImage(
         _ image: String,
         options: RequestOptions
     ) async throws(EngineError) -> ResolvedImage?
 
-    /// Finds a network that no snapshot lists by its name: an engine's own, or `host`.
+    /// Looks up a network that snapshots do not list, such as `host` or an engine's local network.
     ///
-    /// - Returns: `nil` if there is none.
-    /// - Throws: that it could not be asked for.
+    /// - Returns: `nil` if no network has that name.
+    /// - Throws: an error if the lookup fails.
     func network(called name: String) async throws(EngineError) -> FoundNetwork?
 
-    /// Whether a secret holds these bytes: nobody can read them back, but the managers compare.
+    /// Returns whether a secret contains these bytes.
     ///
-    /// - Returns: `nil` where nobody tells.
+    /// Secrets cannot be read back, but the managers can compare them.
+    ///
+    /// - Returns: `nil` if this cluster cannot compare secrets.
     func holds(_ data: [UInt8], in secret: Secret) async -> Bool?
 
-    /// Carries a command out as the engine of one node takes it in.
+    /// Runs a command through the engine of a specific node.
     ///
-    /// A cluster that knows no other way asks whom it always asks.
+    /// A session that cannot choose a node uses its usual engine.
     ///
     /// - Parameters:
-    ///   - command: what is asked for.
-    ///   - node: whose engine is asked; a worker's refuses. `nil` = a manager's that can help.
-    /// - Returns: what came of it.
-    /// - Throws: the refusal, in the engine's own words.
+    ///   - command: the command to run.
+    ///   - node: the node whose engine receives the command. A worker rejects it. `nil` selects an
+    ///     available manager.
+    /// - Returns: the command's outcome.
+    /// - Throws: the engine's error if the command is rejected.
     func perform(
         _ command: ClusterCommand,
         via node: NodeID?
     ) async throws(EngineError) -> CommandOutcome
 
-    /// Log lines of a task or a service, oldest first, in batches; ends when a stream without
-    /// `follow` is through, or the reader stops.
+    /// Streams the log lines of a task or service in batches, oldest first.
+    ///
+    /// The stream ends when the reader stops or, without `follow`, after the last line.
     func logs(_ request: LogRequest) async -> AsyncStream<[LogLine]>
 
-    /// One object as indented JSON in the Engine API's own form; `nil` if it is gone.
+    /// Returns an object as indented Engine API JSON, or `nil` if it no longer exists.
     func json(of reference: ObjectReference) async -> String?
 
-    /// The swarm itself as `GET /swarm` has it, indented; `nil` if it does not tell.
+    /// Returns the response to `GET /swarm` as indented JSON, or `nil` if it is unavailable.
     func swarmJSON() async -> String?
 
-    /// What the embedded DNS answers a task's container that asks for a name.
+    /// Returns the embedded DNS server's response to a query from a task's container.
     ///
-    /// - Throws: that there is no such container, or that this cluster cannot be asked.
+    /// - Throws: an error if the container does not exist or this cluster does not support DNS
+    ///   queries.
     func resolve(_ query: NameQuery) async throws(EngineError) -> NameAnswer
 
-    /// What would come of commands; nothing is done.
+    /// Forecasts the result of commands without running them.
     ///
-    /// Runs beside everything else, and ends early when the caller's task is canceled.
+    /// Runs concurrently with the cluster and ends early if the calling task is canceled.
     ///
-    /// - Throws: that this cluster cannot be looked ahead of.
+    /// - Throws: an error if this cluster does not support forecasts.
     func forecast(_ request: ForecastRequest) async throws(EngineError) -> Forecast
 
-    /// What would come of a deed of several commands; nothing is done.
+    /// Forecasts the result of a multi-step operation without running it.
     ///
-    /// As for commands that are given at once.
+    /// Concurrency and cancellation work as in ``forecast(_:)``.
     ///
-    /// - Throws: that this cluster cannot be looked ahead of.
+    /// - Throws: an error if this cluster does not support forecasts.
     func rehearse(_ script: any ForecastScript) async throws(EngineError) -> Forecast
 
-    /// Why a task waits, or is where it is; where a service's next replica would go.
+    /// Explains why a task is pending or was placed on its node, or where a service's next replica
+    /// would go.
     ///
-    /// - Throws: that there is no such object, or that this cluster does not tell.
+    /// - Throws: an error if the object does not exist or this cluster cannot explain placement.
     func placement(of question: PlacementQuestion) async throws(EngineError) -> PlacementReport
 
-    /// Pauses, resumes or changes the pace of the cluster's clock.
+    /// Pauses or resumes the cluster's clock, or changes its speed.
     ///
-    /// - Throws: a refusal on a live cluster, whose time is everybody's.
+    /// - Throws: an error on a live cluster, which runs in real time.
     func setClock(_ clock: ClockState) async throws(EngineError)
 
-    /// Makes the change of a spec that somebody made in a copy of its JSON.
+    /// Applies the edits that the user made to a copy of a spec's JSON.
     ///
-    /// What somebody else changed meanwhile, and what skep does not model, stays as it is.
+    /// Concurrent changes by other clients and fields that skep does not model are preserved.
     ///
     /// - Parameters:
     ///   - reference: a service or node.
-    ///   - version: the version that the user was shown; another one refuses (OBJ-4).
-    ///   - edit: the JSON before and after.
-    /// - Returns: what came of it.
-    /// - Throws: the refusal, in the engine's own words.
+    ///   - version: the version that the user saw. The edit is rejected if the current version
+    ///     differs (OBJ-4).
+    ///   - edit: the JSON before and after the edit.
+    /// - Returns: the command's outcome.
+    /// - Throws: the engine's error if the edit is rejected.
     func changeSpec(
         of reference: ObjectReference,
         version: UInt64,
@@ -116,23 +129,25 @@ package protocol ClusterSession: Sendable {
 
     /// Unlocks the engine that the session is attached to (LCK-3).
     ///
-    /// - Throws: that the key is wrong, or nothing is locked.
+    /// - Throws: an error if the key is wrong or the engine is not locked.
     func unlock(key: String) async throws(EngineError)
 
-    /// Lets a simulated cluster's clock go on by one step; it stands still before and after.
+    /// Advances a simulated cluster's clock by one step.
     ///
-    /// - Throws: that nothing happens any more, or a refusal on a live cluster.
+    /// The clock is paused before and after the step.
+    ///
+    /// - Throws: an error if no events are left or the cluster is live.
     func step(_ step: ClockStep) async throws(EngineError)
 
-    /// Makes an earlier moment of a simulated cluster its present.
+    /// Rewinds a simulated cluster to an earlier time and continues from there.
     ///
-    /// - Returns: where the time line that is given up is kept; `nil` if it is not.
-    /// - Throws: that the moment is too long ago, or a refusal on a live cluster.
+    /// - Returns: the location where the abandoned timeline is saved, or `nil` if it is not saved.
+    /// - Throws: an error if the time is too far in the past or the cluster is live.
     func branch(at moment: Moment) async throws(EngineError) -> String?
 
-    /// Goes to another place of a recording.
+    /// Seeks to another position in a recording.
     ///
-    /// - Throws: that this is no recording.
+    /// - Throws: an error if this session is not a recording.
     func seek(_ target: ReplaySeek) async throws(EngineError)
 
     /// The gate that every write to this cluster and its nodes passes through.
@@ -141,7 +156,9 @@ package protocol ClusterSession: Sendable {
     /// Returns the session to use from now on, whose writes pass through `gate`.
     func restricted(by gate: WriteGate) async -> any ClusterSession
 
-    /// Ends the session; everything that was answered is on disk by then.
+    /// Ends the session.
+    ///
+    /// Every acknowledged change is on disk when this method returns.
     func close() async
 }
 
@@ -181,42 +198,51 @@ extension ClusterSession {
         version: UInt64,
         by edit: SpecEdit
     ) async throws(EngineError) -> CommandOutcome {
-        throw EngineError(status: 501, message: "specs cannot be edited here")
+        throw EngineError(status: 501, message: "this cluster does not support editing specs")
     }
 
-    /// A simulated machine is unlocked by name.
+    /// In a simulated cluster, the manager to unlock must be named.
     package func unlock(key: String) async throws(EngineError) {
-        throw EngineError(status: 501, message: "say which manager: unlock NODE KEY")
+        throw EngineError(status: 501, message: "specify the manager to unlock: unlock NODE KEY")
     }
 
-    /// An engine answers names to its containers only.
+    /// A real engine answers DNS queries only from its own containers.
     package func resolve(_ query: NameQuery) async throws(EngineError) -> NameAnswer {
-        throw EngineError(status: 501, message: "only a simulated cluster can be asked for names")
+        throw EngineError(
+            status: 501,
+            message: "DNS queries are supported only in a simulated cluster"
+        )
     }
 
     package func seek(_ target: ReplaySeek) async throws(EngineError) {
-        throw EngineError(status: 501, message: "this is no recording")
+        throw EngineError(status: 501, message: "seeking is supported only in a recording")
     }
 
     package func step(_ step: ClockStep) async throws(EngineError) {
-        throw EngineError(status: 501, message: "a live cluster's time is everybody's")
+        throw EngineError(
+            status: 501,
+            message: "a live cluster runs in real time, so its clock cannot be changed"
+        )
     }
 
     package func branch(at moment: Moment) async throws(EngineError) -> String? {
-        throw EngineError(status: 501, message: "a live cluster's time is everybody's")
+        throw EngineError(
+            status: 501,
+            message: "a live cluster runs in real time, so its clock cannot be changed"
+        )
     }
 
     package func forecast(_ request: ForecastRequest) async throws(EngineError) -> Forecast {
-        throw EngineError(status: 501, message: "this cluster cannot be looked ahead of")
+        throw EngineError(status: 501, message: "this cluster does not support forecasts")
     }
 
     package func rehearse(_ script: any ForecastScript) async throws(EngineError) -> Forecast {
-        throw EngineError(status: 501, message: "this cluster cannot be looked ahead of")
+        throw EngineError(status: 501, message: "this cluster does not support forecasts")
     }
 
     package func placement(
         of question: PlacementQuestion
     ) async throws(EngineError) -> PlacementReport {
-        throw EngineError(status: 501, message: "this cluster does not tell how it places tasks")
+        throw EngineError(status: 501, message: "this cluster cannot explain task placement")
     }
 }

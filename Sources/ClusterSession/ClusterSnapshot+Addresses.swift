@@ -2,7 +2,7 @@ import SwarmModel
 import SwarmStore
 
 extension ClusterSnapshot {
-    /// Whether a node, a service or a running task of the swarm has an address.
+    /// Returns whether the address belongs to a node, a service or a running task of the swarm.
     package func hasOwner(of address: String) -> Bool {
         store.nodes.contains { $0.status.address == address }
             || store.services.contains { service in

@@ -2,41 +2,47 @@ package import Basics
 import SwarmModel
 package import SwarmStore
 
-/// A cluster at one moment, as a reader gets it: a value that nobody changes under it.
+/// An immutable view of a cluster at one point in time.
 package struct ClusterSnapshot: Sendable {
     package var store: Store
     /// The cluster's time when the snapshot was taken.
     package var now: Moment
-    /// The wall time of ``Moment/zero``.
+    /// The wall-clock time of ``Moment/zero``.
     package var epoch: WallTime
     package var source: ClusterSource
     package var clock: ClockState
     package var managers: ManagersSummary
-    /// The nodes' load balancers (ALC-24); none where the cluster does not tell.
-    package var loadBalancers = LoadBalancers()
-    /// Where the machines stand and how they are linked; empty for a real cluster.
-    package var topology: NetworkTopology
-    /// Why nothing may be changed now; `nil` when it may.
+    /// The nodes' load balancers (ALC-24).
     ///
-    /// Words for the user.
+    /// Empty if the cluster does not report them.
+    package var loadBalancers = LoadBalancers()
+    /// The machines' zones and the links between them.
+    ///
+    /// Empty for a real cluster.
+    package var topology: NetworkTopology
+    /// The reason why the cluster is read-only, or `nil` if changes are allowed.
+    ///
+    /// This text is shown to the user.
     package var readOnlyReason: String?
-    /// Which time line it is: another number once an earlier moment has become the present.
+    /// Identifies the timeline.
+    ///
+    /// The number changes when the cluster is rewound.
     package var era: UInt64 = 0
-    /// The earliest moment that can become the present again; `nil` where none can.
+    /// The earliest time that the cluster can be rewound to, or `nil` if it cannot be rewound.
     package var earliest: Moment?
-    /// How good forecasts of the cluster are; `nil` where there are none.
+    /// The basis of this cluster's forecasts, or `nil` if it does not support forecasts.
     package var forecasts: Forecast.Basis?
-    /// Since when the cluster does not answer; `nil` while it does.
+    /// When and why the cluster became unreachable, or `nil` while it is reachable.
     package var lostContact: LostContact?
-    /// Where in a recording this is; `nil` for a cluster that there is.
+    /// The playback position in a recording, or `nil` for a running cluster.
     package var replay: ReplayStatus?
-    /// What the cluster has beside ``store``, which holds only what could be read.
+    /// The objects that could not be decoded and are therefore missing from ``store``.
     package var unreadable: [UnreadableObject] = []
-    /// Containers of its nodes that no swarm started, as far as the nodes' engines can be asked.
+    /// The standalone containers on the nodes whose engines are reachable.
     package var singleContainers: [SingleContainerInfo] = []
-    /// What to be wary of with the engine attached to, in words for the user.
+    /// A warning about the attached engine, shown to the user.
     package var caution: String?
-    /// Whether its nodes are simulated and their replicas run for real, as with `skep local`.
+    /// Whether the nodes are simulated but their replicas really run, as with `skep local`.
     package var hasRealReplicas = false
 
     package init(
@@ -59,32 +65,34 @@ package struct ClusterSnapshot: Sendable {
         self.readOnlyReason = readOnlyReason
     }
 
-    /// The wall time of a moment of this cluster.
+    /// Converts a cluster time to wall-clock time.
     package func wallTime(of moment: Moment) -> WallTime { epoch + (moment - .zero) }
 
-    /// What an engine of skep's warns of in its info.
+    /// The warning that skep's engine includes in its info.
     package var simulationWarning: String {
         hasRealReplicas
             ? "WARNING: this is skep: its nodes are simulated, and their replicas run for real"
             : "WARNING: this is skep: its nodes and containers are simulated, without Docker"
     }
 
-    /// What it calls its platform.
+    /// The platform name that skep's engine reports.
     package var simulationPlatform: String {
         hasRealReplicas
             ? "skep (simulated nodes, real replicas)"
             : "skep (simulated nodes and containers, no Docker)"
     }
 
-    /// The default runtime in the info of an engine whose replicas are real; by it another skep knows.
+    /// The default runtime that an engine with real replicas reports in its info.
+    ///
+    /// Another skep detects such an engine by this name.
     package static let localRuntime = "skep-local"
 }
 
-/// A cluster that does not answer any more.
+/// Describes when and why a cluster became unreachable.
 package struct LostContact: Hashable, Codable, Sendable {
-    /// The wall time of the last answer.
+    /// The wall-clock time of the last response.
     package var since: WallTime
-    /// Words for the user.
+    /// The reason, shown to the user.
     package var reason: String
 
     package init(since: WallTime, reason: String) {
@@ -93,16 +101,16 @@ package struct LostContact: Hashable, Codable, Sendable {
     }
 }
 
-/// Where a cluster lives, and whether its machines are real.
+/// Where a cluster runs, and whether its machines are real.
 package enum ClusterSource: Hashable, Codable, Sendable {
-    /// In this process; its nodes and containers are simulated.
+    /// A simulated cluster in this process.
     case simulated(name: String)
-    /// Another skep's, which are simulated as well, by its context's name or address.
+    /// A simulated cluster served by another skep, identified by its context name or address.
     case served(context: String)
-    /// A real engine, by its context's name or address.
+    /// A real engine, identified by its context name or address.
     case live(context: String)
 
-    /// Whether its nodes and containers are simulated, here or by another skep.
+    /// Whether the nodes and containers are simulated, by this process or by another skep.
     package var isSimulated: Bool {
         switch self {
         case .simulated, .served: true
@@ -110,13 +118,14 @@ package enum ClusterSource: Hashable, Codable, Sendable {
         }
     }
 
-    /// Whether it runs in this process, which can then do to it what no engine's API can.
+    /// Whether the cluster runs in this process, which allows operations that the Engine API does
+    /// not offer.
     package var isEmbedded: Bool {
         if case .simulated = self { return true }
         return false
     }
 
-    /// What it is called.
+    /// The cluster's name.
     package var name: String {
         switch self {
         case .simulated(let name), .served(let name), .live(let name): name
@@ -124,19 +133,19 @@ package enum ClusterSource: Hashable, Codable, Sendable {
     }
 }
 
-/// How far a clock goes on that otherwise stands still.
+/// How far to advance a paused clock.
 package enum ClockStep: Hashable, Sendable {
-    /// Until something is next to be seen in the cluster.
+    /// Until the next visible change in the cluster.
     case event
     case time(Duration)
 }
 
-/// How the cluster's time runs against the wall's.
+/// The speed of the cluster's clock relative to real time.
 ///
-/// A live cluster always has 1.
+/// A live cluster always runs at speed 1.
 package struct ClockState: Hashable, Codable, Sendable {
     package var isPaused: Bool
-    /// Cluster seconds per wall second.
+    /// Cluster seconds per second of real time.
     package var speed: Double
     package init(isPaused: Bool = false, speed: Double = 1) {
         self.isPaused = isPaused

@@ -1,51 +1,59 @@
 package import Basics
 package import SwarmModel
 
-/// What would come of commands, worked out by running a copy of the cluster ahead.
+/// The expected result of commands, computed by running them on a copy of the cluster.
 package struct Forecast: Hashable, Sendable {
-    /// What it was worked out from.
+    /// The data that a forecast is based on.
     package enum Basis: String, Hashable, Sendable {
-        /// The cluster itself, with its own chance: what happens if it is done at once, and nothing
-        /// else comes between.
+        /// The cluster itself, including its random state.
+        ///
+        /// The forecast is exact if the commands run immediately and no other change intervenes.
         case exact
-        /// The cluster itself, while skep gives one command after the other: the moments in which
-        /// it will do so are not the cluster's chance, and can be others.
+        /// The cluster itself, for commands that skep sends one after another.
+        ///
+        /// Their timing does not come from the cluster's random state, so it can differ.
         case rehearsal
-        /// What is known of somebody else's cluster, and rules as Swarm has them.
+        /// The known state of an external cluster, combined with Swarm's rules.
         case estimate
     }
 
-    /// What becomes of one place of a service: a slot, or a node in global modes.
+    /// The outcome for one slot of a service, or for one node in the global modes.
     package struct Replica: Hashable, Sendable {
         package enum Outcome: Hashable, Sendable {
             case running
-            /// The place is given up.
+            /// The slot is removed.
             case stopped
-            /// It finds no node, or is not started; with the task's error or message.
+            /// The task cannot be scheduled or started.
+            ///
+            /// The value is its error or status message.
             case waiting(String)
-            /// It had not come to rest when the forecast ended; nothing is wrong with it.
+            /// The task was healthy but still in progress when the forecast ended.
             case underWay(TaskState)
-            /// It ends by itself again and again, last with this error.
+            /// The task keeps exiting.
+            ///
+            /// The value is its last error.
             case failing(String)
-            /// It ended with this error, and its restart policy asks for no more.
+            /// The task failed with this error, and its restart policy allows no more restarts.
             case failed(String)
-            /// It ended as it should.
+            /// The task completed successfully.
             case complete
 
-            /// It stays new: the allocator takes a task at once or not at all, and notes no reason.
-            package static let unallocated = Outcome.waiting("no address or port is free for it")
+            /// The task stays in the `new` state.
+            ///
+            /// The allocator handles a task immediately or not at all, and records no reason.
+            package static let unallocated = Outcome.waiting("no address or port is available")
         }
 
         package var service: ServiceID
         package var place: TaskSlot
-        /// `web.3`, or `agent on` a node.
+        /// `web.3`, or `agent on` followed by a node name.
         package var name: String
-        /// Where it ran before; `nil` if it did not.
+        /// The node that it ran on before, or `nil` if it was not running.
         package var from: NodeID?
-        /// Where it is in the end; `nil` if nowhere.
+        /// The node that it ends up on, or `nil` if it has none.
         package var to: NodeID?
         package var outcome: Outcome
-        /// How long after the commands its last task ran; `nil` if none did.
+        /// The time from the commands until its last task was running, or `nil` if no task ran.
         package var after: Duration?
 
         package init(
@@ -67,17 +75,18 @@ package struct Forecast: Hashable, Sendable {
         }
     }
 
-    /// How a service as a whole fares.
+    /// The outcome for a whole service.
     package struct Outlook: Hashable, Sendable {
         package var service: ServiceID
         package var name: String
-        /// Replicas running before, at the lowest point, and in the end.
+        /// The number of running replicas before the commands, at the lowest point, and at the end.
         package var before: Int
         package var lowest: Int
         package var after: Int
-        /// How long fewer ran than before and in the end.
+        /// How long the service ran fewer replicas than both before the commands and at the end.
         package var below: Duration
-        /// How its update ends, or that it goes on; `nil` if none is concerned.
+        /// The final state of the service's update, which may still be in progress, or `nil` if no
+        /// update is involved.
         package var update: UpdateStatus.State?
 
         package init(
@@ -99,7 +108,7 @@ package struct Forecast: Hashable, Sendable {
         }
     }
 
-    /// One task as it is in the end, to compare with what then happens.
+    /// The final state of a task, for comparing the forecast with the actual result.
     package struct TaskEnd: Hashable, Sendable {
         package var id: TaskID
         package var service: ServiceID
@@ -107,7 +116,7 @@ package struct Forecast: Hashable, Sendable {
         package var node: NodeID?
         package var state: TaskState
         package var desired: TaskState
-        /// When its status last changed.
+        /// When the task's status last changed.
         package var moment: Moment
 
         package init(_ task: SwarmTask) {
@@ -122,33 +131,35 @@ package struct Forecast: Hashable, Sendable {
     }
 
     package var basis: Basis
-    /// When the commands were given.
+    /// When the commands were issued.
     package var start: Moment
-    /// The moment that everything here is about.
+    /// The time that the forecast describes.
     package var end: Moment
-    /// From the commands to the last change that they brought about.
+    /// The time from the commands to the last change that they caused.
     package var duration: Duration
-    /// From the commands to the last change of a task that is concerned.
+    /// The time from the commands to the last change of an affected task.
     package var lastMove: Duration
-    /// What the cluster refused, in the engine's own words.
+    /// The engine's errors for the commands that it rejected.
     package var refusals: [String]
-    /// What a deed of several commands could not do, and would ask the user about.
+    /// The steps that a multi-step operation could not complete and would prompt the user about.
     package var obstacles: [String]
-    /// Whether all that is concerned came to rest; `false` also when it took too long to work out.
+    /// Whether every affected object converged.
+    ///
+    /// Also `false` if the forecast took too long to compute.
     package var isSettled: Bool
-    /// Whether it was given up half way, as it took too much work.
+    /// Whether the forecast was stopped early because it took too much work.
     package var isCut: Bool
-    /// Whether nothing more happens at the end, though not all came to rest.
+    /// Whether the cluster stopped changing before every affected object converged.
     package var isStuck: Bool
-    /// The places that are filled otherwise in the end than before, by service and place.
+    /// The slots that differ at the end, sorted by service and slot.
     package var replicas: [Replica]
-    /// The services that are concerned, by name.
+    /// The affected services, sorted by name.
     package var services: [Outlook]
-    /// The tasks of those services in the end, by id.
+    /// The final tasks of the affected services, sorted by ID.
     package var tasks: [TaskEnd]
     package var managersBefore: ManagersSummary
     package var managersAfter: ManagersSummary
-    /// The longest time without a leader.
+    /// The longest period without a leader.
     package var leaderless: Duration
 
     package init(basis: Basis, start: Moment, managers: ManagersSummary) {
@@ -171,18 +182,18 @@ package struct Forecast: Hashable, Sendable {
     }
 }
 
-/// What a forecast is wanted of.
+/// The input to a forecast.
 package struct ForecastRequest: Hashable, Sendable {
-    /// Given one after the other, in the same moment.
+    /// The commands, issued in order at the same cluster time.
     package var commands: [ClusterCommand]
-    /// How far to look ahead at most.
+    /// The maximum time to simulate.
     package var horizon: Duration
     /// Whether skep records releases before these commands.
     ///
     /// Docker command lines do not.
     package var recordsReleases = true
 
-    /// As far as one looks where nothing comes to rest.
+    /// The default limit for a cluster that never converges.
     package static let usualHorizon = Duration.seconds(1_800)
 
     package init(_ commands: [ClusterCommand], horizon: Duration = usualHorizon) {

@@ -2,24 +2,29 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// A deed of several commands, each of which depends on what came of those before it.
+/// An operation made of several commands, each of which depends on the results of the previous
+/// ones.
 ///
-/// It is played on a copy of a cluster to look ahead, as it would be on the cluster itself: a value
-/// that is driven by stores and answers.
+/// A script is a value driven by stores and responses, so a forecast can run it on a copy of the
+/// cluster exactly as it would run on the cluster itself.
 package protocol ForecastScript: Sendable {
-    /// What to give the cluster now; empty while it waits, and when it is through.
+    /// Returns the commands to send now.
+    ///
+    /// The list is empty while the script is waiting and after it has finished.
     mutating func next(_ store: Store, now: Moment) -> [ClusterCommand]
 
-    /// Takes the answer to a command; a script that must know to which one gives them singly.
+    /// Receives the response to a command.
+    ///
+    /// A script that must match responses to commands sends one command at a time.
     mutating func receive(_ answer: Result<CommandOutcome, EngineError>, now: Moment)
 
-    /// Whether no further command comes, whatever happens.
+    /// Whether the script has finished and will send no more commands.
     var isThrough: Bool { get }
 
-    /// How long after it was asked it wants to be asked again although nothing happened; `nil` =
-    /// never.
+    /// The delay after which the script must be polled again even if the cluster has not changed,
+    /// or `nil` for no polling.
     var pause: Duration? { get }
 
-    /// What it could not do, and would ask the user about.
+    /// The steps that the script could not complete and would prompt the user about.
     var obstacles: [String] { get }
 }

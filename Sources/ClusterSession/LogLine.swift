@@ -1,6 +1,6 @@
 package import Basics
 
-/// Which log lines are wanted.
+/// Selects log lines.
 package struct LogRequest: Hashable, Sendable {
     package enum Target: Hashable, Sendable {
         case task(TaskID)
@@ -8,11 +8,11 @@ package struct LogRequest: Hashable, Sendable {
     }
 
     package var target: Target
-    /// Go on with new lines after the old ones.
+    /// Whether to keep streaming new lines after the existing ones.
     package var follow: Bool
-    /// At most this many old lines per task; `nil` = all that are kept.
+    /// The maximum number of existing lines per task, or `nil` for all retained lines.
     package var tail: Int?
-    /// Only lines from this moment on.
+    /// Excludes lines before this time.
     package var since: Moment?
 
     package init(target: Target, follow: Bool = true, tail: Int? = 1_000, since: Moment? = nil) {
@@ -23,7 +23,9 @@ package struct LogRequest: Hashable, Sendable {
     }
 }
 
-/// One line of a container's output, raw: whoever shows it makes it safe first.
+/// One raw line of a container's output.
+///
+/// Sanitize the text before displaying it.
 package struct LogLine: Hashable, Sendable {
     package enum Stream: UInt8, Hashable, Sendable {
         case stdout = 1
@@ -34,7 +36,9 @@ package struct LogLine: Hashable, Sendable {
     package var task: TaskID
     package var node: NodeID?
     package var stream: Stream
-    /// UTF-8 as the container wrote it, without the line's end; may be anything.
+    /// The UTF-8 text that the container wrote, without the line ending.
+    ///
+    /// It can contain any character.
     package var text: String
 
     package init(

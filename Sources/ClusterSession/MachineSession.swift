@@ -1,49 +1,51 @@
 package import Basics
 package import SwarmModel
 
-/// What the engines of an embedded cluster's machines know besides the swarm's state.
+/// Provides the per-machine engine state of an embedded cluster, which is not part of the swarm's
+/// state.
 ///
-/// A cluster session may be one, too.
+/// A cluster session may also conform to this protocol.
 package protocol MachineSession: Sendable {
-    /// Whether a node's machine runs, and is still that node; O(1).
+    /// Returns whether a node's machine is running and is still that node, in O(1).
     func standing(of node: NodeID) async -> MachineStanding
 
-    /// What a node's engine answers to one who wants to look at the swarm now; `nil` = it answers.
+    /// Returns the error that a node's engine gives for a read of the swarm's state, or `nil` if
+    /// the read succeeds.
     ///
-    /// - Parameter node: whose engine is asked; `nil` = a manager's that can help.
-    /// - Returns: the refusal, or what a call that hangs ends with.
+    /// - Parameter node: the node whose engine is queried. `nil` selects an available manager.
+    /// - Returns: the engine's error, or the error that a hanging call ends with.
     func readingRefusal(by node: NodeID?) async -> EngineError?
 
-    /// Reads the cluster and how its machines stand, both at one and the same moment.
+    /// Reads the cluster and the status of its machines atomically.
     ///
-    /// The cluster waits meanwhile, so `read` is to be brief.
+    /// The cluster is blocked during the call, so `read` must be fast.
     func readWithMachines<Value: Sendable>(
         _ read: @Sendable (ClusterSnapshot, MachineStandings) -> Value
     ) async -> Value
 
-    /// A node's machine as it is now; `nil` for a node that is gone.
+    /// Returns the current state of a node's machine, or `nil` if the node no longer exists.
     func machine(of node: NodeID) async -> MachineInfo?
 
-    /// An image as its catalogue has it; `nil` when there is no such image.
+    /// Returns an image from the catalog, or `nil` if there is no such image.
     func image(named reference: String) async -> ImageInfo?
 
-    /// The plain data of a secret, for the containers that it is mounted in.
+    /// Returns the plaintext of a secret, for the containers that mount it.
     ///
-    /// `nil` when it is gone, or cannot be opened.
+    /// Returns `nil` if the secret no longer exists or cannot be decrypted.
     func plainData(of secret: SecretID) async -> [UInt8]?
 
-    /// Begins another swarm in the place of one that all machines have left.
+    /// Starts a new swarm to replace one that every machine has left.
     ///
-    /// - Throws: that it cannot be written.
+    /// - Throws: an error if the new swarm cannot be saved.
     func beginAnew() async throws(EngineError)
 }
 
-/// What a ``MachineSession`` would answer at one moment.
+/// The responses of a ``MachineSession`` at one point in time.
 package struct MachineStandings {
     package let standing: (NodeID) -> MachineStanding
     package let readingRefusal: (NodeID?) -> EngineError?
 
-    /// Without arguments: all are on, and all answer.
+    /// By default, every machine is on and responds.
     package init(
         standing: @escaping (NodeID) -> MachineStanding = { _ in .on },
         readingRefusal: @escaping (NodeID?) -> EngineError? = { _ in nil }
@@ -53,19 +55,19 @@ package struct MachineStandings {
     }
 }
 
-/// Whether a machine runs, and is in the swarm.
+/// Whether a machine is running and is a member of the swarm.
 package enum MachineStanding: Hashable, Sendable {
     case on, off
-    /// Though the swarm may still list it.
+    /// The machine has left the swarm, which may still list it.
     case left
 }
 
-/// One machine: whether it runs, and the containers and images on it.
+/// A machine's power state, containers and images.
 package struct MachineInfo: Sendable {
     package var isPoweredOn: Bool
-    /// Containers that exist and have not ended, by task.
+    /// The containers that exist and have not exited, keyed by task.
     package var containers: [TaskID: ContainerInfo]
-    /// Images that were there from the start, by reference.
+    /// The preinstalled images, sorted by reference.
     package var images: [ImageInfo]
 
     package init(
@@ -79,18 +81,18 @@ package struct MachineInfo: Sendable {
     }
 }
 
-/// What an engine would say of one container.
+/// The details that an engine reports about a container.
 package struct ContainerInfo: Hashable, Sendable {
-    /// When it was created; `nil` while it is not.
+    /// When the container was created, or `nil` if it has not been created yet.
     package var createdAt: Moment?
-    /// When its process started; `nil` while there is none.
+    /// When the container's process started, or `nil` if there is no process.
     package var startedAt: Moment?
-    /// `starting`, `healthy` or `unhealthy`; `nil` where nobody asks.
+    /// `starting`, `healthy` or `unhealthy`, or `nil` without a health check.
     package var health: String?
     package var failingStreak: Int
-    /// Requests it has answered, health probes included.
+    /// The number of requests served, including health probes.
     package var requestsServed: Int
-    /// How large its image is.
+    /// The size of the container's image.
     package var imageBytes: Int64
 
     package init(
@@ -110,7 +112,7 @@ package struct ContainerInfo: Hashable, Sendable {
     }
 }
 
-/// What an engine would say of one image.
+/// The details that an engine reports about an image.
 package struct ImageInfo: Hashable, Sendable {
     /// Repository and tag.
     package var reference: String
@@ -120,9 +122,11 @@ package struct ImageInfo: Hashable, Sendable {
     /// `80/tcp`.
     package var exposedPorts: [String]
     package var volumes: [String]
-    /// `CMD` or `CMD-SHELL` with its words; empty without a check.
+    /// `CMD` or `CMD-SHELL` followed by its arguments.
+    ///
+    /// Empty without a health check.
     package var healthTest: [String]
-    /// Paths with the body and the status that a request for them gets.
+    /// The HTTP status and body that the image serves for each path.
     package var answers: [Answer]
 
     package struct Answer: Hashable, Sendable {

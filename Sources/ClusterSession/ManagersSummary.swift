@@ -1,16 +1,19 @@
 package import Basics
 package import SwarmModel
 
-/// The managers as a whole: who leads, who can be reached, and what they can stand to lose.
+/// Summarizes the managers: the leader, how many are reachable, and how many failures they
+/// tolerate.
 ///
 /// - Source: ROL-3, RFT-22.
 package struct ManagersSummary: Hashable, Codable, Sendable {
     package var total: Int
     package var reachable: Int
     package var leader: NodeID?
-    /// The newest term that any of them knows; 0 where it is not known.
+    /// The latest term that any manager knows, or 0 if unknown.
     package var term: UInt64
-    /// Each manager as a raft member, in the order of joining; empty where it is not known.
+    /// The managers' Raft state, in join order.
+    ///
+    /// Empty if unknown.
     package var members: [RaftMember]
 
     package init(
@@ -27,7 +30,7 @@ package struct ManagersSummary: Hashable, Codable, Sendable {
         self.members = members
     }
 
-    /// Reads the summary off the nodes' own manager status.
+    /// Builds the summary from the nodes' manager status.
     package init(nodes: [Node]) {
         let managers = nodes.filter { $0.manager != nil }
         self.init(
@@ -37,34 +40,38 @@ package struct ManagersSummary: Hashable, Codable, Sendable {
         )
     }
 
-    /// The managers needed for a majority.
+    /// The number of managers needed for a majority.
     package var quorum: Int { total / 2 + 1 }
     package var hasQuorum: Bool { total > 0 && reachable >= quorum }
-    /// How many more reachable managers may be lost before writes stop; 0 also when none may.
+    /// The number of additional manager failures that the cluster tolerates before writes stop.
+    ///
+    /// Never negative.
     package var tolerance: Int { max(0, reachable - quorum) }
 }
 
-/// One manager as a member of the raft group.
+/// A manager's state as a member of the Raft group.
 package struct RaftMember: Hashable, Codable, Sendable {
     package enum Standing: String, Hashable, Codable, Sendable, CaseIterable {
         case leader, follower, candidate
-        /// Switched off, or gone.
+        /// Powered off or removed.
         case down
-        /// Started again, and waits for the unlock key (LCK-3).
+        /// Restarted and waiting for the unlock key (LCK-3).
         case locked
     }
 
     package var node: NodeID
-    /// How it sees itself: two may take themselves for the leader, but only one can commit.
+    /// The member's own view of its role.
+    ///
+    /// Two members may both consider themselves leader, but only one can commit.
     package var standing: Standing
     package var term: UInt64
-    /// The last entry that it knows to be committed.
+    /// The last entry that the member knows to be committed.
     package var commitIndex: UInt64
-    /// The last entry that it has carried out.
+    /// The last entry that the member has applied.
     package var appliedIndex: UInt64
-    /// The last entry in its log.
+    /// The last entry in the member's log.
     package var lastIndex: UInt64
-    /// Whether the leader reaches it; without a leader, whether it is up.
+    /// Whether the leader can reach the member or, without a leader, whether the member is up.
     package var isReachable: Bool
     package var zone: String
 

@@ -1,9 +1,9 @@
 package import Basics
 package import SwarmModel
 
-/// Where the machines of an embedded cluster stand, and how they are linked.
+/// The zones of an embedded cluster's machines and the links between them.
 package struct NetworkTopology: Hashable, Codable, Sendable {
-    /// A data centre and its machines, by host name.
+    /// A data center and its machines, sorted by hostname.
     package struct Zone: Hashable, Codable, Sendable {
         package var name: String
         package var nodes: [NodeID]
@@ -14,7 +14,7 @@ package struct NetworkTopology: Hashable, Codable, Sendable {
         }
     }
 
-    /// Two ends and what was done to the link between them.
+    /// A link between two endpoints and its injected faults.
     package struct Link: Hashable, Codable, Sendable {
         package var one: LinkEnd
         package var other: LinkEnd
@@ -27,15 +27,15 @@ package struct NetworkTopology: Hashable, Codable, Sendable {
         }
     }
 
-    /// By name.
+    /// Sorted by name.
     package var zones: [Zone]
-    /// How links are that nothing was done to.
+    /// The quality of links that have no injected faults.
     package var defaults: LinkDefaults
-    /// The links that differ from healthy ones, in a fixed order.
+    /// The degraded links, in a stable order.
     package var troubled: [Link]
-    /// The machines that are cut off from all others.
+    /// The machines that are isolated from every other machine.
     package var isolated: [NodeID]
-    /// The machines that cannot reach a manager who reaches the leader; powered ones only.
+    /// The powered-on machines that cannot reach any manager that can reach the leader.
     package var strayed: [NodeID]
 
     package init(
@@ -52,7 +52,7 @@ package struct NetworkTopology: Hashable, Codable, Sendable {
         self.strayed = strayed
     }
 
-    /// The zone of a node; `nil` if it is in none.
+    /// Returns a node's zone, or `nil` if it has none.
     package func zone(of node: NodeID) -> String? {
         zones.first { $0.nodes.contains(node) }?.name
     }

@@ -1,37 +1,37 @@
 package import Basics
 
-/// What the scheduler asks of a node, in this order.
+/// The filters that the scheduler applies to a node, in order.
 ///
 /// - Source: SCH-30.
 package enum PlacementFilter: UInt8, Hashable, Sendable, CaseIterable {
     case ready, resources, plugins, constraints, platform, hostPorts, maxReplicas
 }
 
-/// What a placement is wanted to be explained of.
+/// The placement to explain.
 package enum PlacementQuestion: Hashable, Sendable {
-    /// Why a task waits, or is where it is.
+    /// Why a task is pending, or why it was placed on its node.
     case task(TaskID)
     /// Where the next replica of a service would go.
     case next(ServiceID)
 }
 
-/// What every node says to one task, and what nodes are ranked by.
+/// The filter results and ranking criteria of every node for one task.
 package struct PlacementReport: Hashable, Sendable {
     package struct Row: Hashable, Sendable {
         package var node: NodeID
-        /// The first filter that refuses; `nil` if the node would take the task.
+        /// The first filter that rejects the node, or `nil` if the node can run the task.
         package var refusal: PlacementFilter?
-        /// What that filter missed, in words.
+        /// A description of the unmet requirement.
         package var reason: String
-        /// When it will be there at the latest, as tasks that hold it are stopping.
+        /// The maximum time until the requirement is met, if the tasks that block it are stopping.
         package var freeWithin: Duration?
-        /// The node's values for the spread preferences, the first one first.
+        /// The node's values for the spread preferences, in preference order.
         package var branch: [String]
-        /// Failures of this service and version here in the last five minutes (RNK-2).
+        /// The failures of this service version on the node in the last five minutes (RNK-2).
         package var recentFailures: Int
-        /// Active tasks of the same service here, the task itself left out.
+        /// The service's active tasks on the node, excluding the task itself.
         package var serviceTasks: Int
-        /// All active tasks here, the task itself left out.
+        /// All active tasks on the node, excluding the task itself.
         package var activeTasks: Int
 
         package init(
@@ -54,17 +54,17 @@ package struct PlacementReport: Hashable, Sendable {
     }
 
     package var question: PlacementQuestion
-    /// The task's, or its service's.
+    /// The service in question, or the task's service.
     package var service: ServiceID
-    /// Where the task is; `nil` if it waits, or is none yet.
+    /// The task's node, or `nil` if the task is pending or does not exist yet.
     package var node: NodeID?
-    /// In the order of the nodes.
+    /// One row per node, in node order.
     package var rows: [Row]
-    /// What tasks are spread over, as the service's placement names it.
+    /// The spread preferences from the service's placement.
     package var preferences: [String]
-    /// Whether it was worked out from somebody else's cluster.
+    /// Whether the report was estimated for an external cluster.
     package var isEstimate: Bool
-    /// Whether the scheduler has given the task up, which is of an earlier spec (NSN-3).
+    /// Whether the scheduler skips the task because it belongs to an older spec (NSN-3).
     package var isPassedOver = false
 
     package init(
@@ -83,6 +83,6 @@ package struct PlacementReport: Hashable, Sendable {
         self.isEstimate = isEstimate
     }
 
-    /// Failures from the fifth on count before everything else (RNK-2).
+    /// From this many failures on, the failure count outranks every other criterion (RNK-2).
     package static let countedFailures = 5
 }

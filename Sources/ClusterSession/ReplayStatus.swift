@@ -1,12 +1,12 @@
 package import Basics
 
-/// Where in a recording a snapshot is from.
+/// The playback state of the recording that a snapshot comes from.
 package struct ReplayStatus: Hashable, Sendable {
-    /// Something that happened in the recording.
+    /// An event in the recording.
     package struct Event: Hashable, Sendable {
-        /// Since the recording began, by the wall's time.
+        /// The real time since the start of the recording.
         package var time: Duration
-        /// Whether it is trouble.
+        /// Whether the event is a problem.
         package var isBad: Bool
 
         package init(time: Duration, isBad: Bool) {
@@ -17,16 +17,18 @@ package struct ReplayStatus: Hashable, Sendable {
 
     /// The file's name.
     package var name: String
-    /// When the recording began.
+    /// When the recording started.
     package var startedAt: WallTime
     package var position: Duration
     package var length: Duration
-    /// Recorded seconds per second of the wall.
+    /// Recorded seconds per second of real time.
     package var speed: Double
     package var isPlaying: Bool
-    /// All that happened, in order of time.
+    /// All events, in chronological order.
     package var events: [Event]
-    /// What the user typed around this place; empty when nothing for a while.
+    /// The text that the user typed near this position.
+    ///
+    /// Empty if there was no recent input.
     package var typed: String
 
     package init(
@@ -50,18 +52,18 @@ package struct ReplayStatus: Hashable, Sendable {
     }
 }
 
-/// Where to go in a recording.
+/// A position to seek to in a recording.
 package enum ReplaySeek: Hashable, Sendable {
-    /// So long after its beginning.
+    /// An offset from the start.
     case to(Duration)
-    /// So much further, or back.
+    /// An offset forward or backward from the current position.
     case by(Duration)
-    /// A part of the whole, 0 to 1.
+    /// A fraction of the total length, from 0 to 1.
     case part(Double)
-    /// A time of the wall while it was recorded.
+    /// A wall-clock time during the recording.
     case wall(WallTime)
-    /// So many recorded changes further, or back.
+    /// A number of recorded changes forward or backward.
     case changes(Int)
-    /// The next event, or the one before.
+    /// The next or previous event.
     case event(forward: Bool)
 }

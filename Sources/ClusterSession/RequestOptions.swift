@@ -1,12 +1,12 @@
 package import SwarmModel
 
-/// What an engine is told beside a service's spec.
+/// The options that are sent to an engine along with a service spec.
 package struct RequestOptions: Hashable, Sendable {
-    /// Whether nodes get the credentials of the image's registry (`--with-registry-auth`).
+    /// Whether to send the registry credentials to the nodes (`--with-registry-auth`).
     package var sendsRegistryAuth: Bool
-    /// Whether the image's registry is asked what its tag stands for now, and the spec says that instead.
+    /// Whether to resolve the image tag in its registry and pin the result in the spec.
     package var resolvesImage: Bool
-    /// Whether nothing of the old spec stays, not even what skep does not model.
+    /// Whether to replace the old spec entirely, including the fields that skep does not model.
     package var replacesSpec: Bool
 
     package init(
@@ -20,7 +20,7 @@ package struct RequestOptions: Hashable, Sendable {
     }
 }
 
-/// What a registry says that an image's tag stands for now.
+/// The image that a registry currently resolves a tag to.
 package struct ResolvedImage: Hashable, Sendable {
     /// The image with its digest, as docker writes it into a spec.
     package var reference: String

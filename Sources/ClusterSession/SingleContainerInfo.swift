@@ -1,20 +1,22 @@
 package import Basics
 package import SwarmModel
 
-/// A container of a node that no swarm started: `docker run` did, on that machine alone.
+/// A standalone container, which was started by `docker run` on one node rather than by the swarm.
 package struct SingleContainerInfo: Hashable, Sendable {
     package var id: ContainerID
     package var node: NodeID
     package var name: String
     package var image: String
     package var command: [String]
-    /// In the engine's words: `running`, `exited` and so on.
+    /// The engine's state name, such as `running` or `exited`.
     package var state: String
     package var exitCode: Int32
-    /// `starting`, `healthy` or `unhealthy`; empty where nobody asks.
+    /// `starting`, `healthy` or `unhealthy`.
+    ///
+    /// Empty without a health check.
     package var health: String
     package var createdAt: Moment
-    /// Since when it is in that state; `nil` where nobody tells.
+    /// When the container entered its state, or `nil` if unknown.
     package var since: Moment?
     /// `NETWORK ADDRESS`.
     package var addresses: [String]

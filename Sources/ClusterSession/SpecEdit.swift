@@ -1,10 +1,10 @@
 package import SwarmModel
 
-/// A spec in the Engine API's own form, as it was and as somebody made it.
+/// A spec as Engine API JSON, before and after the user's edit.
 package struct SpecEdit: Hashable, Sendable {
     /// Indented JSON.
     package var before: String
-    /// Whatever the user wrote.
+    /// The user's text, which may be invalid.
     package var after: String
 
     package init(before: String, after: String) {
@@ -12,15 +12,17 @@ package struct SpecEdit: Hashable, Sendable {
         self.after = after
     }
 
-    /// A spec as an editor gives it back: that it ends the last line, or does not, is no change.
+    /// Creates an edit from an editor's output.
+    ///
+    /// Trailing newlines do not count as a change.
     package init(before: String, edited: String) {
         let end = edited.lastIndex { !$0.isNewline }.map { edited.index(after: $0) }
         self.init(before: before, after: String(edited[..<(end ?? edited.startIndex)]))
     }
 
-    /// The same change made in another state of the spec.
+    /// Applies the same change to another version of the spec.
     ///
-    /// - Throws: ``JSONError`` where what was written is no JSON.
+    /// - Throws: ``JSONError`` if the edited text is not valid JSON.
     package func applied(to spec: JSONValue) throws(JSONError) -> JSONValue {
         spec.applying(
             changeFrom: try JSONValue(bytes: Array(before.utf8)),
@@ -28,14 +30,15 @@ package struct SpecEdit: Hashable, Sendable {
         )
     }
 
-    /// The command that makes the change where a spec has no more fields than skep knows.
+    /// Builds the command that applies the edit, for specs that contain only fields that skep
+    /// models.
     ///
     /// - Parameters:
     ///   - reference: a service or node.
-    ///   - version: the version that the user was shown.
-    ///   - object: the object as it is, in the Engine API's own form.
-    /// - Returns: what to ask the cluster for.
-    /// - Throws: what is wrong with what was written.
+    ///   - version: the version that the user saw.
+    ///   - object: the current object as Engine API JSON.
+    /// - Returns: the command to send to the cluster.
+    /// - Throws: an error if the edited text is invalid.
     package func command(
         for reference: ObjectReference,
         version: UInt64,
@@ -50,7 +53,7 @@ package struct SpecEdit: Hashable, Sendable {
                 return .updateService(id, version: version, spec: spec)
             case .node(let id):
                 return .updateNode(id, version: version, spec: try tree.decoded(NodeSpec.self))
-            default: throw JSONError("only services and nodes have a spec that can be changed")
+            default: throw JSONError("only service and node specs can be edited")
             }
         } catch {
             throw EngineError(status: 400, message: error.description)

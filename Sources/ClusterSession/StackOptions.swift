@@ -1,16 +1,18 @@
-/// When the registry is asked what an image's tag stands for (`--resolve-image`).
+/// When to resolve an image tag in its registry (`--resolve-image`).
 package enum ImageResolution: String, Hashable, Sendable, CaseIterable {
     case always, changed, never
 }
 
-/// How a stack is deployed, as the flags of `docker stack deploy` say it.
+/// The options for deploying a stack, matching the flags of `docker stack deploy`.
 package struct StackOptions: Hashable, Sendable {
-    /// Whether services go that are no longer in the file (`--prune`).
+    /// Whether to remove services that are no longer in the file (`--prune`).
     package var prune: Bool
     package var resolveImage: ImageResolution
-    /// Whether nodes get the credentials of the images' registries (`--with-registry-auth`).
+    /// Whether to send the registry credentials to the nodes (`--with-registry-auth`).
     package var sendsRegistryAuth: Bool
-    /// Whether a secret or config whose file has changed gets a successor; docker refuses it.
+    /// Whether to replace a secret or config whose file has changed.
+    ///
+    /// Docker rejects such a change.
     package var renewsData: Bool
 
     package init(

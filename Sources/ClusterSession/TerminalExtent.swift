@@ -1,4 +1,4 @@
-/// How large a terminal is, in cells.
+/// The size of a terminal, in cells.
 package struct TerminalExtent: Hashable, Sendable {
     package var columns: Int
     package var rows: Int

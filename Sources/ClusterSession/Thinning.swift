@@ -1,29 +1,32 @@
 package import Basics
 package import SwarmStore
 
-/// Which of the moments that a past keeps can be done without.
+/// Chooses the entries to drop from a history.
 ///
-/// The longer ago a moment is, the wider it may be apart from its neighbours: what is kept of a day
-/// is as fine for the last seconds as what is kept of a minute, and no finer for the first hours than
-/// they need.
+/// Older entries may be further apart. A day of history therefore has the same resolution for the
+/// last few seconds as a minute of history, and a coarse resolution for its first hours.
 package enum Thinning {
-    /// A cluster with more tasks is huge: few moments of it are kept, and letting go of one costs as
-    /// much as has changed since.
+    /// A cluster with more tasks than this is huge.
+    ///
+    /// Few entries are kept for it, and the cost of dropping an entry is proportional to the
+    /// changes since then.
     package static let hugeCount = 20_000
     private static let fewest = 4
-    /// Tasks in all moments together, if none were shared: what bounds the memory.
+    /// The maximum number of tasks across all entries, assuming that none are shared.
+    ///
+    /// This bounds memory use.
     private static let tasksKept = 400_000
 
-    /// Lets go of what a past has too much, now that a moment was added.
+    /// Drops excess entries from a history after an entry was added.
     ///
-    /// Of a huge cluster no moment but the first is kept for more than ``hugeCount`` tasks that the
-    /// next one has otherwise.
+    /// In a huge cluster, an entry other than the first is also dropped if more than ``hugeCount``
+    /// of its tasks differ from the next entry.
     ///
     /// - Parameters:
-    ///   - past: in order.
-    ///   - limit: how many are kept of a small cluster.
-    ///   - moment: of when one is.
-    ///   - store: what it keeps.
+    ///   - past: the history, in chronological order.
+    ///   - limit: the number of entries to keep for a small cluster.
+    ///   - moment: returns an entry's time.
+    ///   - store: returns an entry's store.
     package static func thin<Entry>(
         _ past: inout [Entry],
         to limit: Int,
@@ -42,18 +45,18 @@ package enum Thinning {
         }
     }
 
-    /// The moment whose neighbours are closest, measured by how long ago it is.
+    /// Returns the entry whose neighbors are closest together relative to its age.
     ///
-    /// - Parameter moments: in order. The first and the last are never named: how far back the past
-    ///   reaches, and the present.
-    /// - Returns: an index; `nil` for fewer than three moments.
+    /// - Parameter moments: the entries' times, in order. The first and last are never chosen,
+    ///   because they mark the start of the history and the present.
+    /// - Returns: an index, or `nil` if there are fewer than three entries.
     package static func leastMissed(of moments: [Moment]) -> Int? {
         guard moments.count > 2, let last = moments.last else { return nil }
         var best = 1
         var least = Double.infinity
         for index in 1..<moments.count - 1 {
             let gap = Double((moments[index + 1] - moments[index - 1]).nanoseconds)
-            // A clock that stands still makes several of one moment.
+            // Several entries can have the same time if the clock is paused.
             let age = Double(max(1, (last - moments[index]).nanoseconds))
             guard gap / age < least else { continue }
             (best, least) = (index, gap / age)

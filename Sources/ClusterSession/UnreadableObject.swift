@@ -1,13 +1,13 @@
 package import SwarmModel
 
-/// An object of a live cluster that skep cannot read, and therefore leaves alone.
+/// An object of a live cluster that skep cannot decode and therefore does not modify.
 package struct UnreadableObject: Hashable, Sendable {
-    /// `nil` for the swarm itself, and for what has no identifier that skep knows.
+    /// `nil` for the swarm itself and for objects without an ID that skep recognizes.
     package var reference: ObjectReference?
-    /// What it is, in docker's word, such as `service`.
+    /// Docker's name for the object type, such as `service`.
     package var kind: String
     package var name: String
-    /// Why, in words for the user.
+    /// The reason, shown to the user.
     package var reason: String
 
     package init(reference: ObjectReference?, kind: String, name: String, reason: String) {

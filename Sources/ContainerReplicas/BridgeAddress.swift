@@ -1,11 +1,14 @@
 import Glibc
 
-/// The hardware address of an engine's bridge on this machine.
+/// The MAC address of an engine's bridge on this host.
 ///
-/// Until it is set, a bridge takes the lowest one of its ports anew whenever a container comes or
-/// goes, and what the others send to the old one is lost. Docker sets it; netavark 1.4 does not.
+/// Unless its address is set explicitly, a bridge adopts the lowest address of its ports whenever a
+/// container is added or removed, and packets sent to the old address are lost. Docker sets the
+/// address, but netavark 1.4 does not.
 enum BridgeAddress {
-    /// Sets it to what it is, for the bridge with that IPv4 address; only root may.
+    /// Pins the current MAC address of the bridge that has this IPv4 address.
+    ///
+    /// Requires root.
     static func pin(ofGateway gateway: String) {
         var wanted = in_addr()
         var list: UnsafeMutablePointer<ifaddrs>?

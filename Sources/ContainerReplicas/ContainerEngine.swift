@@ -2,27 +2,31 @@ import Basics
 import EngineClient
 import SwarmModel
 
-/// The Docker or Podman of this machine, and what is one cluster's on it.
+/// The local Docker or Podman engine, and the objects on it that belong to one cluster.
 struct ContainerEngine: Sendable {
     enum Label {
-        /// On all that a cluster makes: nothing without it is ever removed.
+        /// Set on every object that a cluster creates.
+        ///
+        /// Objects without this label are never removed.
         static let cluster = "skep.cluster"
         static let task = "skep.task"
         static let node = "skep.node"
     }
 
-    /// In what engines differ.
+    /// The differences between engines.
     struct Traits: Sendable {
         var isPodman = false
-        /// Podman leaves health checks to timers of systemd, which need not be there.
+        /// Podman runs health checks with systemd timers, which may be unavailable.
         var checksHealth: Bool { !isPodman }
-        /// The networks of a rootless engine are in a namespace of its own, and Docker Desktop's
-        /// in another machine: only what they publish is reached.
+        /// Whether only published ports are reachable.
+        ///
+        /// A rootless engine keeps its networks in a separate namespace, and Docker Desktop keeps
+        /// them in a VM.
         var hidesAddresses = false
     }
 
     let connection: EngineConnection
-    /// The cluster's: names of its objects begin with it.
+    /// The cluster's identifier, which prefixes the names of its objects.
     let mark: String
     private(set) var traits = Traits()
 
@@ -31,24 +35,24 @@ struct ContainerEngine: Sendable {
         self.mark = mark
         let info = try await call(.get, "/info")
         guard info["ServerVersion"]?.text?.hasPrefix("skep-") != true else {
-            let words = "\(connection.target.address) is a skep, which runs no containers"
+            let words = "\(connection.target.address) is a skep engine, which cannot run containers"
             throw EngineError(status: 400, message: words)
         }
         let parts = try await call(.get, "/version")["Components"]?.elements ?? []
         traits.isPodman = parts.contains { $0["Name"]?.text == "Podman Engine" }
         traits.hidesAddresses =
             info["SecurityOptions"]?.elements.contains("name=rootless") == true
-            // Podman 4.3 says it this way alone.
+            // Podman 4.3 reports rootless mode only in this field.
             || info["Rootless"]?.flag == true
             || info["OperatingSystem"]?.text == "Docker Desktop"
     }
 
     var labels: JSONValue { JSONValue([Label.cluster: mark]) }
 
-    /// For lists: this cluster's objects alone.
+    /// A list filter that matches only this cluster's objects.
     var ownOnly: [String: [String]] { ["label": ["\(Label.cluster)=\(mark)"]] }
 
-    /// - Returns: the answer; null if it has no content.
+    /// - Returns: the response body, or null if it is empty.
     @discardableResult
     func call(
         _ method: EngineRequest.Method,
@@ -60,7 +64,7 @@ struct ContainerEngine: Sendable {
         return (try? JSONValue(bytes: bytes)) ?? .null
     }
 
-    /// `nil` if there is no such thing.
+    /// Returns the object at a path, or `nil` if it does not exist.
     func find(_ path: String) async throws(EngineError) -> JSONValue? {
         do { return try await call(.get, path) } catch {
             if error.status == 404 { return Optional.none }
@@ -68,15 +72,16 @@ struct ContainerEngine: Sendable {
         }
     }
 
-    /// The cluster's containers, running or not.
+    /// Lists the cluster's containers, including stopped ones.
     func containers(_ filters: [String: [String]] = [:]) async throws(EngineError) -> [JSONValue] {
         let filter = EngineRequest.filters(ownOnly.merging(filters) { own, _ in own })
         return try await call(.get, "/containers/json", [("all", "1"), filter]).elements
     }
 
-    /// Makes a bridge, or finds it made.
+    /// Creates a bridge unless it already exists.
     ///
-    /// Without looking first: Podman 4.3 forgets to keep a network apart once that was inspected.
+    /// The network is not inspected first, because Podman 4.3 stops isolating a network once it has
+    /// been inspected.
     func make(_ bridge: ContainerPlan.Bridge) async throws(EngineError) {
         let body: JSONValue = [
             "Name": .string(bridge.name), "Driver": "bridge", "CheckDuplicate": true,
@@ -104,14 +109,16 @@ struct ContainerEngine: Sendable {
         object["Labels"]?[Label.cluster]?.text == mark ? object["Name"]?.text : nil
     }
 
-    /// A container that has ended meanwhile is no fault.
+    /// Sends a signal.
+    ///
+    /// It is not an error if the container has already exited.
     func send(_ signal: String, to container: String) async throws(EngineError) {
         do { try await call(.post, "/containers/\(container)/kill", [("signal", signal)]) } catch {
             if error.status != 404, error.status != 409 { throw error }
         }
     }
 
-    /// Removes a container with the volumes that have no name.
+    /// Removes a container and its anonymous volumes.
     func remove(_ container: String) async throws(EngineError) {
         // Podman's `force` would wait for the grace period.
         try? await send("KILL", to: container)
@@ -124,6 +131,6 @@ struct ContainerEngine: Sendable {
 }
 
 extension EngineError {
-    /// The engine has said nothing, so that asking again may help.
+    /// Whether the engine sent no response, in which case a retry may succeed.
     var isSilence: Bool { status == 0 }
 }

@@ -2,11 +2,11 @@ import Basics
 import Replicas
 import SwarmModel
 
-/// What an engine is asked to make for a replica.
+/// The objects that an engine must create for a replica.
 ///
 /// - Source: moby: daemon/cluster/executor/container/container.go.
 struct ContainerPlan {
-    /// A bridge of the engine that stands for one of the cluster's networks.
+    /// An engine bridge that represents one of the cluster's networks.
     struct Bridge: Hashable {
         var name: String
         var isInternal = false
@@ -21,7 +21,7 @@ struct ContainerPlan {
 
     var name: String { Self.name(mark, replica.name) }
 
-    /// Joins parts to a name that every engine takes.
+    /// Joins parts into a name that every engine accepts.
     static func name(_ parts: String...) -> String {
         let signs = parts.joined(separator: "_").utf8.map { byte in
             let sign = Character(Unicode.Scalar(byte))
@@ -38,7 +38,8 @@ struct ContainerPlan {
     var bridges: [Bridge] {
         if usesHostNetwork { return [] }
         let own = replica.networks.map { network in
-            // With its id, as one of the same name may follow while the first is being removed.
+            // Include the ID, because a network with the same name may be created while the first
+            // is being removed.
             let name = Self.name(mark, network.spec.name, String(network.id.description.prefix(6)))
             return Bridge(name: name, isInternal: network.spec.isInternal, aliases: network.names)
         }
@@ -54,7 +55,9 @@ struct ContainerPlan {
 
     // MARK: - Volumes
 
-    /// Named volumes are their node's own.
+    /// The replica's mounts.
+    ///
+    /// Named volumes are local to their node.
     var mounts: [Mount] {
         replica.container.mounts.map { mount in
             guard mount.kind == .volume, !mount.source.isEmpty else { return mount }
@@ -65,9 +68,10 @@ struct ContainerPlan {
         }
     }
 
-    // MARK: - The container
+    // MARK: - Container
 
-    /// The body of `POST /containers/create`, with the secrets and configs that lie in a folder.
+    /// Builds the body of `POST /containers/create`, mounting the secrets and configs from a
+    /// directory.
     func request(filesIn folder: String) -> JSONValue {
         let spec = replica.container
         let own = [
@@ -75,7 +79,7 @@ struct ContainerPlan {
             ContainerEngine.Label.task: replica.task.description,
             ContainerEngine.Label.node: replica.node,
         ]
-        // Older engines take one network at first.
+        // Older engines accept only one network at creation.
         let first = bridges.prefix(1).map { JSONValue.Member(key: $0.name, value: $0.endpoint) }
         return Self.given([
             "Image": .string(spec.image),
@@ -127,13 +131,13 @@ struct ContainerPlan {
             "Memory": JSONValue(limits.memoryBytes),
             "MemorySwap": JSONValue(swap),
             "PidsLimit": JSONValue(limits.pids),
-            // As a quota: a simulated node may have more processors than this machine.
+            // Use a quota, because a simulated node may have more CPUs than this host.
             "CpuPeriod": limits.nanoCPUs > 0 ? 100_000 : nil,
             "CpuQuota": limits.nanoCPUs > 0 ? JSONValue(max(1_000, limits.nanoCPUs / 10_000)) : nil,
         ])
     }
 
-    /// An engine counts memory and swap together.
+    /// The engine's swap limit, which covers memory and swap together.
     private var swap: Int64 {
         let memory = replica.resources.limits.memoryBytes
         guard memory > 0, let swap = replica.resources.swapBytes else { return 0 }
@@ -164,7 +168,7 @@ struct ContainerPlan {
         value.flatMap { try? JSONValue(encoding: $0) } ?? .null
     }
 
-    /// Without what says nothing: an empty list would take the place of the image's own.
+    /// Removes empty values, because an empty list would override the image's default.
     private static func given(_ object: JSONValue) -> JSONValue {
         let nothing: [JSONValue] = [.null, "", 0, [], [:]]
         return .object(object.members.filter { !nothing.contains($0.value) })

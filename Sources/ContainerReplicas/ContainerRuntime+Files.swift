@@ -6,9 +6,9 @@ import ReplicaFiles
 import Replicas
 import SwarmModel
 
-// Secrets and configs: files in memory, each mounted at its path.
+// Secrets and configs are in-memory files, each mounted at its target path.
 extension ContainerRuntime {
-    /// The folder of a replica's files, which are named by their numbers.
+    /// Returns the directory of a replica's files, which are named by index.
     nonisolated func files(of task: TaskID) -> String? { memory.map { "\($0)/\(task)" } }
 
     func removeFiles(of task: TaskID) {
@@ -22,16 +22,16 @@ extension ContainerRuntime {
         }
     }
 
-    /// Makes a replica's files, all or none, or finds them made.
+    /// Creates a replica's files atomically, unless they already exist.
     ///
-    /// The engine writes them, through a container that is never started: only it may give them
-    /// away, and knows which user of this machine a container's user is.
+    /// The engine writes them through a container that is never started. Only the engine can change
+    /// their owner and map a container user to a host user.
     nonisolated func furnish(_ replica: Replica) async throws(EngineError) {
         guard !replica.files.isEmpty else { return }
         guard let folder = files(of: replica.task) else {
             throw EngineError(
                 status: 500,
-                message: "this machine has no folder in memory for secrets and configs"
+                message: "this host has no in-memory directory for secrets and configs"
             )
         }
         if Files.isFolder(folder) { return }
@@ -63,7 +63,7 @@ extension ContainerRuntime {
         guard Files.exists(draft + "/0"), rename(draft, folder) == 0 else {
             throw EngineError(
                 status: 500,
-                message: "the engine does not see \(draft), where secrets and configs lie"
+                message: "the engine cannot access \(draft), the directory for secrets and configs"
             )
         }
     }

@@ -10,7 +10,7 @@ extension ContainerRuntime {
     > {
         guard let name = residents[task]?.name else { return AsyncStream { $0.finish() } }
         let (start, reader) = AsyncStream.makeStream(of: Never.self)
-        // The log of a container that has not started ends at once.
+        // The log stream of a container that has not started ends immediately.
         let waits = follow && residents[task]?.life.stage ?? .created == .created
         if waits { residents[task]?.life.readers.append(reader) } else { reader.finish() }
         let query = [

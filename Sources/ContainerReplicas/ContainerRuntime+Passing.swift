@@ -2,7 +2,7 @@ import EngineClient
 package import Replicas
 package import SwarmModel
 
-// Calls of clients that only the engine can answer.
+// Forwards the client requests that only the real engine can handle.
 extension ContainerRuntime {
     package nonisolated func pass(_ call: PassedCall) async throws(EngineError) -> PassedAnswer {
         let path = call.parts.map { "/" + EngineRequest.escaped($0).replacing("%3A", with: ":") }
@@ -38,7 +38,7 @@ extension ContainerRuntime {
         do { usage = try await engine.call(.get, "/system/df", [("verbose", "1")]) } catch {
             throw forClient(error)
         }
-        // Since version 1.52 of the API the lists lie deeper.
+        // Since API version 1.52, the lists are nested one level deeper.
         func list(_ kind: String) -> [JSONValue] {
             (usage[kind + "Usage"]?["Items"] ?? usage[kind + "s"])?.elements ?? []
         }
@@ -73,10 +73,13 @@ extension ContainerRuntime {
         .object(new.members + old.members.filter { new[$0.key] == nil })
     }
 
-    /// Silence has no status that HTTP could carry.
+    /// Converts a missing response, which has no HTTP status, into a 503 error.
     private nonisolated func forClient(_ error: EngineError) -> EngineError {
         error.isSilence
-            ? EngineError(status: 503, message: "the replicas' engine: \(error.message)") : error
+            ? EngineError(
+                status: 503,
+                message: "the container engine is unreachable: \(error.message)"
+            ) : error
     }
 
     private static func joined(to terminal: EngineTerminal) -> PassedAnswer {

@@ -3,7 +3,7 @@ import EngineClient
 import Replicas
 import SwarmModel
 
-// Images, networks and volumes, and the container that needs them.
+// Creates containers and the images, networks and volumes that they need.
 extension ContainerRuntime {
     func create(_ replica: Replica) async throws(EngineError) {
         let plan = plan(of: replica)
@@ -25,9 +25,9 @@ extension ContainerRuntime {
     func start(_ replica: Replica, joined: Set<String>) async throws(EngineError) {
         let plan = plan(of: replica)
         try await starts.take { [self] () throws(EngineError) in
-            // It may have waited long for its turn.
+            // The goal may have changed while this call was queued.
             guard await isToRun(replica.task) else { return }
-            // A reboot has taken the files of one that was ready.
+            // A reboot deletes the in-memory files of a container that was already created.
             try await furnish(replica)
             for bridge in plan.bridges.dropFirst() where !joined.contains(bridge.name) {
                 let body: JSONValue = [
@@ -44,7 +44,9 @@ extension ContainerRuntime {
 
     // MARK: - Images
 
-    /// Pulls once for all who wait, and apart from them: one may be stopped meanwhile.
+    /// Pulls an image once for all tasks that need it.
+    ///
+    /// The pull runs separately, because a waiting task may be stopped.
     private func pull(_ image: ImageReference, named name: String, for task: TaskID) {
         if pulls[name] == nil {
             let work = Task {
@@ -85,10 +87,10 @@ extension ContainerRuntime {
         }
     }
 
-    /// An engine has addresses for some thirty bridges.
+    /// Removes unused bridges, because an engine has address ranges for only about 30.
     func removeIfUnused(_ bridges: Set<String>) async {
         for name in bridges where name.hasPrefix(engine.mark) {
-            // One that somebody's own container has joined stays.
+            // A bridge stays if one of the user's own containers is connected to it.
             try? await shared.take { [self] () throws(EngineError) in
                 if await !isUsed(name) { try await engine.call(.delete, "/networks/\(name)") }
             }

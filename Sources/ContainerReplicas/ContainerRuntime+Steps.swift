@@ -3,14 +3,18 @@ import ReplicaFiles
 import Replicas
 import SwarmModel
 
-// From what a container is to what it is to be.
+// Reconciles each container with its desired state.
 extension ContainerRuntime {
-    /// What docker's `rm --force` leaves of a process.
+    /// The exit code of a process killed by `docker rm --force`.
     private static let killed: Int32 = 137
-    /// Some refusals pass by themselves, as that a removal is in progress.
+    /// The number of consecutive errors before the user is warned.
+    ///
+    /// Some errors are transient, such as a removal in progress.
     private static let refusalsUntold = 5
 
-    /// Has a container looked at, once more if that is being done just now.
+    /// Schedules a container for reconciliation.
+    ///
+    /// If a pass is already running, another pass follows.
     func look(at task: TaskID) {
         guard !hasLeft, let resident = residents[task] else { return }
         residents[task]?.needsLook = true
@@ -26,10 +30,15 @@ extension ContainerRuntime {
                 refusals = 0
             } catch {
                 residents[task]?.needsLook = true
-                // An engine that is silent is told of as a whole.
+                // An unreachable engine is reported once, not per container.
                 if !error.isSilence { refusals += 1 }
                 if !error.isSilence, refusals == Self.refusalsUntold {
-                    say("the engine refuses, and is asked on: \(resident.name): \(error.message)")
+                    say(
+                        """
+                        the engine keeps rejecting requests for \(resident.name) (still \
+                        retrying): \(error.message)
+                        """
+                    )
                 }
                 try? await Task.sleep(for: Self.pause)
             }
@@ -37,7 +46,7 @@ extension ContainerRuntime {
         residents[task]?.work = nil
     }
 
-    /// - Throws: what is worth another try.
+    /// - Throws: an error if the step should be retried.
     private func step(_ task: TaskID) async throws(EngineError) {
         guard let before = residents[task] else { return }
         if before.isDiscarded { return try await discard(task, before.name) }
@@ -64,7 +73,7 @@ extension ContainerRuntime {
         case _ where resident.life.isRefused: return
         case (nil, _):
             do { try await create(replica) } catch {
-                // A run that was killed has asked for it already.
+                // The name is in use if a previous run was killed after requesting the container.
                 if error.isSilence || error.message.contains("is already in use") { throw error }
                 refuse(task, error.message)
             }
@@ -97,7 +106,7 @@ extension ContainerRuntime {
             return look(at: task)
         }
         residents[task] = nil
-        // Apart, since the task may be asked for again meanwhile.
+        // Run separately, because the task may be requested again in the meantime.
         Task { await removeIfUnused(resident.bridges) }
     }
 

@@ -4,11 +4,13 @@ import ReplicaFiles
 import Replicas
 import SwarmModel
 
-// What happens without being asked for.
+// Monitors the engine's events, its availability and the containers' health.
 extension ContainerRuntime {
-    /// As often as a node's heart beats (DIS-1): a stream of events is silent, too, when all is well.
+    /// The ping interval, equal to the node heartbeat (DIS-1).
+    ///
+    /// Pings are needed because a healthy event stream can also be silent.
     private static let heartbeat = Duration.seconds(5)
-    /// As much of a check's output as docker keeps.
+    /// The maximum length of health check output, as in Docker.
     private static let longestOutput = 4_096
 
     func followEvents() async {
@@ -16,7 +18,8 @@ extension ContainerRuntime {
             engine.ownOnly.merging(["type": ["container"]]) { own, _ in own }
         )
         while !Task.isCancelled {
-            // An engine sends the head of its answer before it listens.
+            // An engine sends the response headers before it subscribes to events, so start a
+            // second earlier.
             let since = EngineRequest.seconds((WallTime.now + .seconds(-1)).nanoseconds)
             let request = EngineRequest(.get, "/events", query: [filter, ("since", since)])
             if let events = try? await engine.connection.stream(request) {
@@ -53,14 +56,15 @@ extension ContainerRuntime {
             wasSilent = isSilent
             silence.continuation.yield(isSilent)
             let news =
-                isSilent ? "does not answer: the nodes go down until it does" : "answers again"
+                isSilent
+                ? "is unreachable, so the nodes are down until it responds" : "is reachable again"
             say("the engine at \(engine.connection.target.address) \(news)")
         }
     }
 
     // MARK: - Health
 
-    /// Checks a container whose engine does not, from now on.
+    /// Starts running a container's health check, for engines that do not run it themselves.
     func watchHealth(of container: InspectedContainer, _ task: TaskID, _ check: HealthCount) {
         guard residents[task]?.life.health == nil else { return }
         let (id, start) = (container.id, container.startedAt ?? .now)

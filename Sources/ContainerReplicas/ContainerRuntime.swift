@@ -4,38 +4,39 @@ import ReplicaFiles
 package import Replicas
 package import SwarmModel
 
-/// Runs replicas as containers of this machine's Docker or Podman.
+/// Runs replicas as containers on the local Docker or Podman engine.
 ///
-/// The engine is its only record. An event, a new goal and a new start all lead to the same: the
-/// container is inspected, what is new is reported, and one step is taken towards the goal. So
-/// either side may be killed between any two calls.
+/// The engine holds the only persistent state. An event, a new goal and a restart are all handled
+/// the same way: the runtime inspects the container, reports any changes, and takes one step toward
+/// the goal. Either side can therefore be killed between any two calls.
 package actor ContainerRuntime: ReplicaEngine {
-    /// What is known of one task's container.
+    /// The known state of one task's container.
     struct Resident {
         let name: String
-        /// `nil` for one that was found and is not asked for yet.
+        /// `nil` for an existing container that has not been requested yet.
         var wish: (replica: Replica, goal: ReplicaGoal)?
         var bridges: Set<String> = []
-        /// Whether the container that there is has to go, whatever is wished.
+        /// Whether the existing container must be removed, regardless of the goal.
         var isDiscarded = false
         var needsLook = false
         var work: Task<Void, Never>?
         var life = Life()
     }
 
-    /// What is over with one container.
+    /// The state that is reset when the container is replaced.
     struct Life {
-        /// `nil` = it was never seen.
+        /// `nil` if the container has never been seen.
         var stage: InspectedContainer.Stage?
         var isRefused = false
         var told: Set<ReplicaReport.Event> = []
         var isWell: Bool?
-        /// The last order to stop that was carried out.
+        /// The last stop request that was carried out.
         var stop: ReplicaGoal?
         var isGraceOver = false
         var grace: Task<Void, Never>?
         var health: Task<Void, Never>?
-        /// End when it has started, or never will.
+        /// Log readers wait on these streams, which finish when the container has started or never
+        /// will.
         var readers: [AsyncStream<Never>.Continuation] = []
 
         func end() {
@@ -45,34 +46,35 @@ package actor ContainerRuntime: ReplicaEngine {
         }
     }
 
-    /// Before an engine is asked again that has not answered.
+    /// The delay before retrying an engine that did not respond.
     static let pause = Duration.seconds(1)
 
     let engine: ContainerEngine
     let logins: RegistryLogins
-    /// Where secrets and configs lie; `nil` = this machine has no folder in memory.
+    /// The directory for secrets and configs, or `nil` if this host has no in-memory directory.
     let memory: String?
     let say: @Sendable (String) -> Void
-    /// More at a time make an engine slower, and its answers late.
+    /// Limits concurrent starts, because more would slow the engine and delay its responses.
     let starts = Turns(atOnce: 6)
-    /// Older engines make two networks of one name if they are asked at once.
+    /// Older engines create two networks with the same name if the requests are concurrent.
     let shared = Turns(atOnce: 1)
     let news = AsyncStream.makeStream(of: ReplicaReport.self)
     let silence = AsyncStream.makeStream(of: Bool.self)
 
     var residents: [TaskID: Resident] = [:]
-    /// Who waits for which image.
+    /// The pulls in progress and the tasks waiting for them, keyed by image.
     var pulls: [String: (work: Task<Void, Never>, tasks: Set<TaskID>)] = [:]
     var watches: [Task<Void, Never>] = []
     var hasLeft = false
 
-    /// Reaches the engine, and finds what an earlier run has left there.
+    /// Connects to the engine and finds the containers left by a previous run.
     ///
     /// - Parameters:
     ///   - target: the engine.
-    ///   - folder: the cluster's, by which its objects are told from others'.
-    ///   - say: gets what the user should know of the engine.
-    /// - Throws: why the engine cannot be had.
+    ///   - folder: the cluster's state directory, which distinguishes its objects from those of
+    ///     other clusters.
+    ///   - say: receives messages about the engine for the user.
+    /// - Throws: an error if the engine is unavailable.
     package init(
         _ target: EngineTarget,
         folder: String,
@@ -114,7 +116,7 @@ package actor ContainerRuntime: ReplicaEngine {
         let plan = plan(of: replica)
         var resident = residents[replica.task] ?? Resident(name: plan.name)
         if case .stopped = goal {
-            // An order to stop comes without ports and networks.
+            // A stop request does not include ports and networks.
             resident.wish = (resident.wish?.replica ?? replica, goal)
         } else {
             resident.wish = (replica, goal)
@@ -139,7 +141,7 @@ package actor ContainerRuntime: ReplicaEngine {
         let volume = ContainerPlan.name(engine.mark, node, name)
         do throws(EngineError) {
             guard try await engine.volumes().contains(volume) else { return }
-            // Containers that are kept for their logs hold on to it.
+            // Containers that are kept for their logs still reference the volume.
             for holder in try await engine.containers(["volume": [volume]]) {
                 if holder["State"] != "running", let id = holder["Id"]?.text {
                     try await engine.remove(id)
@@ -147,7 +149,12 @@ package actor ContainerRuntime: ReplicaEngine {
             }
             try await engine.call(.delete, "/volumes/\(volume)")
         } catch {
-            say("the data of volume \(name) stays on the engine as \(volume): \(error.message)")
+            say(
+                """
+                cannot remove volume \(name), so its data remains on the engine as \(volume): \
+                \(error.message)
+                """
+            )
         }
     }
 

@@ -2,7 +2,7 @@ import Basics
 import Replicas
 import SwarmModel
 
-/// A container as its engine tells of it.
+/// The engine's inspect output for a container.
 struct InspectedContainer: Sendable {
     enum Stage: Sendable {
         case created, running, ended
@@ -16,7 +16,7 @@ struct InspectedContainer: Sendable {
     var stage: Stage {
         switch state["Status"]?.text {
         case "running", "paused", "restarting", "stopping": .running
-        // After a reboot Podman calls one "created" that has run.
+        // After a reboot, Podman reports "created" for a container that has already run.
         case "created", "configured", "initialized": startedAt == nil ? .created : .ended
         default: .ended
         }
@@ -28,7 +28,7 @@ struct InspectedContainer: Sendable {
         state[key]?.text.flatMap { WallTime(rfc3339: $0) }
     }
 
-    /// The image's, unless the service names one.
+    /// The image's stop signal, unless the service overrides it.
     var stopSignal: String {
         let own = json["Config"]?["StopSignal"]?.text ?? ""
         return own.isEmpty ? "TERM" : own
@@ -36,7 +36,7 @@ struct InspectedContainer: Sendable {
 
     var networks: [JSONValue.Member] { json["NetworkSettings"]?["Networks"]?.members ?? [] }
 
-    /// A service's check, with the image's for whatever it leaves open.
+    /// Returns the service's health check, with unset fields taken from the image's.
     func healthCheck(under own: HealthConfig?) -> HealthConfig? {
         let image = json["Config"]?["Healthcheck"]?.members ?? []
         let service = own.flatMap { try? JSONValue(encoding: $0) } ?? .null
@@ -69,7 +69,7 @@ struct InspectedContainer: Sendable {
         }
     }
 
-    /// What the engine's own checks have come to; `nil` before they have.
+    /// The result of the engine's own health check, or `nil` if there is none yet.
     var health: (isWell: Bool, output: String)? {
         let status = state["Health"]?["Status"]?.text
         guard status == "healthy" || status == "unhealthy" else { return nil }
@@ -78,7 +78,7 @@ struct InspectedContainer: Sendable {
 
     var ended: ReplicaReport.Event {
         let code = Int32(truncatingIfNeeded: state["ExitCode"]?.integer ?? 0)
-        // An end that nobody saw is no success.
+        // An exit that the engine did not observe counts as a failure.
         let isSeen = code >= 0 && time("FinishedAt") != nil
         return .ended(code: isSeen ? code : 255, error: state["Error"]?.text ?? "")
     }

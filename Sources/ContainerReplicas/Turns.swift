@@ -1,6 +1,8 @@
 import SwarmModel
 
-/// Lets so many work at a time, in the order in which they came.
+/// Limits the number of concurrent operations.
+///
+/// Waiting operations run in FIFO order.
 actor Turns {
     private var free: Int
     private var waiting: [CheckedContinuation<Void, Never>] = []

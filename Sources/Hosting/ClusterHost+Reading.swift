@@ -6,7 +6,7 @@ import SwarmStore
 package import SwarmWorld
 
 extension ClusterHost {
-    /// The cluster as it is now, with everything that is due.
+    /// Processes everything that is due and returns the cluster's current state.
     package func snapshot() -> ClusterSnapshot {
         look()
         return makeSnapshot()
@@ -31,13 +31,13 @@ extension ClusterHost {
         return snapshot
     }
 
-    /// Read anew only when it became another one: a World that is passed on is copied.
+    /// Cached until the topology changes, because passing a World copies it.
     private var topology: NetworkTopology {
         if topologyReading.isOutdated(world.topologyEdition) { topologyReading.read(world) }
         return topologyReading.reading
     }
 
-    /// Whether a node's machine runs, and is still that node.
+    /// Returns whether a node's machine is running and is still that node.
     func standing(of node: NodeID) -> MachineStanding {
         look()
         return lastStanding(of: node)
@@ -57,13 +57,15 @@ extension ClusterHost {
         return read(snapshot(), standings)
     }
 
-    /// What a node's engine answers to one who wants to look at the swarm now.
+    /// Returns the error that a node's engine gives for a read of the swarm's state, if any.
     func readingRefusal(by node: NodeID?) -> EngineError? {
         look()
         return world.readingRefusal(by: node)
     }
 
-    /// Snapshots as they come, at most some sixty a second; a slow reader gets the newest only.
+    /// Streams up to about 60 snapshots per second.
+    ///
+    /// A slow reader gets only the latest.
     package func snapshots() -> AsyncStream<ClusterSnapshot> {
         guard !isClosed else { return AsyncStream { $0.finish() } }
         return publisher.subscribe(first: snapshot()) { [weak self] number in
@@ -71,31 +73,33 @@ extension ClusterHost {
         }
     }
 
-    /// How many snapshots went out so far.
+    /// The number of snapshots published so far.
     package var publishedCount: UInt64 { publisher.edition }
 
     private func unsubscribe(_ number: UInt64) { publisher.unsubscribe(number) }
 
-    /// The World as it is, for who looks deeper than a snapshot goes, or tries something out.
+    /// Returns the current World, for callers that need more than a snapshot or run experiments.
     ///
-    /// It is a copy: whatever is done with it, the cluster does not change.
+    /// The result is a copy, so changing it does not affect the cluster.
     package func worldNow() -> World {
         look()
         return world
     }
 
-    /// The same with the moment that it is: the World's own may be some time ago.
+    /// Returns the current World and the current time.
+    ///
+    /// The World's own time may lag behind.
     func worldAndMoment() -> (world: World, moment: Moment) { (worldNow(), now) }
 
-    /// The plain data of a secret, for a container that it is mounted in.
+    /// Returns the plaintext of a secret, for a container that mounts it.
     ///
-    /// `nil` when it is gone, or cannot be opened.
+    /// Returns `nil` if the secret no longer exists or cannot be decrypted.
     func plainData(of id: SecretID) -> [UInt8]? {
         guard let secret = world.store.secret(id) else { return nil }
         return try? secrets.plainData(of: secret.spec.data, journal: keeper.journal)
     }
 
-    /// What a reader of logs looks at.
+    /// Returns the state that a log reader needs.
     func logView() -> LogSnapshot {
         look()
         return LogSnapshot(
@@ -107,9 +111,10 @@ extension ClusterHost {
         )
     }
 
-    /// Waits for news for a reader of logs: another edition than the one it knows, or a moment.
+    /// Suspends a log reader until a version other than `edition` is published or the given time is
+    /// reached.
     ///
-    /// Returns early when the reader's task is canceled, and at once when the host is closed.
+    /// Returns early if the reader's task is canceled, and immediately if the host is closed.
     func waitForNews(after edition: UInt64, until moment: Moment?) async {
         guard !isClosed, edition == publisher.edition else { return }
         let time = moment.flatMap { virtualClock.time(of: $0) }
@@ -128,7 +133,7 @@ extension ClusterHost {
     private func readerLeft(_ number: UInt64) { readers.wake(number) }
 }
 
-/// The newest reading of the links, kept as long as it holds.
+/// Caches the network topology until it changes.
 struct TopologyCache {
     private var edition: UInt64?
     private(set) var reading = NetworkTopology()
@@ -141,7 +146,7 @@ struct TopologyCache {
     }
 }
 
-/// Readers of logs that wait for more.
+/// The log readers that are waiting for more lines.
 struct LogReaders {
     private struct Waiting {
         let time: Duration?
@@ -153,7 +158,7 @@ struct LogReaders {
 
     var isEmpty: Bool { waiting.isEmpty }
 
-    /// When the next reader wants to be woken, by the host's time.
+    /// The next reader's wake-up time, on the host's clock.
     var nextTime: Duration? { waiting.values.compactMap(\.time).min() }
 
     mutating func nextNumber() -> UInt64 {

@@ -4,12 +4,12 @@ package import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-// Steps of a clock that stands still, and other time lines.
+// Stepping a paused clock.
 extension ClusterHost {
-    /// How far a step to the next event looks at most.
+    /// The maximum time that a step searches for the next event.
     private static let stepLimit = Duration.seconds(600)
 
-    /// Goes on by one step, and stands still again.
+    /// Advances the clock by one step and leaves it paused.
     package func step(_ step: ClockStep) throws(EngineError) {
         try requireOwnTime()
         var clock = snapshot().clock
@@ -23,14 +23,14 @@ extension ClusterHost {
             guard let next = nextEvent else {
                 throw EngineError(
                     status: 409,
-                    message: "nothing happens in the next \(Self.stepLimit.components.seconds) s"
+                    message: "no events occur in the next \(Self.stepLimit.components.seconds) s"
                 )
             }
             skip(next - now)
         }
     }
 
-    /// When something is next to be seen in the cluster; found on a copy that is run ahead.
+    /// The time of the next visible change, found by running a copy of the cluster forward.
     private var nextEvent: Moment? {
         var ahead = worldNow()
         let limit = now + Self.stepLimit

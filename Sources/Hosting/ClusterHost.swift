@@ -5,25 +5,27 @@ package import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// The only owner of a live World.
+/// The sole owner of a running World.
 ///
-/// Turns the host's time into the cluster's, writes every accepted command to the journal before
-/// it is answered, and publishes snapshots. Between two things to do it sleeps: a cluster where
-/// nothing happens costs nothing.
+/// Converts host time to cluster time, writes every accepted command to the journal before
+/// responding, and publishes snapshots. The host sleeps between deadlines, so an idle cluster uses
+/// no CPU.
 package actor ClusterHost {
-    /// The shortest rest between two looks at what is due; what falls between is done together.
+    /// The minimum interval between two passes over due work.
+    ///
+    /// Deadlines within the interval are batched.
     private static let shortestRest = Duration.milliseconds(8)
-    /// How far a stopped clock goes on for the answer to a command.
+    /// How far a paused clock may advance to get a command's response.
     private static let agreementTime = Duration.seconds(1)
-    /// How long the World may be busy with what is due before others get their turn.
+    /// How long the World may process due work before it yields to other callers.
     private static let workLimit = Duration.milliseconds(20)
 
     package nonisolated let identity: ClusterIdentity
-    /// Whether the cluster was made just now.
+    /// Whether the cluster was just created.
     package nonisolated let isNew: Bool
-    /// What was found wrong when the cluster was opened; words for the user.
+    /// The problems found while opening the cluster, shown to the user.
     package nonisolated let notes: [String]
-    /// Whether a runtime runs the replicas, instead of chance.
+    /// Whether a runtime runs the replicas instead of the simulation.
     package nonisolated let hasRealReplicas: Bool
 
     let clock: any HostClock
@@ -35,22 +37,22 @@ package actor ClusterHost {
     private var pending: [RequestID: CheckedContinuation<Answer, Never>] = [:]
     var publisher = Publisher()
     var readers = LogReaders()
-    /// Who waits for the clock to be set otherwise.
+    /// The callers that are waiting for the clock to change.
     var sleepers = LogReaders()
-    /// What the machines' engines have beside the swarm.
+    /// The state of the machines' engines that is not part of the swarm.
     nonisolated let board = EngineBoard()
     nonisolated let engines: EngineHosts
     var topologyReading = TopologyCache()
-    /// Who runs the replicas, where that is for real.
+    /// Runs the replicas in a cluster with real replicas.
     private(set) var replicas: ReplicaHost?
-    /// Up to where a runtime may have been told what is wanted.
+    /// The latest version of the orders that may have been sent to a runtime.
     private var markedOrders: UInt64 = 0
     private var history: WorldHistory
-    /// Grows whenever an earlier moment becomes the present.
+    /// Incremented whenever the cluster is rewound.
     private(set) var era: UInt64 = 0
     private var alarm: Alarm?
     private var lastLook: Duration
-    /// Until when there is nothing to do by itself, by the host's time; `nil` = nobody knows.
+    /// The host time until which no work is due, or `nil` if unknown.
     private var restsUntil: Duration?
     package private(set) var isClosed = false
 
@@ -61,9 +63,9 @@ package actor ClusterHost {
         let task: Task<Void, Never>
     }
 
-    /// Opens the cluster that is kept in a folder, or makes one there.
+    /// Opens the cluster stored in a directory, or creates one there.
     ///
-    /// - Throws: ``HostingError``, with words for the user; then nothing was changed.
+    /// - Throws: ``HostingError`` with a message for the user. Nothing is changed in that case.
     package static func open(
         _ configuration: HostConfiguration,
         clock: any HostClock = SystemHostClock()
@@ -94,7 +96,8 @@ package actor ClusterHost {
         history = WorldHistory(recovery.world, sequence: recovery.sequence, at: clock.now)
         virtualClock = VirtualClock(
             showing: recovery.world.now,
-            // From its epoch on, or it would be behind the wall by as long as opening took.
+            // Start a new cluster's clock at its epoch. Otherwise it would lag behind real time by
+            // the time taken to open it.
             at: recovery.isNew ? begun : clock.now,
             state: configuration.clock
         )
@@ -108,21 +111,21 @@ package actor ClusterHost {
     /// The cluster's time.
     package var now: Moment { max(world.now, virtualClock.moment(at: clock.now)) }
 
-    /// How many callers wait for an answer.
+    /// The number of callers waiting for a response.
     package var waitingCount: Int { pending.count }
 
     // MARK: - Commands
 
-    /// Carries a command out; returns when the cluster has accepted it for good.
+    /// Runs a command and returns when the cluster has committed it.
     ///
-    /// A command that is refused leaves no trace. One that nobody can decide on yet, because the
-    /// managers have no leader, waits; canceling the caller's task ends the waiting only.
+    /// A rejected command has no effect. A command waits while the managers have no leader.
+    /// Canceling the calling task ends the wait but does not cancel the command.
     ///
     /// - Parameters:
-    ///   - command: what is asked for.
-    ///   - node: whose engine is asked; `nil` = a manager's that can help.
-    /// - Returns: what came of it.
-    /// - Throws: the refusal, in the engine's own words.
+    ///   - command: the command to run.
+    ///   - node: the node whose engine receives the command. `nil` selects an available manager.
+    /// - Returns: the command's outcome.
+    /// - Throws: the engine's error if the command is rejected.
     package func perform(
         _ command: ClusterCommand,
         via node: NodeID? = nil
@@ -133,9 +136,9 @@ package actor ClusterHost {
         let id = sequence + 1
         let moment = now
         let input = JournalInput(sequence: id, moment: moment, command: sealed, node: node)
-        // Encoded once, for the journal and for its length.
+        // Encode once, for both the journal and the length check.
         let payload = try? input.payload
-        // Tried on a copy: what is refused, or cannot be written, has then never happened.
+        // Apply to a copy, so that a command that is rejected or cannot be journaled has no effect.
         var next = world
         let effects = next.apply(
             input.request,
@@ -155,7 +158,7 @@ package actor ClusterHost {
         return try await wait(for: id).get()
     }
 
-    /// Lets a stopped clock run on for the moment in which the managers agree on a command.
+    /// Advances a paused clock just long enough for the managers to commit a command.
     private func answerWhilePaused(to id: RequestID) -> Answer? {
         guard virtualClock.state.isPaused else { return nil }
         let end = now + Self.agreementTime
@@ -193,7 +196,7 @@ package actor ClusterHost {
 
     // MARK: - Time
 
-    /// Pauses, resumes or changes the pace of the cluster's clock.
+    /// Pauses or resumes the cluster's clock, or changes its speed.
     package func setClock(_ state: ClockState) throws(EngineError) {
         try requireOwnTime()
         guard VirtualClock.speeds.contains(state.speed) else {
@@ -209,7 +212,7 @@ package actor ClusterHost {
         sleepers.wakeAll()
     }
 
-    /// Lets the cluster's time leap ahead; everything that is due meanwhile is done now.
+    /// Skips the cluster's clock forward and immediately processes everything due in that interval.
     package func skip(_ duration: Duration) {
         guard !isClosed else { return }
         let target = now + duration
@@ -220,9 +223,9 @@ package actor ClusterHost {
         sleepers.wakeAll()
     }
 
-    /// Does what is due.
+    /// Processes the work that is due.
     ///
-    /// What takes longer than others can wait for sets the cluster's clock back.
+    /// If the work would block other callers for too long, the cluster's clock is set back instead.
     private func catchUp() {
         let start = clock.now
         if let restsUntil, start < restsUntil { return }
@@ -239,7 +242,7 @@ package actor ClusterHost {
             }
         }
         lastLook = start
-        // Managers that only talk among themselves are no news.
+        // Traffic between the managers alone is not worth publishing.
         guard isBusy, edition != newsEdition || !effects.isEmpty else { return }
         publisher.record()
         noteHistory(at: start)
@@ -247,20 +250,21 @@ package actor ClusterHost {
         deliver(effects)
     }
 
-    /// Grows with whatever somebody has to be told of: readers, or the runtime.
+    /// Increases with every change that readers or the runtime must be notified of.
     private var newsEdition: UInt64 { world.edition &+ world.agents.orderEdition }
 
-    /// Has what a runtime is told now happen again after a crash.
+    /// Journals the current time so that the orders about to be sent to a runtime are reproduced
+    /// after a crash.
     func markOrders() {
         guard markedOrders != world.agents.orderEdition else { return }
         markedOrders = world.agents.orderEdition
         keeper.timePassed(to: world.now, at: clock.now, mustMark: true)
     }
 
-    /// Lets a runtime run the replicas from now on.
+    /// Sets the runtime that runs the replicas.
     func use(_ replicas: ReplicaHost?) { self.replicas = replicas }
 
-    /// Notes that the cluster is not what it was, and sees to it that others learn of it.
+    /// Records that the cluster changed and notifies its observers.
     private func changed() {
         publisher.record()
         noteHistory(at: clock.now)
@@ -269,7 +273,7 @@ package actor ClusterHost {
         rearm()
     }
 
-    /// A World is passed on only where it is kept: passing it on copies it.
+    /// Passes the World to the history only if it will be kept, because passing it makes a copy.
     private func noteHistory(at time: Duration) {
         guard history.isDue(at: time, tasks: world.store.taskCount) else { return }
         history.record(world, sequence: sequence, at: time)
@@ -287,7 +291,7 @@ package actor ClusterHost {
     /// Whether a snapshot is being written.
     package var isSaving: Bool { keeper.isSaving }
 
-    /// Lets the journal grow to so many pages of 4 KiB and no further.
+    /// Limits the journal to this many 4 KiB pages.
     package func limitJournal(toPages pages: Int) throws(HostingError) {
         try keeper.journal.limitSize(toPages: pages)
     }
@@ -299,32 +303,33 @@ package actor ClusterHost {
         readers.wakeAll()
     }
 
-    /// Whether the alarm does at once what is due.
+    /// Returns whether the alarm is about to fire and process the due work.
     ///
-    /// It wakes others, and a command's answer need not wait for that. An alarm that is late, since
-    /// there is too much to do, is not waited for.
+    /// The alarm then wakes the readers, so a command's response is not delayed by that work. An
+    /// alarm that is late because of overload does not count.
     private func isAboutToRing(at time: Duration) -> Bool {
         guard let alarm else { return false }
         return alarm.time <= time && time - alarm.time < publisher.interval
     }
 
-    // MARK: - Other time lines
+    // MARK: - Timelines
 
-    /// The moment before the last thing that was done since a moment; `nil` if nothing was.
+    /// Returns the time just before the last action since `start`, or `nil` if there was none.
     package func beforeLastDeed(since start: Moment) -> Moment? {
         history.beforeLastDeed(since: start)
     }
 
-    /// The earliest moment that the cluster can go back to.
+    /// The earliest time that the cluster can be rewound to.
     package var earliestMoment: Moment { history.earliest }
 
-    /// Makes an earlier moment the present: the clock stands still there, and what came after it
-    /// is kept in a journal of its own.
+    /// Rewinds the cluster to an earlier time and pauses the clock.
     ///
-    /// Who still waits for an answer from the time that is given up is told so.
+    /// The later history is kept in a separate journal.
     ///
-    /// - Returns: where the other time line is kept; `nil` for a cluster in memory.
-    /// - Throws: that the moment is too long ago, or cannot be written.
+    /// Callers that are waiting for a response from the abandoned timeline get an error.
+    ///
+    /// - Returns: the location of the abandoned timeline, or `nil` for an in-memory cluster.
+    /// - Throws: an error if the time is too far in the past or the journal cannot be written.
     package func branch(at moment: Moment) async throws(EngineError) -> String? {
         try requireOwnTime()
         while keeper.isSaving {
@@ -336,8 +341,8 @@ package actor ClusterHost {
             throw EngineError(
                 status: 410,
                 message:
-                    "the cluster can go back to \(history.earliest.nanoseconds / 1_000_000_000) s "
-                    + "after its beginning, no further"
+                    "the cluster cannot be rewound to earlier than "
+                    + "\(history.earliest.nanoseconds / 1_000_000_000) s after its start"
             )
         }
         let kept: String?
@@ -356,9 +361,11 @@ package actor ClusterHost {
         return kept
     }
 
-    /// Begins another swarm in the place of one that all machines have left; its journal is kept.
+    /// Starts a new swarm to replace one that every machine has left.
     ///
-    /// - Throws: that it cannot be written.
+    /// The old journal is kept.
+    ///
+    /// - Throws: an error if the journal cannot be written.
     package func beginAnew() async throws(EngineError) {
         while keeper.isSaving {
             await keeper.settle()
@@ -380,7 +387,9 @@ package actor ClusterHost {
         changed()
     }
 
-    /// Takes another World for the present; who waits for an answer from later is told.
+    /// Replaces the current World.
+    ///
+    /// Callers that are waiting for later commands get an error.
     private func goOver(to other: World, sequence number: UInt64) {
         for id in pending.keys.sorted() where id > number {
             pending.removeValue(forKey: id)?.resume(returning: .failure(.undone))
@@ -393,9 +402,11 @@ package actor ClusterHost {
         topologyReading = TopologyCache()
     }
 
-    // MARK: - The alarm
+    // MARK: - Alarm
 
-    /// Sleeps until something is due; a sleep that ends before goes on, and then another begins.
+    /// Sets the alarm for the next deadline.
+    ///
+    /// An earlier alarm is left running and is set again when it fires.
     func rearm() {
         let deadline = isClosed ? nil : world.nextDeadline.flatMap { virtualClock.time(of: $0) }
         let other = isClosed ? nil : nextTimeOfOthers
@@ -412,7 +423,7 @@ package actor ClusterHost {
         }
     }
 
-    /// When those who follow the cluster are to be told something; `nil` while nothing is.
+    /// When the cluster's observers must next be notified, or `nil` if no notification is pending.
     private var nextTimeOfOthers: Duration? {
         Self.earlier(readers.nextTime, publisher.nextTime(readersWait: !readers.isEmpty))
     }
@@ -428,7 +439,7 @@ package actor ClusterHost {
         look()
     }
 
-    /// Does everything that is due, whoever asks for it.
+    /// Processes everything that is due, on behalf of any caller.
     func look() {
         guard !isClosed else { return }
         if let restsUntil, clock.now < restsUntil { return }
@@ -439,9 +450,11 @@ package actor ClusterHost {
         rearm()
     }
 
-    // MARK: - The end
+    // MARK: - Closing
 
-    /// Saves the cluster and lets go of its folder; whoever waits for an answer is refused.
+    /// Saves the cluster and unlocks its directory.
+    ///
+    /// Callers that are waiting for a response get an error.
     package func close() async {
         guard !isClosed else { return }
         await replicas?.leave()
@@ -472,9 +485,9 @@ extension [Effect] {
 extension EngineError {
     fileprivate static let undone = EngineError(
         status: 409,
-        message: "the cluster went back to a moment before this"
+        message: "the cluster was rewound to a time before this command"
     )
     fileprivate static let closed = EngineError(status: 503, message: "the session is closed")
-    /// 499 is what proxies write when the client has gone.
+    /// Proxies log status 499 when the client has disconnected.
     fileprivate static let canceled = EngineError(status: 499, message: "context canceled")
 }

@@ -1,25 +1,30 @@
 import CSQLite
 
-/// A connection to an SQLite database with a write-ahead log; for one thread at a time.
+/// A connection to an SQLite database with a write-ahead log.
 ///
-/// What is committed has reached the disk. Statements are compiled once and kept.
+/// Use it from one thread at a time.
+///
+/// Commits are durable. Statements are compiled once and cached.
 final class Database {
-    /// `nil` once it is closed.
+    /// `nil` after the database is closed.
     private var handle: OpaquePointer?
     private var statements: [String: OpaquePointer] = [:]
 
-    /// Opens a file, or makes it; `nil` stands for a database in memory.
+    /// Opens or creates a database file.
+    ///
+    /// A `nil` path opens an in-memory database.
     init(path: String?) throws {
         let flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX
         let code = sqlite3_open_v2(path ?? ":memory:", &handle, flags, nil)
-        // There may be a connection all the same, which has the words for it.
+        // SQLite may return a connection even on failure, and that connection holds the error
+        // message.
         guard code == SQLITE_OK else {
             let failure = failure(code)
             close()
             throw failure
         }
         _ = try value("PRAGMA journal_mode = WAL")
-        // SQLite's own default, which those who build it may change.
+        // This is SQLite's default, but a build can override it.
         try execute("PRAGMA synchronous = FULL")
     }
 
@@ -32,13 +37,13 @@ final class Database {
         handle = nil
     }
 
-    /// Carries out a text of statements without parameters, whose rows nobody wants.
+    /// Runs statements that have no parameters and discards their rows.
     func execute(_ sql: String) throws {
         guard let handle else { throw failure(SQLITE_MISUSE) }
         try check(sqlite3_exec(handle, sql, nil, nil, nil))
     }
 
-    /// Carries out one statement, and hands over each of its rows.
+    /// Runs one statement and passes each row to `row`.
     func run(
         _ sql: String,
         _ values: [SQLValue] = [],
@@ -61,27 +66,29 @@ final class Database {
         }
     }
 
-    /// The first column of the first row; `nil` if there is no row.
+    /// Returns the first column of the first row, or `nil` if there are no rows.
     func value(_ sql: String, _ values: [SQLValue] = []) throws -> SQLValue? {
         var found: SQLValue?
         try run(sql, values) { found = found ?? $0[0] }
         return found
     }
 
-    /// Writes all that `body` writes, or nothing; it has reached the disk when this returns.
+    /// Runs `body` in a transaction.
+    ///
+    /// The changes are on disk when this method returns.
     func transaction(_ body: (Database) throws -> Void) throws {
         try run("BEGIN IMMEDIATE")
         do {
             try body(self)
             try run("COMMIT")
         } catch {
-            // SQLite has taken it back by itself after some errors.
+            // SQLite rolls back automatically after some errors.
             if sqlite3_get_autocommit(handle) == 0 { try? run("ROLLBACK") }
             throw error
         }
     }
 
-    /// Moves everything from the write-ahead log into the file.
+    /// Checkpoints the write-ahead log into the database file and truncates the log.
     func emptyLog() throws {
         guard let handle else { throw failure(SQLITE_MISUSE) }
         try check(
@@ -109,14 +116,14 @@ final class Database {
     }
 }
 
-/// What SQLite says to something that it cannot do.
+/// An error returned by SQLite.
 struct DatabaseError: Error {
-    /// One of the primary result codes.
+    /// An SQLite primary result code.
     let code: Int32
     let message: String
 }
 
-/// What stands in a column, or for a parameter of a statement.
+/// The value of a column or a statement parameter.
 enum SQLValue: Hashable, Sendable {
     case null
     case integer(Int64)
@@ -129,7 +136,7 @@ enum SQLValue: Hashable, Sendable {
     var blob: [UInt8]? { if case .blob(let value) = self { value } else { nil } }
 
     fileprivate func bind(to statement: OpaquePointer, at index: Int32) -> Int32 {
-        // SQLITE_TRANSIENT, which is a macro: SQLite makes a copy.
+        // This is the macro SQLITE_TRANSIENT, which makes SQLite copy the value.
         let copied = unsafeBitCast(-1, to: sqlite3_destructor_type.self)
         return switch self {
         case .null: sqlite3_bind_null(statement, index)
@@ -145,7 +152,7 @@ enum SQLValue: Hashable, Sendable {
                 UInt8(SQLITE_UTF8)
             )
         case .blob(let value):
-            // No address would stand for NULL.
+            // A null pointer would bind NULL instead of an empty blob.
             value.isEmpty
                 ? sqlite3_bind_zeroblob(statement, index, 0)
                 : sqlite3_bind_blob64(statement, index, value, UInt64(value.count), copied)
@@ -153,7 +160,9 @@ enum SQLValue: Hashable, Sendable {
     }
 }
 
-/// The row that a statement is at; gone when the statement goes on.
+/// A statement's current row.
+///
+/// It becomes invalid when the statement advances.
 struct SQLRow {
     fileprivate let statement: OpaquePointer
 
@@ -168,7 +177,7 @@ struct SQLRow {
     }
 
     private func bytes(_ column: Int32) -> UnsafeRawBufferPointer {
-        // The count holds for the form that was asked for last.
+        // The byte count refers to the representation that was requested last.
         let start = sqlite3_column_blob(statement, column)
         return UnsafeRawBufferPointer(
             start: start,

@@ -8,15 +8,16 @@ import Musl
 import Darwin
 #endif
 
-/// Tells other programs that a database is open here, whatever this process closes.
+/// A lock that shows other programs that a database is open, even if this process closes another
+/// descriptor of the file.
 ///
-/// SQLite's own locks are the process's: they are gone as soon as it closes any descriptor of the
-/// file, as after a mere look at it. Then the next program that has read the database takes itself for
-/// the last one, and deletes the write-ahead log with all that was answered since (sqlite.org,
-/// "How To Corrupt", 2.2). This lock is its descriptor's, and is like that of a reader of the database:
-/// on the bytes `SHARED_FIRST` and those after it, in SQLite's os.h.
+/// SQLite's own locks belong to the process and are released as soon as it closes any descriptor of
+/// the file, even after just reading it. The next program to read the database then assumes that it
+/// is the last user and deletes the write-ahead log, along with every change acknowledged since
+/// (sqlite.org, "How To Corrupt", 2.2). This lock belongs to its descriptor. Like a reader's lock,
+/// it covers the bytes starting at `SHARED_FIRST` in SQLite's os.h.
 final class DatabaseMark: Sendable {
-    /// `nil` once it is closed.
+    /// `nil` after the file is closed.
     private let descriptor: Mutex<Int32?>
 
     init(_ path: String) {
@@ -25,11 +26,14 @@ final class DatabaseMark: Sendable {
         lock(Int32(F_RDLCK))
     }
 
-    /// Lets SQLite tidy up, which it does alone; to be called before it closes the database.
+    /// Releases the lock so that SQLite can clean up, which needs exclusive access.
+    ///
+    /// Call this before closing the database.
     func lift() { lock(Int32(F_UNLCK)) }
 
-    /// Lets go of the file, and of SQLite's locks with it: only after the database is closed, and
-    /// before it is opened again.
+    /// Closes the file, which also releases SQLite's locks.
+    ///
+    /// Call this only after closing the database and before reopening it.
     func remove() {
         descriptor.withLock { file in
             if let file { close(file) }
@@ -45,7 +49,7 @@ final class DatabaseMark: Sendable {
         range.l_whence = Int16(SEEK_SET)
         range.l_start = 0x4000_0002
         range.l_len = 510
-        // F_OFD_SETLK, which the headers name for GNU's own sources only.
+        // F_OFD_SETLK, which the headers define only with `_GNU_SOURCE`.
         _ = fcntl(file, 37, &range)
         #endif
     }

@@ -6,38 +6,40 @@ import Musl
 import Darwin
 #endif
 
-/// Keeps a folder for one opener at a time, be it this process or another.
+/// An exclusive lock on a directory, which excludes both this process and other processes.
 ///
-/// The system lets go of it when the process ends, however it ends. There are two locks: the file
-/// `lock` says whose the folder is, and is the one that every version of the program asks for; the
-/// folder itself is locked for those who find that file deleted. Both are flock(2)'s, which belong to
-/// their descriptors: whatever else this process opens and closes, they stay.
+/// The system releases the lock however the process exits. There are two locks. The file `lock`
+/// names the owner and is checked by every version of skep. The directory itself is also locked, in
+/// case that file is deleted. Both use flock(2), so they belong to their descriptors and are
+/// unaffected by other files that this process opens and closes.
 final class FolderLock: Sendable {
     private let folder: HeldFile
     private let file: HeldFile
 
-    /// - Throws: `wouldBlock` if somebody holds it.
+    /// - Throws: `wouldBlock` if the lock is already held.
     init(folder path: String, file name: String) throws(SystemError) {
         folder = try HeldFile(path, flags: O_RDONLY | O_DIRECTORY, isOptional: true)
         file = try HeldFile(path + "/" + name, flags: O_RDWR | O_CREAT, isOptional: false)
-        // For the one who finds it locked.
+        // Record the PID for the error message of a process that finds the directory locked.
         file.write("\(SystemFiles.processNumber)\n")
     }
 
-    /// Lets the next one have it.
+    /// Releases both locks.
     func release() {
         file.release()
         folder.release()
     }
 }
 
-/// A file or folder that is locked as long as it is open here.
+/// A file or directory that is locked for as long as it is open.
 private final class HeldFile: Sendable {
     private let descriptor: Int32
 
-    /// Opens and locks it; if `isOptional`, a system that cannot lock it is put up with.
+    /// Opens and locks the path.
+    ///
+    /// If `isOptional` is set, a system that cannot lock it is tolerated.
     init(_ path: String, flags: Int32, isOptional: Bool) throws(SystemError) {
-        // Between opening and locking somebody may have deleted it, and begun another one.
+        // Another process may delete and recreate the file between opening and locking.
         while true {
             let opened = open(path, flags | O_CLOEXEC, 0o600)
             guard opened >= 0 else { throw .last }
@@ -70,6 +72,6 @@ private final class HeldFile: Sendable {
 }
 
 extension SystemError {
-    /// Whether somebody else has what was asked for.
+    /// Whether the lock is already held.
     var isRefusal: Bool { code == Self.wouldBlock }
 }

@@ -1,15 +1,19 @@
 package import Basics
 
-/// The time that a host goes by; tests turn its hands themselves.
+/// A host's time source.
+///
+/// Tests substitute a manual clock.
 package protocol HostClock: Sendable {
-    /// Since some fixed point; never goes back.
+    /// The monotonic time since a fixed point.
     var now: Duration { get }
     var wallTime: WallTime { get }
     /// Returns once ``now`` has reached `time`, or earlier if the task is canceled.
     func sleep(until time: Duration) async
 }
 
-/// The clock of processes that run for real: it goes on while the computer sleeps.
+/// The clock for real processes.
+///
+/// It keeps running while the computer sleeps.
 package struct ContinuousHostClock: HostClock {
     private let clock = ContinuousClock()
     private let start: ContinuousClock.Instant
@@ -20,13 +24,14 @@ package struct ContinuousHostClock: HostClock {
     package var wallTime: WallTime { WallTime(nanoseconds: SystemFiles.wallNanoseconds) }
 
     package func sleep(until time: Duration) async {
-        // Only cancellation throws, and then the sleep is to end.
+        // The sleep throws only on cancellation, which should end it anyway.
         try? await clock.sleep(until: start + time)
     }
 }
 
-/// The computer's own clock, which stands still while the computer sleeps: a cluster does not have
-/// to catch up with a night in a closed laptop.
+/// The system clock, which stops while the computer sleeps.
+///
+/// A cluster therefore does not need to catch up after a laptop was suspended overnight.
 package struct SystemHostClock: HostClock {
     private let clock = SuspendingClock()
     private let start: SuspendingClock.Instant
@@ -37,7 +42,7 @@ package struct SystemHostClock: HostClock {
     package var wallTime: WallTime { WallTime(nanoseconds: SystemFiles.wallNanoseconds) }
 
     package func sleep(until time: Duration) async {
-        // Only cancellation throws, and then the sleep is to end.
+        // The sleep throws only on cancellation, which should end it anyway.
         try? await clock.sleep(until: start + time)
     }
 }

@@ -2,25 +2,28 @@ package import Agents
 package import ClusterSession
 package import SwarmModel
 
-/// Which cluster a host opens, and what a new one is made of.
+/// Selects the cluster that a host opens, and the settings for a new cluster.
 package struct HostConfiguration: Sendable {
     package enum Storage: Sendable {
         case folder(StateFolder)
-        /// Gone with the process.
+        /// Lost when the process exits.
         case memory
     }
 
     package var storage: Storage
-    /// How the cluster's time runs at first.
+    /// The initial state of the cluster's clock.
     package var clock = ClockState()
 
-    // What follows is for a new cluster only; one that is there keeps what it has.
+    // This property and the following ones apply only to a new cluster. An existing cluster keeps
+    // its settings.
     package var name: String
     package var seed: UInt64
     package var catalog: ImageCatalog
     package var preloadsImages = false
     package var links = LinkDefaults()
-    /// Who runs the replicas; a folder that keeps a cluster of the other kind is refused.
+    /// Whether replicas are simulated or real.
+    ///
+    /// A directory that holds a cluster of the other kind is rejected.
     package var replicas = ReplicaSource.simulation
 
     package init(storage: Storage, name: String, seed: UInt64, catalog: ImageCatalog) {
@@ -30,7 +33,7 @@ package struct HostConfiguration: Sendable {
         self.catalog = catalog
     }
 
-    /// Where the machines' engines are kept; `nil` = nowhere.
+    /// The storage for the machines' engines, or `nil` if they are not saved.
     var engineFiles: EngineFiles? {
         guard case .folder(let folder) = storage else { return nil }
         return EngineFiles(folder: folder.path + "/engines")

@@ -4,7 +4,7 @@ import Forecasting
 package import SwarmModel
 import SwarmWorld
 
-// Looking ahead: always of a copy, and never on the host's own time.
+// Forecasts always run on a copy of the cluster and never block the host.
 extension HostSession {
     package func forecast(_ request: ForecastRequest) async throws(EngineError) -> Forecast {
         let (world, moment) = await host.worldAndMoment()
@@ -32,7 +32,7 @@ extension HostSession {
         }
     }
 
-    /// How long real replicas need for their steps is not known.
+    /// With real replicas, a forecast is only an estimate, because their timing is unknown.
     private func basis(_ usual: Forecast.Basis) -> Forecast.Basis {
         host.hasRealReplicas ? .estimate : usual
     }
@@ -43,8 +43,7 @@ extension HostSession {
         try await host.worldNow().placement(of: question)
     }
 
-    /// Works beside everything else, until it is through, nobody wants it any more, or it has taken
-    /// too long.
+    /// Runs a forecast concurrently until it finishes, is canceled or times out.
     @concurrent
     private static func lookAhead(
         _ work: @Sendable (_ mustStop: () -> Bool) -> Forecast

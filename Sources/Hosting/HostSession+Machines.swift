@@ -54,7 +54,9 @@ extension HostSession: MachineSession {
         await host.plainData(of: secret)
     }
 
-    /// The tags that are written out in a catalogue; patterns stand for images nobody asked for.
+    /// Returns the catalog's literal tags.
+    ///
+    /// Patterns are skipped, because they match images that were never requested.
     private static func plainImages(_ catalog: ImageCatalog) -> [ImageInfo] {
         catalog.entries.flatMap { entry in
             entry.tags.filter { !$0.pattern.contains("*") }.map { tagged in

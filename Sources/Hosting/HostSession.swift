@@ -3,7 +3,7 @@ package import ClusterSession
 package import SwarmModel
 import SwarmWorld
 
-/// A session with a cluster of this process.
+/// A session with a cluster that runs in this process.
 package struct HostSession: ClusterSession {
     package let host: ClusterHost
     package private(set) var writeGate = WriteGate.open
@@ -38,7 +38,9 @@ package struct HostSession: ClusterSession {
         return outcome
     }
 
-    /// Nothing is kept for the reader: lines are worked out when it asks for the next ones.
+    /// Lines are not buffered.
+    ///
+    /// They are generated when the reader requests the next batch.
     package func logs(_ request: LogRequest) async -> AsyncStream<[LogLine]> {
         if let replicas = await host.replicas { return replicas.logs(request) }
         let reader = LogReader(request, host: host)
@@ -49,14 +51,14 @@ package struct HostSession: ClusterSession {
         ObjectJSON(await host.snapshot()).text(of: reference)
     }
 
-    /// A spec of an embedded cluster has no more fields than skep knows.
+    /// An embedded cluster's specs contain only fields that skep models.
     package func changeSpec(
         of reference: ObjectReference,
         version: UInt64,
         by edit: SpecEdit
     ) async throws(EngineError) -> CommandOutcome {
         guard let object = await json(of: reference) else {
-            throw EngineError(status: 404, message: "the object is gone")
+            throw EngineError(status: 404, message: "the object no longer exists")
         }
         return try await perform(edit.command(for: reference, version: version, in: object))
     }
@@ -64,7 +66,7 @@ package struct HostSession: ClusterSession {
     package func resolve(_ query: NameQuery) async throws(EngineError) -> NameAnswer {
         let answer = try await host.worldNow().answer(to: query)
         guard answer.records.isEmpty else { return answer }
-        // The swarm knows the places of containers that it did not start, but not their names.
+        // The swarm knows the network attachments of standalone containers, but not their names.
         let others = await host.singleContainers(called: query.name, on: answer.searched)
         if others.isEmpty { return answer }
         return NameAnswer(.container, others, searched: answer.searched)

@@ -1,71 +1,78 @@
-/// Why a cluster cannot be opened or written: what is wrong, where, and what to do about it.
+/// An error in opening or writing a cluster.
+///
+/// Its message names the problem, the path and the fix.
 package enum HostingError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// Neither `XDG_STATE_HOME` nor `HOME` says where state belongs.
+    /// Neither `XDG_STATE_HOME` nor `HOME` is set.
     case noHome
-    /// The folder cannot be made, read or written.
+    /// The directory cannot be created, read or written.
     case folderUnusable(path: String, reason: String)
-    /// Another process has the folder, or this one has it already; its number if it can be told.
+    /// The directory is locked by another process or by this one.
+    ///
+    /// `process` is the owner's PID, if known.
     case inUse(path: String, process: Int?)
-    /// The database was written by a later version of the program.
+    /// The database was written by a newer version of skep.
     case newerFormat(path: String, found: Int, known: Int)
-    /// What is in the database is whole, but this version of the program does not understand it.
+    /// The database is intact, but this version of skep cannot decode its contents.
     case otherVersion(path: String)
-    /// There is a database, but it is not a cluster's.
+    /// The database does not belong to a skep cluster.
     case foreign(path: String)
-    /// The database cannot be read as a whole; nothing was changed.
+    /// The database is corrupt.
+    ///
+    /// Nothing was changed.
     case damaged(path: String, detail: String)
     case diskFull(path: String)
-    /// The cluster's replicas are simulated where real ones are asked for, or the other way round.
+    /// The cluster has simulated replicas but real ones were requested, or vice versa.
     case otherReplicas(path: String, isReal: Bool)
-    /// The database refuses for another reason.
+    /// Any other database error.
     case storage(path: String, reason: String)
-    /// The key file of the secrets can be read by others.
+    /// The key file for secrets is readable by other users.
     case keyExposed(path: String, mode: UInt32)
-    /// The key file is not a key.
+    /// The key file does not contain a valid key.
     case keyInvalid(path: String, reason: String)
-    /// Secrets were sealed with another key than the one that is there.
+    /// The secrets were encrypted with a different key than the one in the key file.
     case keyChanged(path: String)
 
     package var description: String {
         switch self {
         case .noHome:
-            "neither XDG_STATE_HOME nor HOME is set: name a folder for the cluster with --state"
+            "neither XDG_STATE_HOME nor HOME is set: specify a state directory with --state"
         case .folderUnusable(let path, let reason):
-            "the folder \(path) cannot be used: \(reason)"
+            "cannot use the directory \(path): \(reason)"
         case .inUse(let path, SystemFiles.processNumber):
-            // Where there is little room for words, the end is cut off.
-            "this cluster is open here already: go to its tab, or close that first (\(path))"
+            // The path comes last, because the end of the message is cut off in narrow spaces.
+            "this cluster is already open: switch to its tab, or close that tab first (\(path))"
         case .inUse(let path, let process):
-            "the folder \(path) is in use by another skep\(process.map { " (process \($0))" } ?? ""): "
-                + "quit that one, or give this one a folder of its own with --state"
+            "the directory \(path) is in use by another "
+                + "skep\(process.map { " (process \($0))" } ?? ""): quit that process, or use "
+                + "another directory with --state"
         case .newerFormat(let path, let found, let known):
-            "\(path) was written by a later version of skep (format \(found), this one knows "
-                + "\(known)): use that version, or another folder with --state"
+            "\(path) was written by a newer version of skep (format \(found), this version "
+                + "supports up to \(known)): use that version, or another directory with --state"
         case .otherVersion(let path):
-            "\(path) was written by another version of skep, which this one does not understand: "
-                + "use that version, or another folder with --state"
+            "\(path) was written by an incompatible version of skep: use that version, or "
+                + "another directory with --state"
         case .foreign(let path):
-            "\(path) is a database of another program: use another folder with --state"
+            "\(path) is another program's database: use another directory with --state"
         case .damaged(let path, let detail):
-            "\(path) is damaged: \(detail); nothing was changed. Put a copy of the folder back, or "
-                + "use another folder with --state"
+            "\(path) is damaged: \(detail). Nothing was changed. Restore the directory "
+                + "from a backup, or use another directory with --state"
         case .diskFull(let path):
-            "there is no space left on the disk of \(path); nothing was changed"
+            "no space left on the disk that holds \(path); nothing was changed"
         case .otherReplicas(let path, true):
-            "\(path) is a cluster whose replicas run for real: open it with skep local, or use "
-                + "another folder with --state"
+            "\(path) is a cluster with real replicas: open it with skep local, or use "
+                + "another directory with --state"
         case .otherReplicas(let path, false):
-            "\(path) is a cluster whose replicas are simulated: use another folder with --state"
+            "\(path) is a cluster with simulated replicas: use another directory with --state"
         case .storage(let path, let reason):
-            "\(path) cannot be written or read: \(reason)"
+            "cannot read or write \(path): \(reason)"
         case .keyExposed(let path, let mode):
-            "the key file \(path) can be read by others (mode \(String(mode, radix: 8))): "
-                + "run chmod 600 \(path)"
+            "the key file \(path) is readable by other users (mode "
+                + "\(String(mode, radix: 8))): run chmod 600 \(path)"
         case .keyInvalid(let path, let reason):
-            "the key file \(path) is not a key: \(reason)"
+            "the key file \(path) is invalid: \(reason)"
         case .keyChanged(let path):
-            "the secrets of this cluster were sealed with another key than \(path): "
-                + "put the old key file back"
+            "this cluster's secrets were encrypted with a different key than \(path): "
+                + "restore the original key file"
         }
     }
 }

@@ -3,12 +3,12 @@ import FoundationEssentials
 import SwarmModel
 
 extension Journal {
-    /// Makes an earlier World the newest one: what came after it is forgotten.
+    /// Rewinds the journal to a snapshot and deletes everything after it.
     ///
-    /// The journal as it was is kept beside it, as a file of its own, unless it is in memory.
+    /// Unless the journal is in memory, a copy of the old journal is saved next to it.
     ///
-    /// - Returns: the kept file's path; `nil` if there is none.
-    /// - Throws: ``HostingError``; then nothing was changed.
+    /// - Returns: the copy's path, or `nil` if no copy was made.
+    /// - Throws: ``HostingError``. Nothing is changed in that case.
     func branch(at snapshot: JournalSnapshot) throws(HostingError) -> String? {
         let kept = try keepCopy()
         let sequence = SQLValue.integer(Int64(snapshot.sequence))
@@ -25,9 +25,10 @@ extension Journal {
         return kept
     }
 
-    /// Goes on from the last World that can be made, where what came after it cannot be read.
+    /// Recovers from a damaged journal by continuing from the last World that can be rebuilt.
     ///
-    /// - Returns: what was lost, and where the damaged journal is kept; words for the user.
+    /// - Returns: a message for the user that states what was lost and where the damaged journal is
+    ///   saved.
     func goOn(
         from snapshot: JournalSnapshot,
         despite damage: String
@@ -38,25 +39,26 @@ extension Journal {
                 .integer
         }
         let kept = try branch(at: snapshot) ?? path
-        return "\(path) was damaged: \(damage). The cluster is as it was after command "
-            + "\(snapshot.sequence); later ones are lost (\(lost ?? 0) that are still written down). The "
-            + "journal as it was is kept in \(kept)"
+        return "\(path) was damaged: \(damage). The cluster was restored to its state after "
+            + "command \(snapshot.sequence). Later commands are lost (\(lost ?? 0) still "
+            + "recorded). The damaged journal is saved as \(kept)"
     }
 
-    /// Copies the journal to a file beside it that is not there yet.
+    /// Copies the journal to a new file in the same directory.
     func keepCopy(as what: String = "branch") throws(HostingError) -> String? {
         guard isOnDisk else { return nil }
         var number = 1
         while FileManager.default.fileExists(atPath: "\(path).\(what)-\(number)") { number += 1 }
         let copy = "\(path).\(what)-\(number)"
-        // Nobody else may read it, not even while it is written: an empty file is written into.
+        // Create an empty private file first, so that other users cannot read the copy while it is
+        // written.
         guard
             FileManager.default.createFile(
                 atPath: copy,
                 contents: nil,
                 attributes: [.posixPermissions: 0o600]
             )
-        else { throw .storage(path: copy, reason: "it cannot be made") }
+        else { throw .storage(path: copy, reason: "the file cannot be created") }
         try copyWhole(to: copy)
         return copy
     }

@@ -5,7 +5,7 @@ import SwarmModel
 // MARK: - Writing
 
 extension Journal {
-    /// Starts the journal of a new cluster with its World before the first input.
+    /// Initializes a new cluster's journal with the World before the first input.
     func begin(_ identity: ClusterIdentity, first: JournalSnapshot) throws(HostingError) {
         try write { database in
             try database.setMeta("name", .text(identity.name))
@@ -17,16 +17,18 @@ extension Journal {
         }
     }
 
-    /// Adds an input; returns when it is on the disk.
+    /// Appends an input and returns when it is on disk.
     ///
-    /// Its row is all that is written, so that there is one page to wait for.
+    /// Only the input's row is written, so only one page needs to be synced.
     ///
     /// - Parameters:
-    ///   - input: the input.
-    ///   - payload: its ``JournalInput/payload``, if that is known; `nil` = it is made here.
-    /// - Throws: ``HostingError/diskFull(path:)`` and others; then nothing was added.
+    ///   - input: the input to append.
+    ///   - payload: the input's ``JournalInput/payload`` if it is already encoded, or `nil` to
+    ///     encode it here.
+    /// - Throws: ``HostingError/diskFull(path:)`` or another error. Nothing is appended in that
+    ///   case.
     func append(_ input: JournalInput, payload: String? = nil) throws(HostingError) {
-        // One statement is a transaction by itself.
+        // A single statement is its own transaction.
         try read { database in
             let payload = try payload ?? input.payload
             let kind = JournalInput.kind(ofPayload: payload)
@@ -41,8 +43,8 @@ extension Journal {
         }
     }
 
-    /// Notes how far the cluster's time has come, so that it goes on from there, and up to which
-    /// input none may be missing.
+    /// Records the cluster time to resume from, and the sequence number up to which no input may be
+    /// missing.
     func mark(_ moment: Moment, after sequence: UInt64) throws(HostingError) {
         try write { database in
             try database.setMeta("sequence", .integer(Int64(sequence)))
@@ -50,7 +52,7 @@ extension Journal {
         }
     }
 
-    /// Adds a snapshot and drops the oldest ones, but never the first.
+    /// Adds a snapshot and drops the oldest snapshots, except for the first.
     func save(_ snapshot: JournalSnapshot) throws(HostingError) {
         try write { database in
             try database.insert(snapshot)
@@ -64,12 +66,12 @@ extension Journal {
         }
     }
 
-    /// Notes that the cluster goes by other rules from now on.
+    /// Records that the cluster switched to a different version of the rules.
     func record(_ change: RuleChange) throws(HostingError) {
         try write { try $0.setMeta("rules", .text(change.text)) }
     }
 
-    /// Notes which key the cluster's secrets are sealed with.
+    /// Records the fingerprint of the key that encrypts the cluster's secrets.
     func setKeyFingerprint(_ fingerprint: String) throws(HostingError) {
         try write { try $0.setMeta("key", .text(fingerprint)) }
     }
@@ -78,7 +80,7 @@ extension Journal {
 // MARK: - Reading
 
 extension Journal {
-    /// `nil` while no cluster was begun.
+    /// Returns the cluster's identity, or `nil` if the journal has no cluster yet.
     func identity() throws(HostingError) -> ClusterIdentity? {
         try read { database in
             guard let name = try database.meta("name")?.text,
@@ -95,17 +97,19 @@ extension Journal {
 
     func keyFingerprint() throws(HostingError) -> String? { try read { try $0.meta("key")?.text } }
 
-    /// When the cluster last went over to other rules; `nil` if it never did.
+    /// Returns the last change of rules, or `nil` if the rules never changed.
     func ruleChange() throws(HostingError) -> RuleChange? {
         try read { try $0.meta("rules")?.text }.flatMap(RuleChange.init)
     }
 
-    /// How far the cluster's time had come at the last mark; inputs may be later.
+    /// Returns the cluster time of the last checkpoint.
+    ///
+    /// Inputs may be later.
     func clockMark() throws(HostingError) -> Moment {
         Moment(nanoseconds: try read { try $0.meta("clock")?.integer ?? 0 })
     }
 
-    /// The snapshots there are, newest first.
+    /// Returns the snapshot numbers, newest first.
     func snapshotNumbers() throws(HostingError) -> [Int64] {
         try read { database in
             var numbers: [Int64] = []
@@ -116,7 +120,7 @@ extension Journal {
         }
     }
 
-    /// - Throws: if the snapshot is damaged.
+    /// - Throws: an error if the snapshot is damaged.
     func snapshot(_ number: Int64) throws(HostingError) -> JournalSnapshot {
         try read { database in
             var found: JournalSnapshot?
@@ -132,15 +136,15 @@ extension Journal {
                 found = JournalSnapshot(sequence: sequence, moment: moment, payload: payload)
             }
             guard let found else {
-                throw DamagedRow(what: "snapshot \(number) is not what was written")
+                throw DamagedRow(what: "snapshot \(number) is corrupt")
             }
             return found
         }
     }
 
-    /// Hands over every input after `sequence`, in order.
+    /// Passes every input after `sequence` to `body`, in order.
     ///
-    /// - Throws: ``HostingError/damaged(path:detail:)`` if one is missing or not what was written.
+    /// - Throws: ``HostingError/damaged(path:detail:)`` if an input is missing or corrupt.
     func replay(
         after sequence: UInt64,
         _ body: (JournalInput) -> Void
@@ -153,7 +157,7 @@ extension Journal {
                 """
             try database.run(inputs, [.integer(Int64(sequence))]) { row in
                 guard let input = try JournalInput(row), input.sequence == expected else {
-                    throw DamagedRow(what: "input \(expected) is not what was written")
+                    throw DamagedRow(what: "input \(expected) is corrupt")
                 }
                 body(input)
                 expected += 1
@@ -167,7 +171,7 @@ extension Journal {
 }
 
 extension JournalInput {
-    /// `nil` for a row that is damaged.
+    /// Returns `nil` for a corrupt row.
     fileprivate init?(_ row: SQLRow) throws {
         guard let sequence = row[0].integer.flatMap(UInt64.init(exactly:)),
             let moment = row[1].integer.map(Moment.init(nanoseconds:)),
@@ -184,7 +188,7 @@ extension JournalInput {
 
 extension Database {
     func setMeta(_ key: String, _ value: SQLValue) throws {
-        // Changing a row where it is leaves its key's page alone, which replacing it would not.
+        // Update in place, because replacing the row would also rewrite the index page.
         try run(
             """
             INSERT INTO meta VALUES (?, ?, ?)
@@ -194,12 +198,12 @@ extension Database {
         )
     }
 
-    /// `nil` if there is none.
+    /// Returns the value for a key, or `nil` if there is none.
     fileprivate func meta(_ key: String) throws -> SQLValue? {
         var found: SQLValue?
         try run("SELECT value, checksum FROM meta WHERE key = ?", [.text(key)]) { row in
             guard row[1] == RowChecksum.of(key, row[0]) else {
-                throw DamagedRow(what: "\(key) is not what was written")
+                throw DamagedRow(what: "\(key) is corrupt")
             }
             found = row[0]
         }

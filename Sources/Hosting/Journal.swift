@@ -2,44 +2,46 @@ import Basics
 import SwarmModel
 import Synchronization
 
-/// Keeps a cluster: what it is, every input that was accepted, and snapshots of the World.
+/// Stores a cluster's identity, every accepted input, and snapshots of the World.
 ///
-/// SQLite with a write-ahead log and `synchronous=FULL`: a commit has reached the disk before the
-/// command is answered, so that neither a kill nor a power cut loses what was answered, as far as
-/// the disk keeps its word. That costs a sync for each command, and commands are rare; what is
-/// frequent, the cluster's own doing, is not written but worked out again.
+/// The journal uses SQLite with a write-ahead log and `synchronous=FULL`. A commit is on disk
+/// before the command is acknowledged, so neither a kill nor a power failure loses it, provided
+/// that the disk honors syncs. Each command costs one sync, but commands are rare. The cluster's
+/// own activity is frequent, so it is recomputed instead of stored.
 ///
-/// All inputs are kept, and so is the first snapshot: from these every later state can be made.
+/// All inputs and the first snapshot are kept, so every later state can be rebuilt.
 final class Journal: Sendable {
-    /// How the tables are laid out; a later layout has a higher number.
+    /// The schema version.
     static let format = migrations.count
-    /// `skep` as a number: marks the file as ours, for `file` and for ourselves.
+    /// The ASCII bytes of `skep`, which identify the file to `file` and to skep.
     private static let applicationID = 0x736B_6570
-    /// A thousand pages, after which SQLite moves them into the file, and some more.
+    /// Slightly more than the 1,000 pages after which SQLite checkpoints the log.
     private static let logLength = 4 << 20
-    /// Snapshots kept besides the first one.
+    /// The number of snapshots kept in addition to the first.
     static let keptSnapshots = 3
 
-    /// Unsafe to the compiler's eyes: only who has `access` touches it, which ``read(_:)`` sees to.
+    /// The compiler cannot verify this, but ``read(_:)`` ensures that it is used only while
+    /// `access` is held.
     nonisolated(unsafe) private let database: Database
     private let access = Mutex(())
-    /// Let go of after the database.
+    /// Released after the database is closed.
     private let mark: DatabaseMark?
-    /// Its folder's; `nil` for one that nobody else can open.
+    /// The lock on the journal's directory, or `nil` if no other opener can reach the journal.
     private let lock: FolderLock?
     /// The file's path, for messages.
     let path: String
-    /// Whether it outlives the process.
+    /// Whether the journal persists after the process exits.
     let isOnDisk: Bool
 
-    /// Opens a folder's journal, or makes an empty one there, and keeps the folder until it is closed.
+    /// Opens or creates the journal in a directory, and locks the directory until the journal is
+    /// closed.
     convenience init(in folder: StateFolder) throws(HostingError) {
         try self.init(path: folder.journalPath, lock: try folder.occupy())
     }
 
-    /// Opens the journal in a file, or makes an empty one there.
+    /// Opens or creates a journal file.
     ///
-    /// The lock keeps others, and this process itself, from opening it once more.
+    /// The lock prevents any process, including this one, from opening the journal again.
     init(
         path: String,
         lock: FolderLock? = nil,
@@ -58,7 +60,7 @@ final class Journal: Sendable {
         try prepare(migrations)
     }
 
-    /// A journal that is gone with the process.
+    /// Creates an in-memory journal.
     init() throws(HostingError) {
         path = "the journal in memory"
         (mark, lock, isOnDisk) = (nil, nil, false)
@@ -70,13 +72,14 @@ final class Journal: Sendable {
         try prepare(Self.migrations)
     }
 
-    /// Looks at a file before SQLite does, which would change it.
+    /// Checks a file's header before SQLite opens and modifies the file.
     private static func checkHeader(of path: String, format: Int) throws(HostingError) {
         guard let header = try? SystemFiles.read(path, atMost: 100), !header.isEmpty else { return }
         guard header.count == 100, header.starts(with: Array("SQLite format 3\0".utf8)) else {
-            throw .damaged(path: path, detail: "it is not a database")
+            throw .damaged(path: path, detail: "not an SQLite database")
         }
-        // Where SQLite keeps its `user_version` and `application_id`; zero until the log is merged.
+        // SQLite stores `user_version` and `application_id` at these offsets. Both are zero until
+        // the first checkpoint.
         func number(at offset: Int) -> Int {
             header[offset..<(offset + 4)].reduce(0) { $0 << 8 | Int($1) }
         }
@@ -105,7 +108,7 @@ final class Journal: Sendable {
         let format = migrations.count
         try Self.check(Int(found), against: format, application: Int(id), path: path)
         guard found < format else { return }
-        // Whoever has to go back to the version before needs what that one wrote.
+        // Keep a copy in the old format in case the user has to downgrade.
         if found > 0 { _ = try keepCopy(as: "format-\(found)") }
         try write { database in
             if found == 0, try database.hasTables { throw ForeignDatabase() }
@@ -115,7 +118,9 @@ final class Journal: Sendable {
         }
     }
 
-    /// The statements that lead from each format to the next, all of them or none.
+    /// The statements that migrate each format to the next.
+    ///
+    /// They run in a single transaction.
     static let migrations = [
         """
         CREATE TABLE meta (key TEXT PRIMARY KEY, value NOT NULL, checksum BLOB NOT NULL);
@@ -136,7 +141,7 @@ final class Journal: Sendable {
         """
     ]
 
-    /// Writes all or nothing, and returns when it has reached the disk.
+    /// Runs `body` in a transaction and returns when the changes are on disk.
     func write(_ body: (Database) throws -> Void) throws(HostingError) {
         try read { try $0.transaction(body) }
     }
@@ -151,26 +156,26 @@ final class Journal: Sendable {
         }
     }
 
-    /// Makes the write-ahead log as long at once as it will become, with zeros.
+    /// Preallocates the write-ahead log to its full length with zeros.
     ///
-    /// A sync then has a page to write and no longer a file's length besides, which takes half
-    /// the time. SQLite begins the log anew when about a thousand pages are in it, and reads no
-    /// further than to the first page that is not its own. Without room it stays as it is.
+    /// A sync then writes only a page and not the file's length, which halves its time. SQLite
+    /// restarts the log after about 1,000 pages and stops reading at the first page that it did not
+    /// write. If the disk is full, the log is left unchanged.
     func layOutLog() {
         guard isOnDisk else { return }
-        // While nobody writes: only what is behind the log's end is written.
+        // Block writers meanwhile, and write only past the end of the log.
         try? read { _ in try SystemFiles.lengthen(path + "-wal", to: Self.logLength) }
     }
 
-    /// Writes all that is in it to a new file.
+    /// Copies the entire journal to a new file.
     func copyWhole(to path: String) throws(HostingError) {
         try read { try $0.run("VACUUM INTO ?", [.text(path)]) }
     }
 
-    /// Moves everything from the log into the file, closes it, and lets go of its folder.
+    /// Checkpoints the log, closes the database and unlocks its directory.
     func close() {
         mark?.lift()
-        // What is still in the log is found there the next time.
+        // If the checkpoint fails, the log is recovered the next time the journal is opened.
         try? read { database in
             defer { database.close() }
             try database.emptyLog()
@@ -179,7 +184,7 @@ final class Journal: Sendable {
         lock?.release()
     }
 
-    /// Lets the file grow to so many pages of 4 KiB and no further, as a full disk would.
+    /// Limits the file to this many 4 KiB pages, to simulate a full disk.
     func limitSize(toPages pages: Int) throws(HostingError) {
         try read { try $0.execute("PRAGMA max_page_count = \(pages)") }
     }

@@ -3,24 +3,24 @@ import Basics
 import SwarmModel
 import SwarmWorld
 
-/// Decides what goes into the journal when, besides the inputs.
+/// Decides when to write snapshots and clock checkpoints to the journal.
 struct JournalKeeper {
-    // A snapshot is taken after so many inputs, or after so much of the cluster's time in which
-    // something happened, but not more often than this by the host's time.
+    // A snapshot is taken after a number of inputs, or after a period of cluster time with
+    // activity. The third constant is the minimum interval in host time.
     private static let inputsBetweenSnapshots: UInt64 = 500
     private static let timeBetweenSnapshots = Duration.seconds(600)
     private static let restBetweenSnapshots = Duration.seconds(30)
-    /// While something happens, the clock is marked this often, by the host's time.
+    /// The interval between clock checkpoints while the cluster is active, in host time.
     private static let timeBetweenMarks = Duration.seconds(5)
 
     let journal: Journal
-    /// The last input that is in the journal.
+    /// The sequence number of the last input in the journal.
     private var writtenSequence: UInt64
     private var savedSequence: UInt64
     private var savedMoment: Moment
     private var saveTime: Duration
     private var markTime: Duration
-    /// What happened since the last snapshot that only time brought about.
+    /// Whether the cluster has changed since the last snapshot.
     private var hasNews = false
     private var saving: Task<Void, Never>?
     private var hasLaidOutLog = false
@@ -34,7 +34,7 @@ struct JournalKeeper {
         markTime = time
     }
 
-    /// Adds an input; returns when it cannot be lost any more.
+    /// Appends an input and returns when it is durable.
     mutating func append(_ input: JournalInput, payload: String?) throws(EngineError) {
         if !hasLaidOutLog {
             hasLaidOutLog = true
@@ -49,26 +49,26 @@ struct JournalKeeper {
         }
     }
 
-    /// Marks the clock now and then after time brought something about.
+    /// Periodically checkpoints the clock after time-driven changes.
     ///
     /// - Parameters:
-    ///   - moment: the World's after it.
+    ///   - moment: the World's time after the changes.
     ///   - time: the host's time.
-    ///   - mustMark: whether somebody is told of it, so that it must not be undone.
+    ///   - mustMark: whether the change is visible to a caller and must therefore be durable.
     mutating func timePassed(to moment: Moment, at time: Duration, mustMark: Bool) {
         hasNews = true
         guard mustMark || time - markTime >= Self.timeBetweenMarks else { return }
         markTime = time
-        // A mark that could not be written costs some seconds of the cluster's time after a kill;
-        // what happened in them will happen again.
+        // If the checkpoint fails, a kill loses a few seconds of cluster time. The events in those
+        // seconds then happen again.
         try? journal.mark(moment, after: writtenSequence)
     }
 
     /// - Parameters:
-    ///   - moment: the World's.
-    ///   - sequence: the last input that is in it.
+    ///   - moment: the World's time.
+    ///   - sequence: the last input applied to the World.
     ///   - time: the host's time.
-    /// - Returns: `true` when enough has happened, and the last one is long enough ago.
+    /// - Returns: `true` if enough has happened and enough time has passed since the last snapshot.
     func isSnapshotDue(of moment: Moment, sequence: UInt64, at time: Duration) -> Bool {
         guard hasNews, saving == nil, time - saveTime >= Self.restBetweenSnapshots
         else { return false }
@@ -76,7 +76,7 @@ struct JournalKeeper {
             || moment - savedMoment >= Self.timeBetweenSnapshots
     }
 
-    /// Saves a copy of the World while the World itself goes on.
+    /// Saves a copy of the World in the background.
     mutating func save(
         _ world: World,
         sequence: UInt64,
@@ -99,7 +99,9 @@ struct JournalKeeper {
     /// Waits until no snapshot is being written.
     func settle() async { await saving?.value }
 
-    /// Makes an earlier World the newest one; returns where what came after it is kept.
+    /// Rewinds the journal to an earlier World.
+    ///
+    /// Returns the path where the later history is saved.
     mutating func branch(
         to world: World,
         sequence: UInt64,
@@ -115,13 +117,12 @@ struct JournalKeeper {
         return kept
     }
 
-    /// Notes that the snapshot under way is done.
+    /// Records that the snapshot in progress has finished.
     mutating func saved() { saving = nil }
 
-    /// Encodes and writes where nobody waits for it.
+    /// Encodes and writes a snapshot in the background.
     ///
-    /// A snapshot that cannot be written is not missed: the older ones and the inputs since are
-    /// there.
+    /// A failed write is harmless, because the older snapshots and the later inputs remain.
     @concurrent
     private static func save(_ world: World, sequence: UInt64, in journal: Journal) async {
         guard let snapshot = try? world.packed(after: sequence, path: journal.path)
@@ -129,7 +130,7 @@ struct JournalKeeper {
         try? journal.save(snapshot)
     }
 
-    /// Saves the World as it is in the end and closes the journal.
+    /// Saves the final World and closes the journal.
     func close(_ world: World, sequence: UInt64) async {
         await saving?.value
         if hasNews || sequence != savedSequence {
@@ -140,7 +141,7 @@ struct JournalKeeper {
     }
 }
 
-/// A journal that was opened, and the World that was in it.
+/// An open journal and the World recovered from it.
 struct Opened {
     let journal: Journal
     let keyPlace: KeyPlace

@@ -4,11 +4,11 @@ import FoundationEssentials
 import SwarmModel
 import SwarmWorld
 
-/// What a cluster is from its first moment on.
+/// The properties of a cluster that are fixed at its creation.
 package struct ClusterIdentity: Hashable, Sendable {
     package var name: String
     package var seed: UInt64
-    /// The wall time of ``Moment/zero``.
+    /// The wall-clock time of ``Moment/zero``.
     package var epoch: WallTime
 
     package init(name: String, seed: UInt64, epoch: WallTime) {
@@ -18,31 +18,34 @@ package struct ClusterIdentity: Hashable, Sendable {
     }
 }
 
-/// A command that was accepted, and when.
+/// An accepted command and its time.
 struct JournalInput: Hashable, Sendable {
-    /// From 1, without gaps; also the number of the World's request.
+    /// Starts at 1 and has no gaps.
+    ///
+    /// It is also the ID of the World's request.
     let sequence: UInt64
     let moment: Moment
     let command: ClusterCommand
-    /// Whose engine was asked; `nil` = any manager's.
+    /// The node whose engine received the command, or `nil` for any manager.
     var node: NodeID?
 
-    /// What the World takes in.
+    /// The input for the World.
     var request: Input { .request(sequence, command, via: node) }
 
-    /// What the journal keeps of it, as one line of JSON.
+    /// The stored form, as one line of JSON.
     var payload: String { get throws { try OrderedJSON.compact(Payload(self)) } }
 
-    /// A command's name for those who read a journal, as `updateService`.
+    /// Returns a command's name, such as `updateService`, for people who inspect the journal.
     ///
-    /// A command is an object with one field of that name; beside a node it is in another.
+    /// A command is encoded as an object with a single field of that name. If the payload includes
+    /// a node, the command is nested in an outer object.
     static func kind(ofPayload payload: String) -> String {
         let outer = #"{"command":"#
         let command = payload.hasPrefix(outer) ? payload.dropFirst(outer.count) : payload[...]
         return String(command.dropFirst(2).prefix { $0 != "\"" })
     }
 
-    /// What the journal keeps as text: the command, or the command and the node.
+    /// The stored payload: the command alone, or the command and the node.
     struct Payload: Codable {
         let command: ClusterCommand
         let node: NodeID?
@@ -74,15 +77,15 @@ struct JournalInput: Hashable, Sendable {
     }
 }
 
-/// A World as bytes.
+/// An encoded World.
 struct JournalSnapshot: Sendable {
-    /// The last input that is in it; 0 for the World before the first one.
+    /// The last input applied to the World, or 0 for the initial World.
     let sequence: UInt64
     let moment: Moment
     let payload: [UInt8]
 }
 
-/// A checksum over what a row says, so that a damaged row is known as such.
+/// A checksum of a row's contents, used to detect corruption.
 enum RowChecksum {
     static func of(_ sequence: UInt64, _ moment: Moment, _ payload: [UInt8]) -> SQLValue {
         .blob(SHA256.digest(of: Array("\(sequence) \(moment.nanoseconds) ".utf8), payload))

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What a reader of logs looks at: a copy that nobody changes under it.
+/// An immutable copy of the state that a log reader needs.
 struct LogSnapshot: Sendable {
     let store: Store
     let agents: Agents
@@ -19,7 +19,7 @@ struct LogSnapshot: Sendable {
         }
     }
 
-    /// The lines of a task after `from` up to `end`, the newest `limit` of them, oldest first.
+    /// Returns a task's last `limit` lines after `from` and up to `end`, oldest first.
     func lines(
         of task: SwarmTask,
         after from: Moment,
@@ -30,7 +30,7 @@ struct LogSnapshot: Sendable {
         return agents.logLines(of: task, node: node, from: from, to: end, limit: limit)
     }
 
-    /// Whether no line will ever come any more.
+    /// Returns whether the target can produce no more lines.
     func isOver(_ target: LogRequest.Target) -> Bool {
         if isClosed { return true }
         switch target {
@@ -40,32 +40,32 @@ struct LogSnapshot: Sendable {
     }
 }
 
-/// Reads one task's or one service's lines, as fast as somebody asks for them.
+/// Reads the log lines of a task or service at the consumer's pace.
 ///
-/// Nothing is worked out before it is asked for, and then only the lines of a while, so that a slow
-/// reader costs nothing, fills no memory and misses nothing.
+/// Lines are generated on demand, one time window at a time. A slow reader therefore uses no extra
+/// CPU or memory and misses no lines.
 actor LogReader {
     private static let batchMaximum = 1_000
-    /// Lines that one look takes in at most, as long as it can look at less time.
+    /// The maximum number of lines per read, unless the window is already at its minimum.
     private static let lookMaximum = 2_000
-    /// Old lines of all tasks together, where a number was given.
+    /// The maximum number of existing lines across all tasks when `tail` is set.
     private static let oldLinesMaximum = 1_000_000
-    /// The shortest time between two looks for new lines.
+    /// The minimum interval between two polls for new lines.
     private static let shortestRest = Duration.milliseconds(40)
-    /// How much of the cluster's time a look takes in.
+    /// The range of window sizes, in cluster time.
     private static let reaches = Duration.milliseconds(1)...Duration.seconds(86_400)
 
     private let request: LogRequest
     private let host: ClusterHost
     private let clock: any HostClock
-    /// The last line of each task that was read.
+    /// The time of the last line read from each task.
     private var ends: [TaskID: Moment] = [:]
-    /// All lines up to here have been read.
+    /// All lines up to this time have been read.
     private var cursor = Moment.zero
     private var reach = LogReader.shortestRest
-    /// Whether ``cursor`` is as far as anybody could read.
+    /// Whether ``cursor`` has caught up with the available lines.
     private var isAtPresent = false
-    /// Where the lines end for a reader that does not follow; `nil` = it follows.
+    /// The end time for a reader that does not follow, or `nil` when following.
     private var last: Moment?
     private var waiting: ArraySlice<LogLine> = []
     private var hasStarted = false
@@ -77,7 +77,9 @@ actor LogReader {
         clock = host.clock
     }
 
-    /// The next lines, oldest first; waits for them; `nil` at the end.
+    /// Waits for the next lines and returns them, oldest first.
+    ///
+    /// Returns `nil` at the end.
     func next() async -> [LogLine]? {
         if !hasStarted {
             hasStarted = true
@@ -118,7 +120,8 @@ actor LogReader {
             let old =
                 limit > 0
                 ? view.lines(of: task, after: start, upTo: view.now, limit: fitting) : []
-            // A task that writes already, but of which no line is wanted, begins with new ones.
+            // If a task is already logging but no existing lines were requested, start with its new
+            // lines.
             let isWriting = task.milestones.starting != nil
             ends[task.id] = old.last?.moment ?? (isWriting && limit == 0 ? view.now : start)
             lines += old
@@ -127,7 +130,7 @@ actor LogReader {
         isAtPresent = true
     }
 
-    /// Looks at as much time as holds a few lines, or at all that there is.
+    /// Reads a window that contains some lines, or reads up to the present.
     private func readNewLines(_ view: LogSnapshot) {
         let tasks = view.tasks(of: request.target)
         let present = min(view.now, last ?? view.now)
@@ -146,7 +149,8 @@ actor LogReader {
         }
     }
 
-    /// All lines up to a moment, and the last of each task; `nil` if that is too much at a time.
+    /// Returns all lines up to a time and each task's last line time, or `nil` if the window has
+    /// too many lines.
     private func lines(
         of tasks: [SwarmTask],
         upTo horizon: Moment,
@@ -171,12 +175,14 @@ actor LogReader {
             .compactMap { view.agents.nextLogMoment(of: $0, after: view.now) }.min()
     }
 
-    /// The moment just before the first line that is wanted.
+    /// The time just before the first requested line.
     private var start: Moment {
         request.since.map { $0 - .nanoseconds(1) } ?? Moment(nanoseconds: .min)
     }
 
-    /// In the order of time; lines of one moment keep theirs.
+    /// Sorts lines by time.
+    ///
+    /// Lines with the same time keep their order.
     private static func merged(_ lines: [LogLine]) -> [LogLine] {
         lines.enumerated()
             .sorted { ($0.element.moment, $0.offset) < ($1.element.moment, $1.offset) }

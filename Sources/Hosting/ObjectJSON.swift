@@ -3,7 +3,7 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-/// Objects of a snapshot as JSON in the Engine API's own form.
+/// Renders a snapshot's objects as Engine API JSON.
 package struct ObjectJSON {
     private let store: Store
     private let epoch: WallTime
@@ -13,7 +13,7 @@ package struct ObjectJSON {
         epoch = snapshot.epoch
     }
 
-    /// Indented as `docker inspect` prints it; `nil` for an object that is gone.
+    /// Returns the object indented as `docker inspect` prints it, or `nil` if it no longer exists.
     package func text(of reference: ObjectReference) -> String? {
         guard let object = object(reference) else { return nil }
         return try? OrderedJSON.indented(AnyEncodable(object))
@@ -35,7 +35,7 @@ package struct ObjectJSON {
         }
     }
 
-    /// A stack is a label only: what bears it.
+    /// A stack is only a label, so this collects the objects that have the label.
     private func stack(_ name: String) -> EngineStack? {
         let stack = EngineStack(
             name: name,
@@ -52,14 +52,14 @@ package struct ObjectJSON {
     }
 }
 
-/// Lets a value of any kind be handed to a function that wants one kind.
+/// Type-erases an encodable value so that it can be passed to a generic function.
 private struct AnyEncodable: Encodable {
     let value: any Encodable
     init(_ value: any Encodable) { self.value = value }
     func encode(to encoder: any Encoder) throws { try value.encode(to: encoder) }
 }
 
-/// What makes up a stack.
+/// The objects in a stack.
 private struct EngineStack: Encodable {
     let name: String
     let services: [EngineService]

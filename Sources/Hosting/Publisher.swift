@@ -2,31 +2,31 @@ import Basics
 import ClusterSession
 import SwarmStore
 
-/// Hands snapshots to subscribers, the newest only and not too often.
+/// Sends the latest snapshot to subscribers at a limited rate.
 struct Publisher {
-    /// Of most clusters: the shortest time between two snapshots.
+    /// The minimum interval between snapshots for most clusters.
     ///
-    /// A snapshot shares all its parts with the World, so that each lets the next changes copy what
-    /// they touch. Where that is much, it is done more seldom.
+    /// A snapshot shares its storage with the World, so the next changes must copy the parts that
+    /// they modify. Huge clusters therefore use a longer interval.
     private static let interval = Duration.milliseconds(16)
     private static let hugeInterval = Duration.milliseconds(50)
 
     private var subscribers: [UInt64: AsyncStream<ClusterSnapshot>.Continuation] = [:]
     private var count: UInt64 = 0
     private var isWaiting = false
-    /// Counts the snapshots that went out.
+    /// The number of snapshots published so far.
     private(set) var edition: UInt64 = 0
     private var lastTime: Duration?
-    /// The shortest time between two, as the cluster is now.
+    /// The minimum interval for the cluster's current size.
     private(set) var interval = Publisher.interval
 
-    /// Notes that there is something new.
+    /// Records that there are unpublished changes.
     mutating func record() { isWaiting = true }
 
-    /// When the next snapshot may go out.
+    /// Returns when the next snapshot may be published.
     ///
-    /// - Parameter readersWait: whether log readers want to know, too.
-    /// - Returns: `nil` while there is nothing new, or nobody to tell.
+    /// - Parameter readersWait: whether log readers are also waiting for changes.
+    /// - Returns: `nil` if there are no changes or no subscribers.
     func nextTime(readersWait: Bool) -> Duration? {
         guard isWaiting, readersWait || !subscribers.isEmpty else { return nil }
         return (lastTime ?? .zero) + interval
@@ -46,12 +46,12 @@ struct Publisher {
         for (_, continuation) in subscribers { continuation.yield(snapshot) }
     }
 
-    /// Adds a subscriber, who gets `first` at once.
+    /// Adds a subscriber and immediately sends it `first`.
     ///
     /// - Parameters:
-    ///   - first: what there is now.
+    ///   - first: the current snapshot.
     ///   - onEnd: called with the subscriber's number when it stops reading.
-    /// - Returns: the stream, which keeps one snapshot and drops older ones.
+    /// - Returns: a stream that buffers only the latest snapshot.
     mutating func subscribe(
         first: ClusterSnapshot,
         onEnd: @escaping @Sendable (UInt64) -> Void

@@ -2,19 +2,19 @@ import Basics
 import SwarmModel
 import SwarmWorld
 
-/// A World as it was when its journal was last written.
+/// A World restored to the time of its journal's last write.
 struct Recovery: Sendable {
     let identity: ClusterIdentity
     let world: World
-    /// The last input that is in it.
+    /// The last input applied to the World.
     let sequence: UInt64
-    /// The last input that is in its newest snapshot.
+    /// The last input included in the newest snapshot.
     let snapshotSequence: UInt64
-    /// What was found wrong on the way; words for the user.
+    /// The problems found during recovery, shown to the user.
     let notes: [String]
     let isNew: Bool
 
-    /// Makes a new cluster and starts its journal.
+    /// Creates a cluster and initializes its journal.
     init(beginning journal: Journal, _ configuration: HostConfiguration, epoch: WallTime)
         throws(HostingError)
     {
@@ -36,15 +36,16 @@ struct Recovery: Sendable {
         try journal.begin(identity, first: try world.packed(after: 0, path: journal.path))
     }
 
-    /// Takes the newest snapshot that can be read and the inputs since, up to the clock's mark.
+    /// Loads the newest readable snapshot and replays the later inputs up to the clock checkpoint.
     ///
-    /// The same journal always gives the same World, byte for byte.
+    /// The same journal always produces the same World, byte for byte.
     init(from journal: Journal, _ identity: ClusterIdentity) throws(HostingError) {
         var notes: [String] = []
         let (snapshot, saved) = try Self.newest(in: journal, &notes)
         var world = saved
         var sequence = snapshot.sequence
-        // One from before the snapshot would be in it; it is not after a time with an older program.
+        // Ignore a change that predates the snapshot. The snapshot includes it, unless an older
+        // skep has run the cluster since.
         let change = try journal.ruleChange().flatMap { $0.comes(after: snapshot) ? $0 : nil }
         var damage: String?
         do throws(HostingError) {
@@ -71,8 +72,9 @@ struct Recovery: Sendable {
         isNew = false
     }
 
-    /// A cluster of an older version lives by today's rules from here on; where that cannot be noted,
-    /// it goes on as it did.
+    /// Switches a cluster from an older version to the current rules.
+    ///
+    /// If the change cannot be recorded, the cluster keeps its old rules.
     private static func renewRules(
         of world: inout World,
         after sequence: UInt64,
@@ -98,12 +100,12 @@ struct Recovery: Sendable {
             }
         }
         if isOneWhole { throw .otherVersion(path: journal.path) }
-        throw .damaged(path: journal.path, detail: "it has no snapshot that can be read")
+        throw .damaged(path: journal.path, detail: "it has no readable snapshot")
     }
 }
 
 extension World {
-    /// The World as a snapshot for the journal.
+    /// Encodes the World as a journal snapshot.
     func packed(after sequence: UInt64, path: String) throws(HostingError) -> JournalSnapshot {
         do {
             return JournalSnapshot(

@@ -2,16 +2,16 @@ import Basics
 import SwarmModel
 import SwarmWorld
 
-/// When a cluster that was stored under older rules went over to newer ones.
+/// The point at which a cluster stored under older rules switched to newer rules.
 ///
-/// The journal keeps it, so that what was written down before is always told by the old ones.
+/// The journal stores this point so that earlier inputs are always replayed under the old rules.
 struct RuleChange: Hashable, Sendable {
     let rules: RuleEdition
-    /// The last input under the old ones.
+    /// The last input under the old rules.
     let sequence: UInt64
     let moment: Moment
 
-    /// As it is written down: three numbers.
+    /// The stored form, which is three numbers.
     var text: String { "\(rules.rawValue) \(sequence) \(moment.nanoseconds)" }
 
     init(to rules: RuleEdition, after sequence: UInt64, at moment: Moment) {
@@ -28,12 +28,12 @@ struct RuleChange: Hashable, Sendable {
         self.init(to: edition, after: sequence, at: Moment(nanoseconds: moment))
     }
 
-    /// Whether a snapshot can be from before it.
+    /// Returns whether the snapshot may predate this change.
     func comes(after snapshot: JournalSnapshot) -> Bool {
         sequence >= snapshot.sequence && moment >= snapshot.moment
     }
 
-    /// Has the World go over, unless it has.
+    /// Switches the World to the new rules, unless it already uses them.
     func apply(to world: inout World) {
         guard world.rules < rules else { return }
         _ = world.apply(.timePassed, at: moment)

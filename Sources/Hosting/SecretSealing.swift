@@ -1,34 +1,36 @@
 import SwarmModel
 
-/// Seals the secrets in commands before anybody else sees them.
+/// Encrypts the secrets in commands before any other code sees them.
 struct SecretSealing {
     let place: KeyPlace
     private var vault: SecretVault?
 
     init(place: KeyPlace) { self.place = place }
 
-    /// The command with its secret's data sealed; other commands as they are.
+    /// Returns the command with its secret data encrypted.
     ///
-    /// - Throws: what is wrong with the key, or that the data is not there.
+    /// Other commands are returned unchanged.
+    ///
+    /// - Throws: an error if the key is unusable or the data is missing.
     mutating func sealed(
         _ command: ClusterCommand,
         journal: Journal
     ) throws(EngineError) -> ClusterCommand {
         guard case .createSecret(var spec) = command else { return command }
         guard case .plain(let bytes) = spec.data else {
-            throw EngineError(status: 400, message: "secret \(spec.name) comes without its data")
+            throw EngineError(status: 400, message: "secret \(spec.name) has no data")
         }
         do {
             spec.data = try openVault(journal).seal(bytes)
         } catch {
-            throw EngineError(status: 500, message: "the secret cannot be sealed: \(error)")
+            throw EngineError(status: 500, message: "cannot encrypt the secret: \(error)")
         }
         return .createSecret(spec)
     }
 
-    /// The plain data of a secret at rest.
+    /// Returns the plaintext of a stored secret.
     ///
-    /// - Throws: what is wrong with the key, or that the data is not here.
+    /// - Throws: an error if the key is unusable or the data is missing.
     mutating func plainData(of data: SecretData, journal: Journal) throws -> [UInt8] {
         guard case .sealed(let bytes, _) = data else { return [] }
         return try openVault(journal).open(bytes)

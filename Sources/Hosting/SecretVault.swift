@@ -3,21 +3,21 @@ import Ciphers
 import FoundationEssentials
 import SwarmModel
 
-/// Seals the data of secrets, so that it is in no file in plain text.
+/// Encrypts secret data so that it is never stored in plaintext.
 ///
-/// AES-GCM with 256 bits and a fresh nonce for every secret. The key lies in a file beside the
-/// journal that only its owner may read, and is made when the first secret needs it.
+/// Uses AES-256-GCM with a new nonce for every secret. The key is stored next to the journal in a
+/// file that only its owner can read, and is created for the first secret.
 struct SecretVault: Sendable {
-    /// Bound into every sealed text, so that none is taken for something else.
+    /// Authenticated with every ciphertext, so that it cannot be mistaken for other data.
     private static let purpose = Array("skep secret 1".utf8)
 
     private let key: [UInt8]
     private var cipher: AESGCM { AESGCM(key: key) }
 
-    /// With a key that is kept nowhere, for a cluster that is kept nowhere.
+    /// Creates a vault with an ephemeral key, for an in-memory cluster.
     init() { key = AESGCM.newKey() }
 
-    /// With the key that a file holds.
+    /// Creates a vault with the key from a file.
     init(reading path: String) throws(HostingError) {
         let (mode, size) = try Self.look(at: path)
         guard mode & 0o077 == 0 else { throw .keyExposed(path: path, mode: mode) }
@@ -31,7 +31,7 @@ struct SecretVault: Sendable {
         }
     }
 
-    /// With a fresh key, which is put into a file that is not there yet.
+    /// Creates a vault with a new key and saves the key to a new file.
     init(creating path: String) throws(HostingError) {
         key = AESGCM.newKey()
         do throws(SystemError) {
@@ -49,38 +49,39 @@ struct SecretVault: Sendable {
         }
     }
 
-    /// Tells one key from another without telling the key.
+    /// Identifies the key without revealing it.
     var fingerprint: String {
         Base64.encode(Array(SHA256.digest(of: Self.purpose, key).prefix(12)))
     }
 
-    /// Plain data as sealed data.
+    /// Encrypts data.
     func seal(_ plain: [UInt8]) throws -> SecretData {
         .sealed(try cipher.seal(plain, for: Self.purpose), size: plain.count)
     }
 
-    /// The plain data of sealed data.
+    /// Decrypts data.
     ///
-    /// - Throws: if it was sealed with another key, or changed.
+    /// - Throws: an error if the data was encrypted with another key or was modified.
     func open(_ sealed: [UInt8]) throws -> [UInt8] {
         try cipher.open(sealed, for: Self.purpose)
     }
 }
 
-/// Where a vault's key is, and which key it must be.
+/// The location of a vault's key.
 struct KeyPlace: Sendable {
-    /// `nil` for a cluster that is kept nowhere.
+    /// `nil` for an in-memory cluster.
     let path: String?
 
     private var fileExists: Bool {
         path.map { (try? SystemFiles.modeAndSize(of: $0)) != nil } ?? false
     }
 
-    /// Opens the vault, making its key if no secret was ever sealed.
+    /// Opens the vault, creating its key if no secret has been encrypted yet.
     ///
-    /// - Parameter fingerprint: that of the key that secrets were sealed with; `nil` if none were.
+    /// - Parameter fingerprint: the fingerprint of the key that encrypted the existing secrets, or
+    ///   `nil` if there are none.
     /// - Returns: the vault with that key.
-    /// - Throws: what is wrong with the key file.
+    /// - Throws: an error if the key file is unusable.
     func vault(fingerprint: String?) throws(HostingError) -> SecretVault {
         guard let path else { return SecretVault() }
         if !fileExists, fingerprint != nil { throw .keyChanged(path: path) }

@@ -1,6 +1,7 @@
 import FoundationEssentials
 
-/// The folder that keeps one cluster: its journal, the key of its secrets, and a lock.
+/// The state directory of one cluster, which contains its journal, the key for its secrets, and a
+/// lock.
 package struct StateFolder: Hashable, Sendable {
     package let path: String
 
@@ -8,11 +9,11 @@ package struct StateFolder: Hashable, Sendable {
 
     /// `$XDG_STATE_HOME/skep`, or `~/.local/state/skep`.
     ///
-    /// - Throws: ``HostingError/noHome`` where neither can be told.
+    /// - Throws: ``HostingError/noHome`` if neither variable is set.
     package static func standard(
         environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws(HostingError) -> StateFolder {
-        // The specification has relative paths ignored.
+        // The XDG specification requires relative paths to be ignored.
         if let state = environment["XDG_STATE_HOME"], state.hasPrefix("/") {
             return StateFolder(path: state + "/skep")
         }
@@ -24,20 +25,20 @@ package struct StateFolder: Hashable, Sendable {
     package var keyPath: String { path + "/secrets.key" }
     private static let lockName = "lock"
 
-    /// Whether a cluster was kept here before.
+    /// Whether the directory contains a saved cluster.
     package var holdsCluster: Bool {
         ((try? SystemFiles.modeAndSize(of: journalPath))?.size ?? 0) > 0
     }
 
-    /// Makes the folder if need be, readable by its owner only, and takes it for one cluster.
+    /// Creates the directory if needed, readable only by its owner, and locks it for one cluster.
     ///
-    /// The lock comes first: who does not get it has not touched the journal, which this process may
-    /// have open for another tab.
+    /// The lock is taken first, so a caller that fails to get it never touches the journal. This
+    /// process may have the journal open in another tab.
     func occupy() throws(HostingError) -> FolderLock {
         do throws(SystemError) {
             try SystemFiles.makePrivateFolder(path)
             let lock = try FolderLock(folder: path, file: Self.lockName)
-            // The journal must not be born with the permissions that SQLite would give it.
+            // Create the journal file first, so that it does not get SQLite's default permissions.
             try SystemFiles.makePrivateFile(journalPath)
             return lock
         } catch {
@@ -46,17 +47,17 @@ package struct StateFolder: Hashable, Sendable {
         }
     }
 
-    /// Deletes the folder with the cluster in it, unless somebody has opened it meanwhile.
+    /// Deletes the directory and its cluster, unless the cluster has been opened in the meantime.
     package func discard() {
         guard holdsCluster, let lock = try? occupy() else { return }
         try? FileManager.default.removeItem(atPath: path)
         lock.release()
     }
 
-    /// Removes the cluster that is kept here, and the folder, too, if nothing else is in it.
+    /// Removes the cluster, and also the directory if it contains nothing else.
     ///
-    /// - Parameter work: what has to be done before, while nobody can open the cluster.
-    /// - Throws: that somebody has it open, or what `work` does; then the cluster stays.
+    /// - Parameter work: runs before the removal, while the cluster is locked.
+    /// - Throws: an error if the cluster is open or `work` fails. The cluster is kept in that case.
     package func remove(after work: () async throws -> Void) async throws {
         let lock = try occupy()
         do {
@@ -71,7 +72,7 @@ package struct StateFolder: Hashable, Sendable {
         where own.contains(name) || name.hasPrefix("cluster.sqlite") {
             try? files.removeItem(atPath: path + "/" + name)
         }
-        // A folder that somebody named may hold more than that.
+        // A directory chosen by the user may contain other files.
         if (try? files.contentsOfDirectory(atPath: path))?.isEmpty == true {
             try? files.removeItem(atPath: path)
         }

@@ -6,7 +6,7 @@ import Musl
 import Darwin
 #endif
 
-/// A refusal of the operating system.
+/// An error from the operating system.
 struct SystemError: Error {
     let code: Int32
 
@@ -14,13 +14,13 @@ struct SystemError: Error {
     static let missing = ENOENT
     static let wouldBlock = EWOULDBLOCK
 
-    /// The system's own words, as `Permission denied`.
+    /// The system's message, such as `Permission denied`.
     var reason: String { String(cString: strerror(code)) }
 }
 
-/// The few calls to the operating system that hosting needs, with errors instead of numbers.
+/// Throwing wrappers for the system calls that hosting needs.
 enum SystemFiles {
-    /// Makes a folder that only its owner may enter, and those above it that are missing.
+    /// Creates a directory that only its owner can access, and any missing parents.
     static func makePrivateFolder(_ path: String) throws(SystemError) {
         if mkdir(path, 0o700) == 0 || errno == EEXIST { return try requireFolder(path) }
         guard errno == ENOENT, let parent = parent(of: path) else { throw .last }
@@ -41,8 +41,9 @@ enum SystemFiles {
         guard access(path, R_OK | W_OK | X_OK) == 0 else { throw .last }
     }
 
-    /// Makes an empty file that only its owner may read, unless there is a file already: that one is
-    /// not even opened.
+    /// Creates an empty file that only its owner can read.
+    ///
+    /// An existing file is not even opened.
     static func makePrivateFile(_ path: String) throws(SystemError) {
         let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         if file < 0, errno == EEXIST { return }
@@ -50,7 +51,7 @@ enum SystemFiles {
         close(file)
     }
 
-    /// The permission bits and the length of a plain file; follows no link.
+    /// Returns the permission bits and size of a regular file, without following symbolic links.
     static func modeAndSize(of path: String) throws(SystemError) -> (mode: UInt32, size: Int) {
         var status = stat()
         guard lstat(path, &status) == 0 else { throw .last }
@@ -58,10 +59,11 @@ enum SystemFiles {
         return (UInt32(status.st_mode & 0o777), Int(status.st_size))
     }
 
-    /// Adds zeros to a file that is there until it has so many bytes, and does not wait for the
-    /// disk; a file that is as long stays as it is.
+    /// Pads an existing file with zeros to the given length, without syncing.
     ///
-    /// - Throws: that there is no room; the file is then as it was.
+    /// A file that is long enough is left unchanged.
+    ///
+    /// - Throws: an error if the disk is full. The file is left unchanged in that case.
     static func lengthen(_ path: String, to length: Int) throws(SystemError) {
         let file = open(path, O_WRONLY | O_CLOEXEC | O_NOFOLLOW)
         guard file >= 0 else { throw .last }
@@ -97,13 +99,13 @@ enum SystemFiles {
         return Array(bytes.prefix(count))
     }
 
-    /// Writes a file that only its owner may read, whole or not at all, and waits for the disk.
+    /// Atomically writes a file that only its owner can read, and syncs it to disk.
     static func writePrivately(_ bytes: [UInt8], to path: String) throws(SystemError) {
         let draft = path + ".new"
         unlink(draft)
         let file = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard file >= 0 else { throw .last }
-        // The process's mask may have taken bits away that the owner needs.
+        // The umask may have cleared bits that the owner needs.
         let isWritten =
             fchmod(file, 0o600) == 0 && write(file, bytes, bytes.count) == bytes.count
             && fsync(file) == 0
@@ -117,7 +119,8 @@ enum SystemFiles {
         if let folder = parent(of: path) { syncFolder(folder) }
     }
 
-    /// Makes a rename in the folder last through a power cut, where the system can.
+    /// Syncs a directory so that a rename in it survives a power failure, if the system supports
+    /// that.
     private static func syncFolder(_ path: String) {
         let folder = open(path, O_RDONLY | O_CLOEXEC)
         guard folder >= 0 else { return }
@@ -125,7 +128,7 @@ enum SystemFiles {
         close(folder)
     }
 
-    /// Whether the disk of a file has no room for anything more.
+    /// Returns whether the disk that holds a file is full.
     static func isDiskFull(_ path: String) -> Bool {
         var status = statvfs()
         guard statvfs(path, &status) == 0 else { return false }
@@ -134,7 +137,7 @@ enum SystemFiles {
 
     static var processNumber: Int { Int(getpid()) }
 
-    /// Nanoseconds since 1970, by the system's clock.
+    /// The system time, in nanoseconds since 1970.
     static var wallNanoseconds: Int64 {
         var time = timespec()
         clock_gettime(CLOCK_REALTIME, &time)

@@ -4,27 +4,30 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// Worlds of the last while, so that the cluster can go on from any moment since.
+/// Keeps recent Worlds so that the cluster can be rewound to any time since the oldest.
 ///
-/// They share their structure, so that keeping one costs what has changed since. Between two of
-/// them every moment can be made again: the inputs since are kept, too.
+/// The Worlds share storage, so each costs only the changes since it was saved. The inputs are also
+/// kept, so any time between two Worlds can be rebuilt.
 struct WorldHistory: Sendable {
-    /// Worlds kept at most; when there are more, the one that is missed least is let go.
+    /// The maximum number of Worlds.
     ///
-    /// Worlds that are far apart share nothing. So many of them are there after the first minute, and
-    /// a day later they take no more.
+    /// Beyond that, the least useful World is dropped.
+    ///
+    /// Worlds that are far apart share no storage. The limit is reached within the first minute, so
+    /// memory use is no higher a day later.
     static let limit = 32
-    /// Inputs kept at most, beside those since the newest World.
+    /// The maximum number of inputs, not counting those since the newest World.
     static let inputsKept = 5_000
-    /// The shortest time between two, by the host's clock.
+    /// The minimum interval between two Worlds, in host time.
     private static let spacing = Duration.milliseconds(500)
-    /// The same of a huge cluster.
+    /// The minimum interval for a huge cluster.
     private static let hugeSpacing = Duration.seconds(1)
 
-    /// A class, since each look at the first or the last one would copy its World.
+    /// A class, because accessing the first or last element of an array of structs would copy its
+    /// World.
     private final class Entry: Sendable {
         let world: World
-        /// The last input that is in it.
+        /// The last input applied to the World.
         let sequence: UInt64
         let time: Duration
 
@@ -43,24 +46,24 @@ struct WorldHistory: Sendable {
         entries = [Entry(world: world, sequence: sequence, time: time)]
     }
 
-    /// How many inputs are kept.
+    /// The number of inputs kept.
     var inputCount: Int { inputs.count }
 
-    /// The earliest moment that can be gone back to.
+    /// The earliest time that the cluster can be rewound to.
     var earliest: Moment { entries.first?.world.now ?? .zero }
 
-    /// Of when Worlds are kept, in order.
+    /// The times of the saved Worlds, in order.
     var moments: [Moment] { entries.map(\.world.now) }
 
     mutating func record(_ input: JournalInput) { inputs.append(input) }
 
-    /// Whether it is time to keep another World, of so many tasks.
+    /// Returns whether it is time to save another World with this many tasks.
     func isDue(at time: Duration, tasks: Int) -> Bool {
         let spacing = tasks > Thinning.hugeCount ? Self.hugeSpacing : Self.spacing
         return entries.last.map { time - $0.time >= spacing } ?? true
     }
 
-    /// Keeps a World unless one was kept just now.
+    /// Saves a World, unless one was saved too recently.
     mutating func record(_ world: World, sequence: UInt64, at time: Duration) {
         guard isDue(at: time, tasks: world.store.taskCount) else { return }
         entries.append(Entry(world: world, sequence: sequence, time: time))
@@ -68,7 +71,7 @@ struct WorldHistory: Sendable {
         Thinning.thin(&entries, to: Self.limit, moment: \.world.now, store: \.world.store)
     }
 
-    /// A cluster that is told something all day long must not keep all of it.
+    /// Drops old inputs, so that a cluster that receives commands all day uses bounded memory.
     private mutating func boundInputs() {
         guard inputs.count > Self.inputsKept else { return }
         let oldest = inputs[inputs.count - Self.inputsKept / 2].sequence
@@ -82,7 +85,9 @@ struct WorldHistory: Sendable {
         inputs.removeAll { $0.sequence <= first.sequence }
     }
 
-    /// The World as it was at a moment, and the last input in it; `nil` for what is too long ago.
+    /// Rebuilds the World at a given time and returns it with its last input.
+    ///
+    /// Returns `nil` if the time is too far in the past.
     func world(at moment: Moment) -> (world: World, sequence: UInt64)? {
         guard let entry = entries.last(where: { $0.world.now <= moment }) else { return nil }
         var (world, sequence) = (entry.world, entry.sequence)
@@ -94,9 +99,9 @@ struct WorldHistory: Sendable {
         return (world, sequence)
     }
 
-    /// The moment before the last thing that was done since a moment; `nil` if nothing was.
+    /// Returns the time just before the last action since `start`, or `nil` if there was none.
     ///
-    /// Commands that follow each other at once are one deed.
+    /// Commands in quick succession count as one action.
     func beforeLastDeed(since start: Moment) -> Moment? {
         let moments = inputs.map(\.moment).filter { $0 > start }
         guard var first = moments.last else { return nil }
@@ -104,7 +109,7 @@ struct WorldHistory: Sendable {
         return max(start, first + (.zero - .microseconds(1)))
     }
 
-    /// Forgets what came after a moment, at which another time line begins.
+    /// Drops the history after the point where a new timeline starts.
     mutating func cut(at world: World, sequence: UInt64, time: Duration) {
         entries.removeAll { $0.world.now >= world.now || $0.sequence > sequence }
         inputs.removeAll { $0.sequence > sequence }

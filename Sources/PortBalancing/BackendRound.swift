@@ -1,7 +1,7 @@
 import NIOCore
 import Synchronization
 
-/// Whose turn it is among the backends of one port: round robin, as in Swarm's routing mesh.
+/// Selects the backends of one port in round-robin order, like Swarm's routing mesh.
 final class BackendRound: Sendable {
     struct Entry: Sendable {
         let backend: PortTable.Backend
@@ -11,14 +11,17 @@ final class BackendRound: Sendable {
     private struct State {
         var entries: [Entry] = []
         var position = 0
-        /// Who has just refused, and until when others come first.
+        /// The backends that recently refused a connection, and until when other backends are
+        /// preferred.
         var resting: [PortTable.Backend: NIODeadline] = [:]
     }
 
     private static let rest = TimeAmount.seconds(1)
     private let state = Mutex(State())
 
-    /// Takes over who there is now; the turn stays with whom it was, if that one is still there.
+    /// Replaces the backends.
+    ///
+    /// The backend that was next stays next if it still exists.
     func set(_ backends: [PortTable.Backend]) {
         state.withLock { state in
             guard backends != state.entries.map(\.backend) else { return }
@@ -39,10 +42,12 @@ final class BackendRound: Sendable {
         }
     }
 
-    /// The next in turn; who refused a moment ago comes when nobody else is left.
+    /// Returns the next backend.
     ///
-    /// - Parameter tried: who has been asked for this connection already.
-    /// - Returns: `nil` if nobody is left.
+    /// A backend that recently refused a connection is used only as a last resort.
+    ///
+    /// - Parameter tried: the backends already tried for this connection.
+    /// - Returns: `nil` if no backend is left.
     func next(besides tried: [PortTable.Backend]) -> Entry? {
         state.withLock { state in
             let count = state.entries.count

@@ -2,15 +2,18 @@ import Glibc
 import NIOCore
 import NIOPosix
 
-/// Finds the backend that takes one client's connection, and joins the two.
+/// Finds a backend that accepts a client's connection and connects the two.
 ///
-/// Who refuses is passed over, so that a client learns of no trouble while anybody takes
-/// connections.
-/// All of it happens on the client's event loop.
+/// Backends that refuse are skipped, so the client sees no error as long as any backend accepts
+/// connections. All work runs on the client's event loop.
 final class BackendSearch {
-    /// What a backend may take to accept: the kernel does that, on this machine.
+    /// The connect timeout.
+    ///
+    /// It is short because the local kernel accepts the connection.
     private static let connectTime = TimeAmount.milliseconds(500)
-    /// Nothing tells when a process begins to listen.
+    /// The polling interval.
+    ///
+    /// There is no notification when a process starts listening.
     private static let pause = TimeAmount.milliseconds(50)
 
     private let client: RelaySide
@@ -31,7 +34,7 @@ final class BackendSearch {
         deadline = .now() + patience
     }
 
-    /// Takes a client's new channel over, before it is registered.
+    /// Takes over a client's new channel before it is registered.
     static func begin(
         for channel: any Channel,
         in round: BackendRound,
@@ -49,7 +52,8 @@ final class BackendSearch {
         ClientBootstrap(group: eventLoop)
             .channelOption(.autoRead, value: false)
             .channelOption(.allowRemoteHalfClosure, value: true)
-            // A container may vanish with its address and say nothing: its clients would wait for ever.
+            // A container and its address can disappear silently. Without keepalives, its clients
+            // would wait forever.
             .channelOption(.socketOption(.so_keepalive), value: 1)
             .channelOption(.tcpOption(.init(rawValue: TCP_KEEPIDLE)), value: 10)
             .channelOption(.tcpOption(.init(rawValue: TCP_KEEPINTVL)), value: 2)

@@ -1,20 +1,20 @@
 import NIOCore
 import NIOPosix
 
-/// Hands datagrams of a published port on to backends, and their answers back.
+/// Relays datagrams between a published port and its backends.
 ///
-/// A client stays with its backend until neither has said anything for a while, as in the kernel's
-/// own load balancer. What nobody takes is lost, as datagrams may be.
+/// A client keeps its backend until the flow has been idle for a while, as in the kernel's load
+/// balancer. Datagrams that no backend accepts are dropped.
 final class DatagramRelay: ChannelInboundHandler {
     typealias InboundIn = AddressedEnvelope<ByteBuffer>
 
-    /// What one client and its backend have to do with each other.
+    /// The state of the flow between one client and its backend.
     private enum Flow {
         case connecting([ByteBuffer])
         case open(any Channel)
     }
 
-    /// As long as the kernel remembers them.
+    /// The idle timeout of a flow, which matches the kernel's.
     ///
     /// - Source: Linux, Documentation/networking/nf_conntrack-sysctl.rst:
     ///   `nf_conntrack_udp_timeout_stream`.
@@ -73,7 +73,7 @@ final class DatagramRelay: ChannelInboundHandler {
     static let wholeDatagrams = FixedSizeRecvByteBufferAllocator(capacity: 65_535)
 }
 
-/// Sends a backend's answers to the client, from the port that it has asked.
+/// Sends a backend's responses to the client from the port that the client contacted.
 private final class AnswerHandler: ChannelInboundHandler {
     typealias InboundIn = AddressedEnvelope<ByteBuffer>
 
@@ -96,7 +96,7 @@ private final class AnswerHandler: ChannelInboundHandler {
         if event is IdleStateHandler.IdleStateEvent { context.close(promise: nil) }
     }
 
-    /// Nobody listens there, as the backend's machine says.
+    /// The backend's host reported that the port is closed.
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         refuse()
         context.close(promise: nil)

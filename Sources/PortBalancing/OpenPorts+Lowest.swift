@@ -9,7 +9,9 @@ import Darwin
 #endif
 
 extension OpenPorts {
-    /// The first port that this user may open; those below it belong to root.
+    /// The lowest port that this user can open.
+    ///
+    /// Lower ports require root.
     ///
     /// - Source: Linux, Documentation/networking/ip-sysctl.rst: `ip_unprivileged_port_start`.
     package static let lowest: UInt32 = {

@@ -3,20 +3,22 @@ import NIOPosix
 import SwarmModel
 import Synchronization
 
-/// Ports of this machine that are kept open, whoever answers there.
+/// Keeps ports on this host open, regardless of which backends serve them.
 package final class OpenPorts: Sendable {
     package enum State: Hashable, Sendable {
         case open
-        /// It is tried again until it is free; why it is not, in words for the user.
+        /// Opening is retried until the port is free.
+        ///
+        /// The value is the reason, shown to the user.
         case refused(String)
     }
 
-    /// What equips a new connection, on its event loop, before anything is read.
+    /// Sets up a new connection on its event loop, before any data is read.
     ///
-    /// UDP knows none: there it is the port itself.
+    /// UDP has no connections, so the port's own channel is passed.
     package typealias Reception = @Sendable (ListeningPort, any Channel) throws -> Void
 
-    /// Nobody but this machine gets there.
+    /// These addresses are reachable only from this host.
     package static let loopback = ["127.0.0.1", "::1"]
 
     private struct Door {
@@ -30,9 +32,10 @@ package final class OpenPorts: Sendable {
     private let receive: Reception
 
     /// - Parameters:
-    ///   - addresses: where it listens; one that this machine does not have is passed over.
-    ///   - report: is told when a port is opened, or cannot be yet.
-    ///   - receive: takes each new connection over.
+    ///   - addresses: the addresses to listen on. An address that this host does not have is
+    ///     skipped.
+    ///   - report: called when a port is opened or cannot be opened yet.
+    ///   - receive: takes over each new connection.
     package init(
         at addresses: [String] = OpenPorts.loopback,
         report: @escaping @Sendable (ListeningPort, State) -> Void,
@@ -43,7 +46,7 @@ package final class OpenPorts: Sendable {
         self.receive = receive
     }
 
-    /// Opens those that are new, and closes those that are not named any more.
+    /// Opens the ports that are new and closes the ports that are no longer listed.
     package func keep(_ ports: Set<ListeningPort>) {
         doors.withLock { doors in
             for (port, door) in doors where door.isWanted && !ports.contains(port) {
@@ -54,7 +57,7 @@ package final class OpenPorts: Sendable {
                 let former = doors[port]?.task
                 let listener = PortListener(port: port, addresses: addresses, receive: receive)
                 let task = Task { [report] in
-                    // It is taken by ourselves until then.
+                    // The previous listener holds the port until it finishes.
                     await former?.value
                     await listener.run { report(port, $0) }
                 }
@@ -63,23 +66,27 @@ package final class OpenPorts: Sendable {
         }
     }
 
-    /// Returns when all are closed; connections go on until they end.
+    /// Closes all ports and waits for them to close.
+    ///
+    /// Existing connections continue.
     package func close() async {
         keep([])
         for task in doors.withLock({ $0.values.map(\.task) }) { await task.value }
     }
 }
 
-/// Listens on one port, as soon as nobody else does.
+/// Listens on one port as soon as it is free.
 private struct PortListener: Sendable {
-    /// The kernel tells nobody when a port is free again.
+    /// The retry interval.
+    ///
+    /// The kernel sends no notification when a port becomes free.
     private static let pause = Duration.milliseconds(500)
 
     let port: ListeningPort
     let addresses: [String]
     let receive: OpenPorts.Reception
 
-    /// Goes on until the task that runs this is canceled.
+    /// Runs until the calling task is canceled.
     func run(_ report: (OpenPorts.State) -> Void) async {
         var last: OpenPorts.State?
         while !Task.isCancelled {
@@ -101,7 +108,7 @@ private struct PortListener: Sendable {
         }
     }
 
-    /// Listens at all addresses, or at none and says why.
+    /// Listens on all addresses, or on none and returns the reason.
     private func open() async -> (channels: [any Channel], refusal: String?) {
         var channels: [any Channel] = []
         var refusal: String?

@@ -2,17 +2,18 @@ package import NIOCore
 import SwarmModel
 import Synchronization
 
-/// Published ports of replicas on this machine: each connection goes to the next backend in turn.
+/// Balances the replicas' published ports on this host, sending connections to the backends in
+/// round-robin order.
 ///
-/// It does what Swarm's routing mesh does with the kernel's help, without asking for root.
+/// This replaces Swarm's routing mesh, which relies on the kernel, and does not require root.
 package final class PortBalancer: Sendable {
     private let rounds = RoundTable()
     private let ports: OpenPorts
 
     /// - Parameters:
-    ///   - addresses: where it listens; nobody but this machine gets there if none are given.
-    ///   - patience: how long a client waits while no backend takes connections.
-    ///   - report: is told of each port when it is opened, or cannot be yet.
+    ///   - addresses: the addresses to listen on. The default is reachable only from this host.
+    ///   - patience: how long a client waits if no backend accepts connections.
+    ///   - report: called when a port is opened or cannot be opened yet.
     package init(
         at addresses: [String] = OpenPorts.loopback,
         patience: TimeAmount = .seconds(3),
@@ -28,20 +29,20 @@ package final class PortBalancer: Sendable {
         }
     }
 
-    /// Opens what is new, closes what is gone, and gives new connections to the backends named now.
+    /// Opens new ports, closes removed ports, and routes new connections to the table's backends.
     ///
-    /// Connections that there are go on, to whomever they go, until one side ends them.
+    /// Existing connections keep their backends until either side closes them.
     package func follow(_ table: PortTable) {
         let known = table.backends.filter { $0.key.transport != .sctp }
         rounds.set(known)
         ports.keep(Set(known.keys))
     }
 
-    /// Lets nobody in any more; returns when all ports are free again.
+    /// Stops accepting connections and returns when all ports are released.
     package func close() async { await ports.close() }
 }
 
-/// The rounds of all ports.
+/// The round-robin state of every port.
 private final class RoundTable: Sendable {
     private let rounds = Mutex<[ListeningPort: BackendRound]>([:])
 

@@ -2,16 +2,18 @@ import Basics
 import FoundationEssentials
 import SwarmModel
 
-/// The program that listens on a port of this machine.
+/// The process that listens on a port of this host.
 package struct PortHolder: Hashable, Sendable, CustomStringConvertible {
     package let name: String
     package let process: Int
 
     package var description: String { "\(name) (pid \(process))" }
 
-    /// Looks for it as `ss -ltnp` does; other users' programs are seen by root alone.
+    /// Finds the process as `ss -ltnp` does.
     ///
-    /// - Returns: `nil` where nobody listens, or it cannot be seen who does.
+    /// Only root can see other users' processes.
+    ///
+    /// - Returns: `nil` if no process is listening or the process is not visible.
     package static func find(_ port: ListeningPort) -> PortHolder? {
         let table = "/proc/net/\(port.transport)"
         let links = Set(
@@ -40,11 +42,11 @@ package struct PortHolder: Hashable, Sendable, CustomStringConvertible {
         return nil
     }
 
-    /// The numbers of the sockets that listen on a port, from a table of the kernel's.
+    /// Parses a kernel socket table and returns the inodes of the sockets that listen on a port.
     ///
-    /// - Source: Linux, Documentation/networking/proc_net_tcp.rst: the local address comes second
-    ///   with its port in hexadecimal, the state fourth (0A = TCP_LISTEN), the inode tenth. A UDP
-    ///   socket that is connected to nobody has 07 there (TCP_CLOSE).
+    /// - Source: Linux, Documentation/networking/proc_net_tcp.rst. Field 2 is the local address
+    ///   with a hexadecimal port, field 4 is the state (0A = TCP_LISTEN), and field 10 is the
+    ///   inode. An unconnected UDP socket has state 07 (TCP_CLOSE).
     static func sockets(listeningOn port: ListeningPort, in table: String) -> [String] {
         let state = port.transport == .udp ? "07" : "0A"
         return table.split(separator: "\n").dropFirst().compactMap { line in
@@ -58,7 +60,7 @@ package struct PortHolder: Hashable, Sendable, CustomStringConvertible {
     }
 
     private static func text(of path: String) -> String {
-        // Files of the kernel's have no length: their end is found by reading.
+        // Files in /proc report no size and must be read to the end.
         let data = (try? Data(contentsOf: URL(filePath: path))) ?? Data()
         return String(decoding: data, as: UTF8.self)
     }

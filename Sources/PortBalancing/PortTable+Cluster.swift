@@ -3,14 +3,14 @@ package import SwarmModel
 package import SwarmStore
 
 extension PortTable {
-    /// The ports of a cluster whose nodes are all this one machine.
+    /// Builds the port table for a cluster whose nodes all run on this host.
     ///
-    /// Only tasks that run and are to run take part: one that is told to stop leaves the table
-    /// before its connections have ended, as it leaves the load balancers of a swarm.
+    /// Only tasks whose current and desired states are both running are included. As in a swarm's
+    /// load balancers, a stopping task leaves the table before its connections have ended.
     ///
     /// - Parameters:
     ///   - store: the cluster.
-    ///   - endpoints: where the ports of each running replica are, as its runtime has reported.
+    ///   - endpoints: the endpoints of each running replica, as reported by its runtime.
     package init(_ store: Store, endpoints: [TaskID: [ReplicaReport.Endpoint]]) {
         self.init()
         for service in store.services {
@@ -29,7 +29,7 @@ extension PortTable {
                         $0.port == port.targetPort
                             && $0.transport ?? port.transport == port.transport
                     }
-                    // Two nodes may have the same port of their own: here it is one machine's.
+                    // Two nodes can publish the same host port, but here they share one host.
                     backends[ListeningPort(port), default: []] += own.map(Backend.init)
                 }
             }
@@ -48,7 +48,9 @@ extension PortTable.Backend {
 }
 
 extension SwarmTask {
-    /// What its node publishes for it alone; the numbers that the node chose are in its status.
+    /// The task's host-mode ports.
+    ///
+    /// The port numbers that the node chose are in the task's status.
     package var hostPorts: [PortConfig] {
         let chosen = status.hostPorts
         return chosen.isEmpty ? endpoint?.ports.filter { $0.publishMode == .host } ?? [] : chosen

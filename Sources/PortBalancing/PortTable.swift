@@ -1,6 +1,6 @@
 package import SwarmModel
 
-/// A number under which services are published, with its protocol.
+/// A published port number and its protocol.
 package struct ListeningPort: Hashable, Comparable, Sendable, CustomStringConvertible {
     package var number: UInt32
     package var transport: PortConfig.TransportProtocol
@@ -14,15 +14,15 @@ package struct ListeningPort: Hashable, Comparable, Sendable, CustomStringConver
         (left.number, left.transport.rawValue) < (right.number, right.transport.rawValue)
     }
 
-    /// As `docker service ls` has it: `8080/tcp`.
+    /// The format of `docker service ls`, such as `8080/tcp`.
     package var description: String { "\(number)/\(transport.rawValue)" }
 }
 
-/// Where connections to published ports go on this machine.
+/// Maps this host's published ports to their backends.
 package struct PortTable: Hashable, Sendable {
-    /// One who takes connections: a port of a replica, as this machine reaches it.
+    /// A replica's port, at the address where this host can reach it.
     package struct Backend: Hashable, Sendable {
-        /// Digits, not a name.
+        /// A numeric IP address, not a hostname.
         package var address: String
         package var port: UInt32
 
@@ -32,9 +32,9 @@ package struct PortTable: Hashable, Sendable {
         }
     }
 
-    /// Who answers at each port, in the order of their turns.
+    /// The backends of each port, in round-robin order.
     ///
-    /// A port without anybody stays open: its replicas may be on their way.
+    /// A port without backends stays open, because its replicas may still be starting.
     package var backends: [ListeningPort: [Backend]]
 
     package init(_ backends: [ListeningPort: [Backend]] = [:]) { self.backends = backends }

@@ -9,12 +9,12 @@ import Musl
 import Darwin
 #endif
 
-/// Why a port of this machine cannot be opened.
+/// The reason why a port on this host cannot be opened.
 package enum PortTrouble: Hashable, Sendable {
     case taken
-    /// Only root may open those below 1024, or as many as the system says.
+    /// Only root can open ports below 1024, or below the system's configured limit.
     case forbidden
-    /// Such as IPv6's on a machine without that.
+    /// For example, an IPv6 address on a host without IPv6.
     case noSuchAddress
     case other(String)
 
@@ -27,15 +27,17 @@ package enum PortTrouble: Hashable, Sendable {
         }
     }
 
-    /// What the user reads; names who holds the port, where that can be seen.
+    /// Returns the message for the user.
+    ///
+    /// It names the process that holds the port, if that is visible.
     package func words(for port: ListeningPort) -> String {
         let name = port.transport == .tcp ? "port \(port.number)" : "port \(port)"
         switch self {
         case .taken:
-            guard let holder = PortHolder.find(port) else { return "\(name) is taken" }
-            return "\(name) is taken by \(holder)"
-        case .forbidden: return "\(name) belongs to root"
-        case .noSuchAddress: return "\(name) cannot be opened: no such address here"
+            guard let holder = PortHolder.find(port) else { return "\(name) is in use" }
+            return "\(name) is in use by \(holder)"
+        case .forbidden: return "\(name) requires root"
+        case .noSuchAddress: return "\(name) cannot be opened: this host has no such address"
         case .other(let reason): return "\(name) cannot be opened: \(reason)"
         }
     }

@@ -1,23 +1,27 @@
 import NIOCore
 
-/// One side of a connection that is carried on to another; both live on one event loop.
+/// One side of a relayed connection.
 ///
-/// Bytes go on in the buffers that they came in. A side is read only while the other one takes
-/// more, so that a slow reader slows the writer down and fills nobody's memory. Channels must not
-/// read by themselves, and must allow their other end to say all before we have.
+/// Both sides run on the same event loop.
+///
+/// Bytes are forwarded in the buffers that they arrived in. A side is read only while the other
+/// side is writable, so a slow reader slows the writer instead of filling memory. Channels must
+/// have auto-read disabled and remote half-closure enabled.
 final class RelaySide: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
     private var context: ChannelHandlerContext?
     private var other: RelaySide?
-    /// What came before there was another side: a client that has said all is read to its end.
+    /// The data received before the other side was connected.
+    ///
+    /// A client that has closed its output is read to the end.
     private var early: [ByteBuffer]? = []
     private var hasSaidAll = false
 
     var isOpen: Bool { context != nil }
 
-    /// Carries everything from one to the other from now on.
+    /// Starts relaying data between the two sides.
     func join(_ other: RelaySide) {
         self.other = other
         other.other = self
@@ -29,9 +33,9 @@ final class RelaySide: ChannelInboundHandler {
         other.goOn()
     }
 
-    /// Ends one direction or both, once all that was written has gone out.
+    /// Closes one or both directions after all pending writes are flushed.
     ///
-    /// The channel itself would drop that if its other direction is over.
+    /// The channel itself would drop pending writes if its other direction is already closed.
     func end(_ mode: CloseMode) {
         guard let context else { return }
         context.writeAndFlush(wrapOutboundOut(ByteBuffer())).assumeIsolated().whenComplete { _ in
@@ -50,10 +54,10 @@ final class RelaySide: ChannelInboundHandler {
 
     func handlerAdded(context: ChannelHandlerContext) { self.context = context }
 
-    /// Who is closed while it is still being opened is never called inactive.
+    /// A channel that is closed while it is still opening never gets `channelInactive`.
     func handlerRemoved(context: ChannelHandlerContext) { leave() }
 
-    /// A backend may be there before the client's channel has been taken up.
+    /// The backend may be connected before the client's channel is active.
     func channelActive(context: ChannelHandlerContext) { goOn() }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {

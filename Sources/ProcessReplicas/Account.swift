@@ -2,18 +2,19 @@ import Glibc
 import ReplicaFiles
 import SwarmModel
 
-/// Whom a replica runs as, where that is somebody else than who asks.
+/// The account that a replica runs as, if its container specifies one.
 struct Account: Equatable {
     var user: uid_t
     var group: gid_t
     var groups: [gid_t]
-    /// `nil` for a number that no user of this machine has.
+    /// `nil` for a UID that has no user on this host.
     var name: String?
     var home: String?
 
-    /// The account that a container names; `nil` where it names none.
+    /// Returns the account that a container specifies, or `nil` if it specifies none.
     ///
-    /// - Throws: who it is that this machine does not know, or that nobody may become.
+    /// - Throws: an error if the user or group is unknown on this host, or if switching to it is
+    ///   not permitted.
     static func of(_ container: ContainerSpec) throws(ReplicaRefusal) -> Account? {
         if container.user.isEmpty, container.groups.isEmpty { return nil }
         let parts = container.user.split(separator: ":", maxSplits: 1).map(String.init)
@@ -22,13 +23,13 @@ struct Account: Equatable {
         for name in container.groups { account.groups.append(try group(name)) }
         guard geteuid() == 0 || account.user == geteuid() && container.groups.isEmpty else {
             throw ReplicaRefusal(
-                "user \(container.user): only root may run a process as somebody else"
+                "user \(container.user): only root can run a process as another user"
             )
         }
         return account
     }
 
-    /// - Source: runc's words, of moby/sys: user/user.go, `GetExecUser`.
+    /// - Source: runc's messages, from moby/sys: user/user.go, `GetExecUser`.
     private static func user(_ text: String) throws(ReplicaRefusal) -> Account {
         let number = uid_t(text)
         let found = if let number { getpwuid(number) } else { getpwnam(text) }

@@ -2,11 +2,11 @@ import Basics
 import Glibc
 import ReplicaFiles
 
-/// Finds each replica an address and ports that no other has.
+/// Assigns each replica a unique address and unique ports.
 ///
-/// A program may bind all addresses, so the port alone must tell it from others, too.
+/// A program may bind to all addresses, so the ports must also be unique on their own.
 struct AddressBook {
-    /// Below the ports that the system gives to connections by itself.
+    /// Below the system's ephemeral port range.
     private static let localPorts: Range<UInt32> = 20_000..<32_000
 
     private var addresses: Set<String> = []
@@ -22,7 +22,9 @@ struct AddressBook {
         ports.subtract(home.ports.map(\.localPort))
     }
 
-    /// An address and ports for a replica; with the same seed it gets the same where they are free.
+    /// Assigns an address and ports to a replica.
+    ///
+    /// The same seed gives the same result if they are free.
     mutating func home(on node: String, ports wanted: [UInt32], seed: UInt64) throws(ReplicaRefusal)
         -> ReplicaHome
     {
@@ -40,7 +42,7 @@ struct AddressBook {
     private func freeAddress(_ generator: inout SeededGenerator) -> String {
         while true {
             let number = generator.next()
-            // The first ones are often used by the system's own name servers.
+            // Skip the lowest addresses, which the system's DNS resolvers often use.
             let parts = [16 + number % 224, number >> 16 & 0xFF, 1 + (number >> 32) % 254]
             let address = "127." + parts.map { "\($0)" }.joined(separator: ".")
             if !addresses.contains(address) { return address }
@@ -54,10 +56,10 @@ struct AddressBook {
             let port = Self.localPorts.lowerBound + (first + step) % count
             if !ports.contains(port), Self.isFree(port) { return port }
         }
-        throw ReplicaRefusal("no port from 20000 to 31999 is free on this machine")
+        throw ReplicaRefusal("no free port between 20000 and 31999 on this host")
     }
 
-    /// Whether a program could bind it on all addresses now.
+    /// Returns whether a program could bind the port on all addresses now.
     private static func isFree(_ port: UInt32) -> Bool {
         let socket = Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue) | O_CLOEXEC, 0)
         guard socket >= 0 else { return false }

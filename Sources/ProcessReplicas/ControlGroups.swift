@@ -4,20 +4,22 @@ import Glibc
 import ReplicaFiles
 import SwarmModel
 
-/// The cgroups of a runtime's replicas, where the kernel lets it have some.
+/// The cgroups of a runtime's replicas, if the kernel allows creating them.
 ///
 /// - Source: the kernel's Documentation/admin-guide/cgroup-v2.rst.
 struct ControlGroups {
-    /// Under it each replica has its own.
+    /// The parent cgroup, under which each replica has its own.
     let path: String
-    /// The controllers that hold limits: `cpu`, `memory`, `pids`, or fewer.
+    /// The controllers that enforce limits, out of `cpu`, `memory` and `pids`.
     let controllers: Set<String>
 
-    /// Makes the group that holds the others; `nil` where nobody may.
+    /// Creates the parent cgroup.
+    ///
+    /// Returns `nil` if that is not permitted.
     ///
     /// - Parameters:
-    ///   - base: the group under which it is made.
-    ///   - name: tells this runtime's from others'.
+    ///   - base: the cgroup to create it under.
+    ///   - name: a name that is unique to this runtime.
     init?(under base: String, name: String) {
         path = "\(base)/\(name)"
         guard mkdir(path, 0o755) == 0 || errno == EEXIST else { return nil }
@@ -35,7 +37,8 @@ struct ControlGroups {
         controllers = held
     }
 
-    /// Where this process may make cgroups: root at the top, others where they were put.
+    /// The cgroup under which this process can create cgroups: the top level for root, or its own
+    /// cgroup for other users.
     static var base: String? {
         let mounts = (Files.read("/proc/self/mounts") ?? "").split(separator: "\n")
             .map { $0.split(separator: " ") }
@@ -49,9 +52,9 @@ struct ControlGroups {
 
     func place(of task: TaskID) -> String { "\(path)/\(task)" }
 
-    /// Makes a replica's group with its limits.
+    /// Creates a replica's cgroup and sets its limits.
     ///
-    /// - Returns: the limits that nothing holds it to, in words.
+    /// - Returns: the names of the limits that cannot be enforced.
     func make(_ task: TaskID, _ resources: ResourceRequirements) throws(ReplicaRefusal) -> [String]
     {
         let place = place(of: task)
@@ -66,12 +69,14 @@ struct ControlGroups {
         var words: String
     }
 
-    /// What the kernel is to be told; as with runc, it may swap as much again as it has memory.
+    /// Returns the cgroup settings for the limits.
+    ///
+    /// As in runc, the swap limit defaults to the memory limit.
     static func settings(_ resources: ResourceRequirements) -> [Setting] {
         let limits = resources.limits
         var settings: [Setting] = []
         if limits.nanoCPUs > 0 {
-            // Microseconds in each tenth of a second.
+            // The quota is in microseconds per 100 ms period.
             let quota = max(1_000, limits.nanoCPUs / 10_000)
             settings.append(.init(file: "cpu.max", value: "\(quota) 100000", words: "processors"))
         }
@@ -88,12 +93,12 @@ struct ControlGroups {
         return settings
     }
 
-    /// Ends what a replica has left in its group, and removes that.
+    /// Kills the processes left in a replica's cgroup and removes the cgroup.
     func remove(_ task: TaskID) {
         creplica_end_group(place(of: task))
         rmdir(place(of: task))
     }
 
-    /// Removes the group of all, if none is left in it.
+    /// Removes the parent cgroup if it is empty.
     func removeAll() { rmdir(path) }
 }

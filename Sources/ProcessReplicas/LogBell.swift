@@ -1,12 +1,14 @@
 import Glibc
 import Synchronization
 
-/// Tells who follows a log that there is more: inotify wakes it, and nobody looks in between.
+/// Notifies log followers of new output.
+///
+/// It uses inotify, so no polling is needed.
 final class LogBell: Sendable {
     private typealias Listeners = [Int: AsyncStream<Void>.Continuation]
 
     private let file: Int32
-    /// By the number of the folder that is watched.
+    /// The listeners, keyed by the directory's watch descriptor.
     private let folders = Mutex<[Int32: Listeners]>([:])
     private let numbers = Atomic(0)
     private let watch: Mutex<PipeWatch?> = Mutex(nil)
@@ -20,7 +22,9 @@ final class LogBell: Sendable {
 
     deinit { watch.withLock { $0?.end() } }
 
-    /// One value for everything that was written in a folder since the last; ends with the folder.
+    /// Streams a coalesced notification for writes in a directory.
+    ///
+    /// The stream ends when the directory is removed.
     func changes(in folder: String) -> AsyncStream<Void> {
         let (stream, sink) = AsyncStream.makeStream(
             of: Void.self,
@@ -41,13 +45,14 @@ final class LogBell: Sendable {
         return stream
     }
 
-    /// Ends what is told of a folder that is about to be removed.
+    /// Ends the streams of a directory that is about to be removed.
     ///
-    /// The kernel would not tell: for it a folder is there as long as somebody reads a file of it.
+    /// The kernel would not report the removal while a file in the directory is still open.
     func end(_ folder: String) {
         folders.withLock { folders in
             if folders.isEmpty { return }
-            // The number that the folder has already, if somebody listens; what ends is told as gone.
+            // This returns the existing watch descriptor, if any. Removing the watch generates
+            // IN_IGNORED, which ends the streams.
             let place = inotify_add_watch(file, folder, UInt32(IN_DELETE_SELF))
             if place >= 0 { inotify_rm_watch(file, place) }
         }
@@ -62,7 +67,7 @@ final class LogBell: Sendable {
         }
     }
 
-    /// Reads events as inotify(7) has them: the folder's number, what happened, and a name.
+    /// Parses inotify(7) events, each with a watch descriptor, a mask and a name.
     private func ring(_ bytes: [UInt8]) {
         var rest = bytes[...]
         while rest.count >= 16 {

@@ -3,12 +3,16 @@ import ReplicaFiles
 import Replicas
 import SwarmModel
 
-/// The files of a replica that are kept in memory and are gone with it: its secrets and configs.
+/// A replica's secrets and configs, which are kept in memory and removed with the replica.
 struct MemoryFolder {
-    /// Of one replica; in it, files lie as they would below `/`.
+    /// One replica's directory.
+    ///
+    /// Files are laid out in it as they would be under `/`.
     let path: String
 
-    /// Makes the folder with these files, whole or not at all; one that is there stays.
+    /// Atomically creates the directory with these files.
+    ///
+    /// An existing directory is left unchanged.
     func fill(_ files: [ReplicaFile], for account: Account?) throws(ReplicaRefusal) {
         if Files.isFolder(path) { return }
         let draft = MemoryFolder(path: path + ".draft")
@@ -33,11 +37,11 @@ struct MemoryFolder {
         chown(place, uid_t(file.target.uid) ?? 0, gid_t(file.target.gid) ?? 0)
     }
 
-    /// Where something lies that a container would have at this path.
+    /// Maps a container path to its location in this directory.
     func place(of target: String) throws(ReplicaRefusal) -> String {
         let parts = target.split(separator: "/").filter { $0 != "." }
         guard !parts.isEmpty, !parts.contains("..") else {
-            throw ReplicaRefusal("\(target) is no place for a file")
+            throw ReplicaRefusal("\(target) is not a valid file path")
         }
         return path + "/" + parts.joined(separator: "/")
     }

@@ -2,22 +2,24 @@ import Glibc
 import ReplicaFiles
 import SwarmModel
 
-/// A folder that a replica asks for, where it lies on this machine.
+/// A replica's mount and its location on this host.
 struct MountedFolder: Equatable {
     var target: String
     var path: String
     var readOnly: Bool
 }
 
-/// Finds and makes what a service mounts.
+/// Locates and creates a service's mounts.
 struct Mounts {
-    /// Of the node that the replica belongs to: its volumes outlive the replica.
+    /// The volume directory of the replica's node.
+    ///
+    /// These volumes outlive the replica.
     let volumes: String
-    /// Of the replica, for volumes without a name.
+    /// The replica's own directory for anonymous volumes.
     let own: String
     let memory: MemoryFolder?
 
-    /// Whether a volume of that name is a folder among the node's.
+    /// Returns whether a volume name is a valid directory name inside the node's volume directory.
     static func isName(_ name: String) -> Bool {
         !name.contains("/") && !["", ".", ".."].contains(name)
     }
@@ -49,7 +51,7 @@ struct Mounts {
         case .volume:
             let name = mount.source
             guard name.isEmpty || Self.isName(name) else {
-                throw ReplicaRefusal("\(name) is no name for a volume")
+                throw ReplicaRefusal("\(name) is not a valid volume name")
             }
             let volume = name.isEmpty ? "\(own)/\(index)" : "\(volumes)/\(name)"
             try make(volume, for: account)
@@ -60,12 +62,17 @@ struct Mounts {
             return place
         case .npipe, .cluster:
             throw ReplicaRefusal(
-                "a process of this machine has no mounts of type \(mount.kind.rawValue)"
+                """
+                mounts of type \(mount.kind.rawValue) are not supported for replicas that run \
+                as processes
+                """
             )
         }
     }
 
-    /// A folder that is there keeps its owner, as its files do.
+    /// Creates a directory.
+    ///
+    /// An existing directory and its files keep their owner.
     private func make(_ path: String, for account: Account?) throws(ReplicaRefusal) {
         if Files.isFolder(path) { return }
         try Files.makeFolder(path)

@@ -2,13 +2,14 @@ import CReplicaShim
 import Glibc
 import Synchronization
 
-/// Reads a pipe whenever there is something in it, and sleeps otherwise.
+/// Reads a pipe whenever it has data, without polling.
 struct PipeWatch: Sendable {
     private let number: UInt64
 
     /// - Parameters:
-    ///   - file: a reading end that does not block; closed in the end.
-    ///   - take: gets what is read; nothing, as the last, when all writers are gone.
+    ///   - file: a non-blocking read end, which is closed when the watch ends.
+    ///   - take: receives the data. It is called a last time with no bytes when all writers have
+    ///     closed the pipe.
     init(_ file: Int32, take: @escaping @Sendable ([UInt8]) -> Void) {
         number = PipeLoop.shared.add(file, take)
     }
@@ -16,9 +17,10 @@ struct PipeWatch: Sendable {
     func end() { PipeLoop.shared.remove(number) }
 }
 
-/// The one thread that waits for all pipes.
+/// The single thread that waits on all pipes.
 ///
-/// Dispatch's sources have crashed where the last writer went while a source was being canceled.
+/// Dispatch sources can crash if the last writer closes the pipe while the source is being
+/// canceled.
 private final class PipeLoop: Sendable {
     static let shared = PipeLoop()
 
@@ -28,23 +30,23 @@ private final class PipeLoop: Sendable {
     }
 
     private struct State {
-        /// By a number that is never used again, so that what comes late for one meets no other.
+        /// Keyed by a number that is never reused, so a late event cannot reach a different pipe.
         var pipes: [UInt64: Pipe] = [:]
         var last: UInt64 = 0
     }
 
     private let state = Mutex(State())
-    /// Written to when there are other pipes than before.
+    /// Written to when the set of pipes changes, to wake the thread.
     private let bell: (reading: Int32, writing: Int32)
 
     private init() {
         var ends: [Int32] = [-1, -1]
         let result = creplica_pipe(&ends)
-        precondition(result == 0, "no pipe: \(String(cString: strerror(errno)))")
+        precondition(result == 0, "cannot create a pipe: \(String(cString: strerror(errno)))")
         for end in ends { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
         bell = (ends[0], ends[1])
         var thread = pthread_t()
-        // It begins when `shared` is there.
+        // The thread blocks until `shared` is initialized.
         pthread_create(&thread, nil, { _ in PipeLoop.shared.run() }, nil)
         pthread_detach(thread)
     }
@@ -61,14 +63,16 @@ private final class PipeLoop: Sendable {
     func remove(_ number: UInt64) {
         let isKnown = state.withLock { state in
             guard let pipe = state.pipes.removeValue(forKey: number) else { return false }
-            // Nobody reads it meanwhile: that is done under the lock as well.
+            // Reads also hold the lock, so none can be in progress.
             close(pipe.file)
             return true
         }
         if isKnown { ring() }
     }
 
-    /// A bell that is full rings already.
+    /// Wakes the thread.
+    ///
+    /// If the pipe is full, a wake-up is already pending.
     private func ring() { _ = write(bell.writing, [1], 1) }
 
     private func run() -> Never {

@@ -7,13 +7,15 @@ import Replicas
 import SwarmModel
 
 extension ProcessRuntime {
-    /// What a container's exit code is whose end nobody has seen, as docker has it after a reboot.
+    /// The exit code for a container whose exit was not observed.
+    ///
+    /// Docker reports the same after a reboot.
     private static let lostCode: Int32 = 255
 
-    /// Asks a replica to end, or sees to it that it never starts.
+    /// Asks a replica to exit, or prevents it from starting.
     func stop(_ task: TaskID, _ order: Resident.StopOrder) {
         guard var resident = residents[task] else {
-            // Nothing of it is left, which is what is wanted.
+            // The replica no longer exists, so it counts as stopped.
             return tell(task, .ended(code: 0, error: ""))
         }
         switch resident.stage {
@@ -28,7 +30,7 @@ extension ProcessRuntime {
                 clear(task)
                 tell(task, .ended(code: 0, error: ""))
             } else {
-                // A shim of an earlier run has come first.
+                // A shim from a previous run claimed the replica first.
                 resident.adopt(task, signs)
                 resident.stop = order
             }
@@ -36,7 +38,7 @@ extension ProcessRuntime {
         residents[task] = resident
     }
 
-    /// Learns from the records what a shim has done.
+    /// Updates a replica's state from the records that its shim wrote.
     func take(_ sign: LifeSign) async {
         let task = sign.task
         guard var resident = residents[task], !resident.isAtRest else { return }
@@ -66,7 +68,7 @@ extension ProcessRuntime {
             end = known
         } else {
             await sweep(task, resident.folder.start)
-            let words = "its end was not seen: the machine or the replica's shim was stopped hard"
+            let words = "exit status unknown: the host went down or the replica's shim was killed"
             end = ReplicaFolder.End(code: Self.lostCode, time: .now, words: words)
             try? resident.folder.record(end)
         }
@@ -80,9 +82,11 @@ extension ProcessRuntime {
         for caller in leaving { caller.resume() }
     }
 
-    /// Ends what a shim that was killed has left; off this actor, since it may have to wait.
+    /// Kills the processes that a killed shim left behind.
+    ///
+    /// This can block, so it runs off the actor.
     private func sweep(_ task: TaskID, _ start: ReplicaFolder.Start?) async {
-        // Numbers of before a reboot are others' now.
+        // PIDs from before a reboot belong to other processes now.
         let boot = Files.read("/proc/sys/kernel/random/boot_id")?.split(separator: "\n").first
         let start = start.flatMap { boot.map(String.init) == $0.boot ? $0 : nil }
         let group = groups?.place(of: task)
@@ -95,7 +99,7 @@ extension ProcessRuntime {
         }
     }
 
-    /// Removes a replica that is at rest.
+    /// Removes a replica that is not running.
     func forget(_ task: TaskID) {
         guard let resident = residents.removeValue(forKey: task) else { return }
         resident.watch?.end()

@@ -4,7 +4,7 @@ import Replicas
 import SwarmModel
 
 extension ProcessRuntime {
-    /// Checks a running replica's health from now on, if it has a check and nobody does yet.
+    /// Starts a running replica's health check, if it has one that is not running yet.
     func watchHealth(of replica: Replica) {
         guard let resident = residents[replica.task], resident.health == nil,
             case .running(let start) = resident.stage,

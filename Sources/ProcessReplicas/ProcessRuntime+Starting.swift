@@ -5,14 +5,14 @@ import Replicas
 import SwarmModel
 
 extension ProcessRuntime {
-    /// Makes what a replica needs before it starts; whether it could.
+    /// Prepares a replica for starting and returns whether that succeeded.
     func make(_ replica: Replica) -> Bool {
         let container = replica.container
         do throws(ReplicaRefusal) {
             guard !(container.command + container.args).isEmpty else {
                 throw ReplicaRefusal(
-                    "\(replica.name) has no command: as a process of this machine a replica runs "
-                        + "the service's command and arguments, not what an image would"
+                    "\(replica.name) has no command: a replica that runs as a process does "
+                        + "not use the image, so set a command on the service"
                 )
             }
             let folder = folder(of: replica.task)
@@ -34,7 +34,9 @@ extension ProcessRuntime {
         }
     }
 
-    /// Starts a replica that is ready; one that runs gets back who looks after its health.
+    /// Starts a replica that is ready.
+    ///
+    /// For a replica that is already running, resumes its health check.
     func start(_ replica: Replica) {
         let task = replica.task
         if residents[task]?.wanted == nil { residents[task]?.wanted = replica }
@@ -63,27 +65,27 @@ extension ProcessRuntime {
         "\(settings.folder)/volumes/" + node.split(separator: "/").joined(separator: "_")
     }
 
-    /// Removes what is left of a replica but for its records.
+    /// Removes a replica's remaining resources, except for its records.
     func clear(_ task: TaskID) {
         if let memory { Files.remove("\(memory)/\(task)") }
         groups?.remove(task)
     }
 
-    /// What a replica finds on this machine.
+    /// The account, files and directories that a replica gets on this host.
     private struct Furniture {
         var account: Account?
         var files: MemoryFolder?
         var folders: [MountedFolder]
     }
 
-    /// Makes a replica's files and folders, or finds them made.
+    /// Creates a replica's files and directories, unless they already exist.
     private func furnish(_ replica: Replica) throws(ReplicaRefusal) -> Furniture {
         let account = try Account.of(replica.container)
         let mounts = replica.container.mounts
         var files: MemoryFolder?
         if !replica.files.isEmpty || mounts.contains(where: { $0.kind == .tmpfs }) {
             guard let memory else {
-                throw ReplicaRefusal("this machine has no folder in memory for secrets and configs")
+                throw ReplicaRefusal("this host has no in-memory directory for secrets and configs")
             }
             let folder = MemoryFolder(path: "\(memory)/\(replica.task)")
             try folder.fill(replica.files, for: account)
@@ -121,17 +123,18 @@ extension ProcessRuntime {
         return order
     }
 
-    /// Makes the group that holds a replica to its limits, and says which nothing holds it to.
+    /// Creates the cgroup that enforces a replica's limits, and logs the limits that cannot be
+    /// enforced.
     private func limit(_ replica: Replica, in resident: Resident) throws(ReplicaRefusal) {
         let limits = replica.resources
         let unheld =
             try groups?.make(replica.task, limits) ?? ControlGroups.settings(limits).map(\.words)
         guard !unheld.isEmpty else { return }
         let names = unheld.joined(separator: ", ")
-        resident.folder.note("skep: nothing holds this replica to its limit of \(names)")
+        resident.folder.note("skep: cannot enforce this replica's limits on \(names)")
     }
 
-    /// An order for a check of a replica's health, which runs where the replica does.
+    /// Builds the shim request for a health check, which runs in the replica's environment.
     func check(_ words: [String], of replica: Replica, in resident: Resident, pid: Int32)
         throws(ReplicaRefusal) -> ShimOrder
     {

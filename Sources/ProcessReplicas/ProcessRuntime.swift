@@ -4,21 +4,22 @@ import ReplicaFiles
 package import Replicas
 package import SwarmModel
 
-/// Runs replicas as processes of this machine.
+/// Runs replicas as processes on this host.
 ///
-/// Each has a shim, which outlives this program and keeps on record what becomes of the process.
-/// All that this program knows it has from those records, whether it has just started a replica or
-/// finds one of an earlier run.
+/// Each replica has a shim that outlives skep and records what happens to the process. skep gets
+/// all its information from those records, whether it just started the replica or found it from a
+/// previous run.
 ///
-/// What holds everywhere: nothing that a replica starts outlives it, also in other sessions; its
-/// secrets are in memory; its log is bounded. What depends on the machine: limits of processors,
-/// memory and processes need a cgroup of version 2 with these controllers (``heldLimits``), another
-/// user needs root, and files at their own paths need namespaces, without which the environment
-/// says where they are. What is not there: an image, a network of its own, capabilities, sysctls.
+/// On every host, no process that a replica starts outlives it, even in another session. Its
+/// secrets stay in memory, and its log size is bounded. Other features depend on the host. CPU,
+/// memory and process limits need cgroup v2 with those controllers (``heldLimits``). Running as
+/// another user needs root. Files appear at their target paths only with namespaces, and otherwise
+/// environment variables give their locations. Images, separate networks, capabilities and sysctls
+/// are not supported.
 package actor ProcessRuntime: ReplicaRuntime {
     let settings: ProcessSettings
     let groups: ControlGroups?
-    /// Where files are kept in memory; `nil` = nowhere.
+    /// The directory for in-memory files, or `nil` if there is none.
     let memory: String?
     let signs: AsyncStream<LifeSign>.Continuation
     let bell = LogBell()
@@ -26,12 +27,14 @@ package actor ProcessRuntime: ReplicaRuntime {
     var residents: [TaskID: Resident] = [:]
     var book = AddressBook()
     private var listener: AsyncStream<ReplicaReport>.Continuation?
-    /// Refusals that nobody has heard: they are on no record.
+    /// Start failures that have not been delivered to a listener.
+    ///
+    /// They are not recorded on disk.
     private var unheard: [ReplicaReport] = []
 
-    /// Finds what an earlier run has left.
+    /// Finds the replicas left by a previous run.
     ///
-    /// - Throws: a ``ReplicaRefusal`` if the folder cannot be had.
+    /// - Throws: a ``ReplicaRefusal`` if the directory is unusable.
     package init(_ settings: ProcessSettings) throws {
         self.settings = settings
         try Files.makeFolder(settings.folder + "/replicas")
@@ -48,7 +51,7 @@ package actor ProcessRuntime: ReplicaRuntime {
         for name in Files.names(in: settings.folder + "/replicas") {
             let folder = ReplicaFolder(path: "\(settings.folder)/replicas/\(name)")
             guard let task = TaskID(name), let home = folder.home else {
-                // It was never finished, or has been left by half.
+                // The directory was only partly created or partly removed.
                 Files.remove(folder.path)
                 continue
             }
@@ -62,10 +65,11 @@ package actor ProcessRuntime: ReplicaRuntime {
         }
     }
 
-    /// What this machine holds replicas to, of `cpu`, `memory` and `pids`; `nil` without cgroups.
+    /// The limits that this host can enforce, out of `cpu`, `memory` and `pids`, or `nil` without
+    /// cgroups.
     ///
-    /// Without them a process can survive in one case: it has wiped its environment, and somebody
-    /// kills the shim.
+    /// Without cgroups, a process can outlive its replica only if it has cleared its environment
+    /// and the shim is killed.
     package var heldLimits: Set<String>? { groups?.controllers }
 
     // MARK: - Goals

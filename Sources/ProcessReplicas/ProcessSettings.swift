@@ -1,20 +1,32 @@
 import Glibc
 
-/// Where replicas that are processes live, and what they are given.
+/// The locations and environment for replicas that run as processes.
 package struct ProcessSettings: Sendable {
-    /// Records, logs and volumes; nobody else's folder, and only its owner may enter.
+    /// The directory for records, logs and volumes.
+    ///
+    /// It is not shared, and only its owner can access it.
     package var folder: String
-    /// A program that links `CReplicaShim`: this one, unless a test has another.
+    /// A program that links `CReplicaShim`.
+    ///
+    /// The default is this program, and tests may override it.
     package var shim = "/proc/self/exe"
-    /// Where files are kept in memory; found if `nil`.
+    /// The directory for in-memory files.
+    ///
+    /// Detected automatically if `nil`.
     package var memory: String?
-    /// Where a replica runs whose service names no folder.
+    /// The working directory for replicas whose service does not set one.
     package var workFolder: String
-    /// Variables that every replica has, unless its service says otherwise.
+    /// The default environment of every replica.
+    ///
+    /// A service can override it.
     package var environment: [String: String]
-    /// How long a log gets before it is begun anew; as much again is kept of the one before.
+    /// The size at which a log is rotated.
+    ///
+    /// One previous file of the same size is kept.
     package var logLimit: Int64 = 5 << 20
-    /// The cgroup under which replicas get their own; found if `nil`, none if empty.
+    /// The parent of the replicas' cgroups.
+    ///
+    /// Detected automatically if `nil`, and disabled if empty.
     package var cgroup: String?
 
     package init(
@@ -27,7 +39,8 @@ package struct ProcessSettings: Sendable {
         self.environment = environment
     }
 
-    /// What programs need of this one's environment to be found and to speak the user's language.
+    /// The variables that replicas inherit from skep, so that they can find programs and use the
+    /// user's locale.
     package static var ownEnvironment: [String: String] {
         let names = [
             "PATH", "HOME", "USER", "LOGNAME", "SHELL", "LANG", "LC_ALL", "TZ", "TMPDIR",

@@ -3,21 +3,23 @@ import ReplicaFiles
 import Replicas
 import SwarmModel
 
-/// The variables that a replica is started with.
+/// The environment that a replica starts with.
 struct ReplicaEnvironment {
-    /// What the machine gives to each.
+    /// The host's variables, which every replica gets.
     var common: [String: String]
     var home: ReplicaHome
     var account: Account?
-    /// Where its secrets and configs lie; `nil` where it has none.
+    /// The directory of the replica's secrets and configs, or `nil` if it has none.
     var files: String?
     var folders: [MountedFolder]
 
-    /// What a process bears that belongs to this task, and all that it starts.
+    /// The variable that marks a task's process and all its descendants.
     static func mark(_ task: TaskID) -> String { "SKEP_TASK=\(task)" }
 
-    /// `KEY=value`, in order: the service's own go before the machine's, and places before both,
-    /// since only this runtime knows which are free.
+    /// Returns sorted `KEY=value` entries.
+    ///
+    /// The service's variables override the host's. Addresses, ports and paths override both,
+    /// because only the runtime knows which are free.
     func variables(for replica: Replica) -> [String] {
         var values = common
         if let account {
@@ -51,12 +53,13 @@ struct ReplicaEnvironment {
         return places + folders.map { ("SKEP_MOUNT_" + Self.variable($0.target), $0.path) }
     }
 
-    /// A task's name is its service's, its slot or node, and its id.
+    /// Extracts the service name from a task name, which also contains the slot or node and the
+    /// task ID.
     private static func service(of name: String) -> String {
         name.split(separator: ".").dropLast(2).joined(separator: ".")
     }
 
-    /// `/var/lib/data` as `VAR_LIB_DATA`.
+    /// Converts a path to a variable name, such as `/var/lib/data` to `VAR_LIB_DATA`.
     private static func variable(_ path: String) -> String {
         let parts = path.uppercased().split { !($0.isASCII && ($0.isLetter || $0.isNumber)) }
         return parts.joined(separator: "_")

@@ -3,16 +3,19 @@ import Glibc
 import ReplicaFiles
 import SwarmModel
 
-/// What is on record about one replica, by files that its shim and the runtime write.
+/// The records of one replica, stored as files that its shim and the runtime write.
 ///
-/// Nothing secret is among them: no environment and no file of the service's.
+/// The records contain no secrets, because the environment and the service's files are not stored
+/// here.
 struct ReplicaFolder: Sendable {
     let path: String
 
-    /// When a process has begun, and which it is.
+    /// A process's identity and start time.
     struct Start: Equatable {
         var pid: Int32
-        /// In the kernel's ticks: a process with this number and another start is somebody else's.
+        /// The start time in kernel ticks.
+        ///
+        /// A process with the same PID and another start time is a different process.
         var ticks: UInt64
         var time: WallTime
         var boot: String
@@ -27,22 +30,22 @@ struct ReplicaFolder: Sendable {
     var logPath: String { path + "/log" }
     private var claimPath: String { path + "/claim" }
 
-    /// Makes the folder with the pipes through which a runtime and a shim talk.
+    /// Creates the directory and the pipes that connect the runtime and the shim.
     func make(_ home: ReplicaHome) throws(ReplicaRefusal) {
         try Files.makeFolder(path)
         for pipe in ["life", "orders"] where mkfifo("\(path)/\(pipe)", 0o600) != 0 {
             guard errno == EEXIST else { throw .last("\(path)/\(pipe)") }
         }
-        // The last, since a folder without it was never finished.
+        // Write this file last, because a directory without it counts as incomplete.
         try Files.replace(path + "/home", with: home.text)
     }
 
     var home: ReplicaHome? { Files.read(path + "/home").flatMap(ReplicaHome.init(text:)) }
 
-    /// Whether a shim has taken the replica, alive or not.
+    /// Whether a shim has claimed the replica, even if that shim has exited.
     var isClaimed: Bool { Files.exists(claimPath) }
 
-    /// Takes it, so that no shim will.
+    /// Claims the replica so that no shim can.
     func claim() -> Bool { (try? Files.create(claimPath, [])) != nil }
 
     var start: Start? {
@@ -69,7 +72,7 @@ struct ReplicaFolder: Sendable {
         try Files.replace(path + "/ended", with: text)
     }
 
-    /// Writes a line of the runtime's own into the log, before there is a shim to do so.
+    /// Writes a message from the runtime to the log, before the shim exists.
     func note(_ words: String) {
         let file = open(logPath, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
         guard file >= 0 else { return }
@@ -78,7 +81,7 @@ struct ReplicaFolder: Sendable {
         write(file, line, line.count)
     }
 
-    /// How the last check went that changed anything; `nil` = none has.
+    /// The last change in health status, or `nil` if there has been none.
     var isWell: Bool? {
         get { Files.read(path + "/health").map { $0 == "well\n" } }
         nonmutating set {
@@ -87,9 +90,9 @@ struct ReplicaFolder: Sendable {
         }
     }
 
-    /// Tells the shim to end its process.
+    /// Asks the shim to stop its process.
     func order(stopWith signal: UInt8, grace: Duration) {
-        // Who can read as well is not killed by a pipe that has lost its other reader.
+        // Opening for both reading and writing avoids SIGPIPE if the other reader has exited.
         let pipe = open(path + "/orders", O_RDWR | O_NONBLOCK | O_CLOEXEC)
         guard pipe >= 0 else { return }
         defer { close(pipe) }
@@ -98,12 +101,12 @@ struct ReplicaFolder: Sendable {
     }
 }
 
-/// Where a replica is found as long as it is there.
+/// A replica's node, address and ports, which are fixed for its lifetime.
 struct ReplicaHome: Equatable, Sendable {
     var node: String
-    /// A loopback address of its own.
+    /// The replica's own loopback address.
     var address: String
-    /// For each port that it listens on the one that is its own on this machine.
+    /// Maps each port that the replica listens on to a unique port on this host.
     var ports: [Port]
 
     struct Port: Equatable, Sendable {

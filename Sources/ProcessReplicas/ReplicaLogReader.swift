@@ -2,22 +2,24 @@ import Basics
 import Glibc
 import Replicas
 
-/// Reads a replica's log from some line on: the file before, the present one, and what comes.
+/// Reads a replica's log from a given line: the rotated file, the current file, and new output.
 actor ReplicaLogReader {
-    /// How much is read at once: the reader's memory, whatever the log's length.
+    /// The read buffer size, which bounds memory use regardless of the log's length.
     private static let portion = 262_144
 
     private let path: String
-    /// Open files, oldest first; the last is the one that is written to.
+    /// The open files, oldest first.
+    ///
+    /// The last file is still being written.
     private var files: [Int32] = []
-    /// A line whose end has not been written yet.
+    /// An incomplete last line.
     private var rest: [UInt8] = []
     private var changes: AsyncStream<Void>.AsyncIterator?
 
     /// - Parameters:
-    ///   - path: of the log.
-    ///   - tail: how many old lines; `nil` = all.
-    ///   - changes: tells when to look again; `nil` = ends with what there is.
+    ///   - path: the log file.
+    ///   - tail: the number of existing lines to read, or `nil` for all.
+    ///   - changes: signals new output. If `nil`, the reader stops at the end of the log.
     init(_ path: String, tail: Int?, changes: AsyncStream<Void>?) {
         self.path = path
         self.changes = changes?.makeAsyncIterator()
@@ -27,13 +29,13 @@ actor ReplicaLogReader {
 
     deinit { for file in files { close(file) } }
 
-    /// The next lines; `nil` when there will be none.
+    /// Returns the next lines, or `nil` at the end.
     func next() async -> [ReplicaLine]? {
         while true {
             let lines = read()
             if !lines.isEmpty { return lines }
             if await !isStirred() {
-                // What was written just before the folder went.
+                // Read any lines written just before the directory was removed.
                 let last = read()
                 return last.isEmpty ? nil : last
             }
@@ -42,7 +44,7 @@ actor ReplicaLogReader {
     }
 
     private func isStirred() async -> Bool {
-        // The iterator is taken out, since it may not be used by two at a time.
+        // Take the iterator out, because it must not be used concurrently.
         guard var iterator = changes else { return false }
         changes = nil
         let change: Void? = await iterator.next(isolation: self)
@@ -50,7 +52,7 @@ actor ReplicaLogReader {
         return change != nil
     }
 
-    /// Lines up to the end of what is written, or a portion of them.
+    /// Reads the next batch of lines, up to the end of the log.
     private func read() -> [ReplicaLine] {
         while let file = files.first {
             var bytes = [UInt8](repeating: 0, count: Self.portion)
@@ -67,7 +69,9 @@ actor ReplicaLogReader {
         return []
     }
 
-    /// Goes over to the file that was begun anew, when the one before has been read.
+    /// Opens the new file after a rotation.
+    ///
+    /// It is read once the previous file is finished.
     private func reopen() {
         let now = Self.identity(path)
         guard now != nil, now != files.last.flatMap(Self.identity) else { return }
@@ -89,12 +93,13 @@ actor ReplicaLogReader {
     }
 }
 
-// MARK: - The files
+// MARK: - Files
 
 extension ReplicaLogReader {
-    /// Opens the present file and the one before it, oldest first.
+    /// Opens the current file and the rotated file, oldest first.
     private static func open(_ path: String) -> [Int32] {
-        // The present one first: should it become the one before, it is there twice, not missing.
+        // Open the current file first. If it is rotated in between, it is opened twice instead of
+        // being missed.
         let file = Glibc.open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { return [] }
         let before = Glibc.open(path + ".1", O_RDONLY | O_CLOEXEC)
@@ -114,7 +119,7 @@ extension ReplicaLogReader {
         return stat(path, &status) == 0 ? UInt(status.st_ino) : nil
     }
 
-    /// Moves the files on to where so many lines are left in all.
+    /// Seeks in the files so that `count` lines remain in total.
     private static func skip(_ files: [Int32], toLast count: Int) {
         var left = count
         for file in files.reversed() {
@@ -126,7 +131,7 @@ extension ReplicaLogReader {
                 let length = pread(file, &bytes, bytes.count, start)
                 guard length == bytes.count else { return }
                 for index in bytes.indices.reversed() where bytes[index] == UInt8(ascii: "\n") {
-                    // The end of a line is the start of the next, which has been counted.
+                    // This newline precedes the start of the next line, which is already counted.
                     if left == 0 {
                         lseek(file, start + index + 1, SEEK_SET)
                         isFound = true
@@ -142,7 +147,9 @@ extension ReplicaLogReader {
 }
 
 extension ReplicaLine {
-    /// Reads `NANOSECONDS o TEXT`, as the shim writes it; `nil` for what a full disk has torn.
+    /// Parses `NANOSECONDS o TEXT`, as written by the shim.
+    ///
+    /// Returns `nil` for a line truncated by a full disk.
     fileprivate init?(record: ArraySlice<UInt8>) {
         var time: Int64 = 0
         var index = record.startIndex

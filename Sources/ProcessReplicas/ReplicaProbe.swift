@@ -3,16 +3,18 @@ import CReplicaShim
 import Glibc
 import ReplicaFiles
 
-/// One check of a replica's health: a command beside it, with a shim that ends it in time.
+/// One health probe of a replica.
+///
+/// The command runs alongside the replica, under a shim that enforces the timeout.
 struct ReplicaProbe: Sendable {
-    /// As moby has it.
+    /// The same limit as in moby.
     private static let outputLimit = 4_096
 
     let program: String
     let order: ShimOrder
     let timeout: Duration
 
-    /// Runs it to its end; whether it found the replica well, and what it said.
+    /// Runs the probe and returns whether the replica is healthy, along with the output.
     func run() async -> (isWell: Bool, output: String) {
         var ends: [Int32] = [-1, -1]
         guard creplica_pipe(&ends) == 0 else { return (false, ReplicaRefusal.last("pipe").words) }
@@ -31,7 +33,7 @@ struct ReplicaProbe: Sendable {
         }
         var output: [UInt8] = []
         var isCut = false
-        // Read to the end whatever it says: one that nobody listens to would wait.
+        // Drain the output even past the limit, because the probe would block on a full pipe.
         for await chunk in chunks {
             let room = Self.outputLimit - output.count
             output += chunk.prefix(room)

@@ -4,7 +4,7 @@ import ReplicaFiles
 import SwarmModel
 
 extension Resident {
-    /// Finds out how far it has come, and goes on listening if its shim lives.
+    /// Determines an existing replica's stage, and resumes listening if its shim is alive.
     mutating func adopt(_ task: TaskID, _ signs: AsyncStream<LifeSign>.Continuation) {
         if let end = folder.end {
             stage = .ended(end)
@@ -12,13 +12,14 @@ extension Resident {
         }
         guard folder.isClaimed else { return }
         stage = folder.start.map { .running($0) } ?? .starting
-        // If there is no shim any more this end is the last, and that is told like a shim's end.
+        // If the shim has exited, this is the last write end, so closing it is reported like a
+        // shim's exit.
         let isHeard = (try? listen(signs, as: task)).map { close($0) } != nil
-        // What was told before somebody listened is read from the records.
+        // Changes made before listening started are read from the records.
         signs.yield(LifeSign(task: task, isLast: !isHeard))
     }
 
-    /// That it runs, in the words of a report.
+    /// Returns the report event for a replica that has started.
     func started(_ start: ReplicaFolder.Start, _ task: TaskID) -> ReplicaReport.Event {
         var generator = SeededGenerator(seed: task.seed)
         let id = ContainerID(using: &generator)

@@ -4,11 +4,11 @@ import ReplicaFiles
 import Replicas
 import SwarmModel
 
-/// A replica that is there, and how far it has come.
+/// An existing replica and its stage.
 struct Resident {
     enum Stage: Equatable {
         case ready
-        /// A shim has been started for it, and has not told of a process yet.
+        /// A shim was started but has not reported a process yet.
         case starting
         case running(ReplicaFolder.Start)
         case ended(ReplicaFolder.End)
@@ -17,15 +17,19 @@ struct Resident {
     let folder: ReplicaFolder
     let home: ReplicaHome
     var stage = Stage.ready
-    /// Its shim, if this program has started it: only then is it ours to wait for.
+    /// The shim's PID if this process started it.
+    ///
+    /// Only then can this process wait for it.
     var shim: pid_t?
     var watch: PipeWatch?
-    /// What it is to be told as soon as it runs.
+    /// A stop request to send as soon as the replica is running.
     var stop: StopOrder?
-    /// What this run was asked for: an earlier one's environment is on no record.
+    /// The replica requested in this run.
+    ///
+    /// A previous run's environment is not recorded.
     var wanted: Replica?
     var health: Task<Void, Never>?
-    /// Who waits until it is removed.
+    /// The callers waiting for the replica to be removed.
     var leaving: [CheckedContinuation<Void, Never>] = []
 
     struct StopOrder {
@@ -38,7 +42,7 @@ struct Resident {
         self.home = home
     }
 
-    /// Whether nothing of it runs or will.
+    /// Whether the replica is neither running nor starting.
     var isAtRest: Bool {
         switch stage {
         case .ready, .ended: true
@@ -46,10 +50,11 @@ struct Resident {
         }
     }
 
-    /// Watches the pipe that a shim holds open as long as it lives: there is a sign for each
-    /// change, and one when the last shim is gone.
+    /// Watches the pipe that a shim holds open while it is alive.
     ///
-    /// Gives the pipe's other end for a shim that is about to be started; it is to be closed.
+    /// Yields a notification for each change, and another when the last shim exits.
+    ///
+    /// Returns the pipe's write end for a shim that is about to start. The caller must close it.
     mutating func listen(_ signs: AsyncStream<LifeSign>.Continuation, as task: TaskID)
         throws(ReplicaRefusal) -> Int32
     {
@@ -66,7 +71,7 @@ struct Resident {
     }
 }
 
-/// That a shim has something new on record, or is gone.
+/// A notification that a shim has recorded a change or exited.
 struct LifeSign: Sendable {
     var task: TaskID
     var isLast: Bool

@@ -3,12 +3,12 @@ import Glibc
 import ReplicaFiles
 import SwarmModel
 
-/// What a shim is asked for, as `CReplicaShim.h` has it.
+/// A request to a shim, in the format defined by `CReplicaShim.h`.
 struct ShimOrder {
     private var bytes: [UInt8] = []
 
     mutating func add(_ key: String, _ value: some CustomStringConvertible) {
-        // An end of text within a value would cut the order in two.
+        // A NUL byte inside a value would split the request.
         bytes += Array(key.utf8) + [0] + value.description.utf8.prefix { $0 != 0 } + [0]
     }
 
@@ -29,21 +29,22 @@ struct ShimOrder {
         add("limit", "\(number) \(limit.soft) \(limit.hard)")
     }
 
-    /// Lets the process find a file or folder elsewhere, if it may have mounts of its own.
+    /// Mounts a file or directory at a target path, if the process can have its own mount
+    /// namespace.
     mutating func show(_ path: String, at target: String, readOnly: Bool) {
         add("show", (readOnly ? "r " : "w ") + path)
         add("at", target)
     }
 
-    /// Names of docker's, each at its number in Linux' `asm-generic/resource.h`.
+    /// Docker's ulimit names, indexed by their numbers in Linux's `asm-generic/resource.h`.
     private static let resources = [
         "cpu", "fsize", "data", "stack", "core", "rss", "nproc", "nofile", "memlock", "as",
         "locks", "sigpending", "msgqueue", "nice", "rtprio", "rttime",
     ]
 
-    /// Starts a shim with this order, whose number is to be waited for.
+    /// Starts a shim with this request and returns its PID, which the caller must wait for.
     ///
-    /// Its standard output is this one, which stays open here.
+    /// `output` becomes the shim's stdout and stays open in this process.
     func start(_ program: String, output: Int32) throws(ReplicaRefusal) -> pid_t {
         let whole = bytes + Array("end".utf8) + [0, 0]
         let pid = creplica_shim_start(program, whole, whole.count, output)
@@ -53,7 +54,7 @@ struct ShimOrder {
         return pid
     }
 
-    /// Waits for a shim that has closed its output, which is the last thing it does.
+    /// Waits for a shim that has closed its output, which it does just before exiting.
     static func reap(_ pid: pid_t) -> Int32 {
         var status: Int32 = 0
         while waitpid(pid, &status, 0) < 0, errno == EINTR {}

@@ -1,19 +1,19 @@
 import Basics
 package import Cells
 
-/// Writes down what is typed, but nothing that should stay with who typed it.
+/// Records keystrokes, leaving out sensitive input.
 ///
-/// A command line is written as a whole once it has been entered, so that a key that unlocks a
-/// swarm can be left out; of what is pasted, only how much it was.
+/// A command line is recorded only after it is entered, so that a swarm unlock key can be redacted.
+/// For pasted text, only the length is recorded.
 package struct KeystrokeRecorder: Sendable {
     /// The command line that is being typed.
     private var line: String?
 
     package init() {}
 
-    /// Takes an event of the terminal.
+    /// Processes a terminal event.
     ///
-    /// - Returns: what is to be written down now, if anything.
+    /// - Returns: the text to record now, if any.
     package mutating func feed(_ event: InputEvent) -> String? {
         switch event {
         case .key(let key): return feed(key)
@@ -40,7 +40,7 @@ package struct KeystrokeRecorder: Sendable {
             line = nil
             return Self.withoutKeys(open) + Self.name(key)
         case .backspace:
-            // Of an empty line nothing is left to be entered.
+            // Backspace on an empty line closes the command line.
             line = open.count > 1 ? String(open.dropLast()) : nil
         case .character(let character): line = open + String(character)
         default: line = open + Self.name(key)
@@ -54,7 +54,7 @@ package struct KeystrokeRecorder: Sendable {
         return name.count == 2 && name.hasPrefix("^") ? name : "<\(name)>"
     }
 
-    /// The line, without what follows a word that may mean `unlock`.
+    /// Redacts the arguments of a command that may be `unlock`.
     private static func withoutKeys(_ line: String) -> String {
         let words = line.dropFirst().split(separator: " ", maxSplits: 1)
         guard words.count == 2, let word = words.first?.prefix(while: { $0 != "<" }),

@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What became different between two snapshots.
+/// The difference between two snapshots.
 struct RecordedChange: Codable {
     var frame: RecordedFrame
     var nodes: [Node] = []
@@ -12,15 +12,15 @@ struct RecordedChange: Codable {
     var goneServices: [ServiceID] = []
     var tasks: [SwarmTask] = []
     var goneTasks: [TaskID] = []
-    /// Kinds that seldom change are written whole.
+    /// Object types that rarely change are written in full.
     var networks: [Network]?
     var secrets: [Secret]?
     var configs: [Config]?
     var volumes: [Volume]?
 
     /// - Parameters:
-    ///   - before: the store of the snapshot that was written last.
-    ///   - snapshot: the one that is written now.
+    ///   - before: the store of the last snapshot written.
+    ///   - snapshot: the snapshot to write.
     init(from before: Store, to snapshot: ClusterSnapshot) {
         frame = RecordedFrame(snapshot)
         let store = snapshot.store
@@ -52,7 +52,7 @@ struct RecordedChange: Codable {
         if differences.volumesDiffer { volumes = store.volumes }
     }
 
-    /// Brings a store to what it was after the change.
+    /// Applies the change to a store.
     func apply(to store: inout Store) {
         if !nodes.isEmpty || !goneNodes.isEmpty {
             let replaced = Set(nodes.map(\.id)).union(goneNodes)
@@ -77,7 +77,7 @@ struct RecordedChange: Codable {
 }
 
 extension RecordedChange {
-    /// Whether no object is different.
+    /// Whether no object changed.
     var isEmpty: Bool {
         nodes.isEmpty && goneNodes.isEmpty && services.isEmpty && goneServices.isEmpty
             && tasks.isEmpty && goneTasks.isEmpty && networks == nil && secrets == nil
@@ -85,7 +85,7 @@ extension RecordedChange {
     }
 }
 
-/// A whole snapshot.
+/// A full snapshot.
 struct Keyframe: Codable {
     var frame: RecordedFrame
     var store: Store

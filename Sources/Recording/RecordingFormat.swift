@@ -3,20 +3,22 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The form of a recording's file.
+/// The file format of a recording.
 ///
 ///     "skep recording 1\n"  record*
 ///     record = kind (1)  time (8)  length (4)  checksum (4)  payload
 ///
-/// Numbers are little-endian; the time is nanoseconds since the beginning. The checksum (CRC-32) is
-/// that of kind, time, length and payload, so that a file whose end is missing, or that is damaged
-/// somewhere, is good up to there. Payloads are values as ``BinaryCoder`` writes them.
+/// Numbers are little-endian, and the time is in nanoseconds since the start. The CRC-32 checksum
+/// covers the kind, time, length and payload, so a truncated or damaged file is usable up to the
+/// damage. Payloads are encoded with ``BinaryCoder``.
 enum RecordingFormat {
     static let magic = Array("skep recording 1\n".utf8)
-    /// What every version begins with.
+    /// The prefix that all format versions share.
     static let family = Array("skep recording ".utf8)
     static let headSize = 17
-    /// No record is longer; what claims to be is damaged.
+    /// The maximum payload size.
+    ///
+    /// A record that claims to be larger is damaged.
     static let payloadMaximum = 1 << 30
 
     static func record(_ kind: RecordKind, at time: Duration, _ payload: [UInt8]) -> [UInt8] {
@@ -31,29 +33,29 @@ enum RecordingFormat {
     }
 }
 
-/// What a record holds.
+/// The type of a record.
 enum RecordKind: UInt8 {
-    /// Who recorded what, and when; the first record.
+    /// The recording's metadata, which is always the first record.
     case header = 1
-    /// A whole snapshot.
+    /// A full snapshot.
     case key = 2
-    /// What became different since the snapshot before.
+    /// The changes since the previous snapshot.
     case change = 3
-    /// What happened, in words.
+    /// Event descriptions.
     case events = 4
-    /// What the user typed.
+    /// The user's keystrokes.
     case typed = 5
-    /// Lines of containers' logs that were shown.
+    /// The container log lines that were displayed.
     case lines = 6
-    /// The recording was ended in good order.
+    /// Marks a recording that was closed cleanly.
     case end = 7
 }
 
-/// Who recorded what, and when.
+/// The program that made a recording, and when it started.
 package struct RecordingHeader: Hashable, Codable, Sendable {
     /// The program's version.
     package var program: String
-    /// The wall time of the first record.
+    /// The wall-clock time of the first record.
     package var startedAt: WallTime
 
     package init(program: String, startedAt: WallTime) {
@@ -62,10 +64,10 @@ package struct RecordingHeader: Hashable, Codable, Sendable {
     }
 }
 
-/// Something that happened, as it is told on one line.
+/// An event, described in one line.
 package struct RecordedEvent: Hashable, Codable, Sendable {
     package var words: String
-    /// Whether it is trouble.
+    /// Whether the event is a problem.
     package var isBad: Bool
 
     package init(words: String, isBad: Bool) {
@@ -101,7 +103,7 @@ struct RecordedLine: Hashable, Codable {
     }
 }
 
-/// All of a snapshot but its objects.
+/// The fields of a snapshot other than its objects.
 struct RecordedFrame: Hashable, Codable {
     var now: Moment
     var epoch: WallTime
@@ -147,7 +149,7 @@ struct RecordedFrame: Hashable, Codable {
 }
 
 extension Cluster {
-    /// The same without what lets a machine in.
+    /// A copy without the join tokens and the unlock key.
     var withoutSecrets: Cluster {
         var cluster = self
         cluster.joinTokens = nil
@@ -157,7 +159,7 @@ extension Cluster {
 }
 
 extension Secret {
-    /// The same without its value.
+    /// A copy without the secret's data.
     var withoutValue: Secret {
         var secret = self
         secret.spec.data = .withheld
@@ -166,7 +168,7 @@ extension Secret {
 }
 
 extension Store {
-    /// The same without anything that is secret.
+    /// A copy without any secret data.
     var withoutSecrets: Store {
         var store = self
         store.mirror(cluster: cluster.withoutSecrets)
@@ -182,11 +184,11 @@ extension [UInt8] {
 }
 
 extension Sequence<UInt8> {
-    /// The little-endian number that these bytes are.
+    /// These bytes as a little-endian number.
     var number: UInt64 { reversed().reduce(0) { $0 << 8 | UInt64($1) } }
 }
 
-/// CRC-32 as zip and PNG have it.
+/// CRC-32, as used by zip and PNG.
 struct Checksum {
     private static let table: [UInt32] = (0..<256).map { index in
         (0..<8).reduce(UInt32(index)) { value, _ in

@@ -1,13 +1,13 @@
 import Basics
 
-/// Bytes that can be read anywhere.
+/// A random-access byte source.
 package protocol RecordedBytes: Sendable {
     var count: Int { get }
-    /// Some of the bytes; fewer where there are no more.
+    /// Returns the bytes in a range, or fewer at the end of the source.
     func bytes(in range: Range<Int>) throws -> [UInt8]
 }
 
-/// A recording that lies in memory.
+/// A recording held in memory.
 package struct BytesInMemory: RecordedBytes {
     private let all: [UInt8]
     package init(_ all: [UInt8]) { self.all = all }
@@ -15,37 +15,40 @@ package struct BytesInMemory: RecordedBytes {
     package func bytes(in range: Range<Int>) -> [UInt8] { Array(all[range.clamped(to: 0..<count)]) }
 }
 
-/// Why a file is no recording that can be shown; words for the user.
+/// The reason why a file cannot be replayed, shown to the user.
 package enum RecordingFailure: Error, Hashable, Sendable, CustomStringConvertible {
     case noRecording
     case otherVersion(String)
-    /// It is one, but its end is missing or damaged before there is anything to be shown.
+    /// The recording is truncated or damaged before its first snapshot.
     case empty
     case unreadable(String)
 
     package var description: String {
         switch self {
-        case .noRecording: "this is no recording: skep record FILE makes one"
+        case .noRecording: "not a skep recording: create one with skep record FILE"
         case .otherVersion(let version):
-            "this recording has the form \"\(version)\", and this skep reads form 1"
-        case .empty: "this recording holds nothing that can be shown: its end is missing"
+            """
+            this recording has format \"\(version)\", but this version of skep supports only \
+            format 1
+            """
+        case .empty: "this recording is truncated and contains nothing to replay"
         case .unreadable(let why): why
         }
     }
 }
 
-/// What is in a recording and where, read once.
+/// An index of a recording's contents, built in a single pass.
 ///
-/// Only where snapshots lie is kept, and when something happened; of the objects nothing is.
+/// The index keeps only the positions of snapshots and the times of events, and no cluster objects.
 package struct RecordingIndex: Sendable {
-    /// A snapshot, whole or as a difference.
+    /// The position of a full or incremental snapshot.
     struct Place: Hashable {
         let time: Duration
         let isKey: Bool
         let payload: Range<Int>
     }
 
-    /// What was typed, and when.
+    /// Typed input and its time.
     struct Typed: Hashable {
         let time: Duration
         let words: String
@@ -54,9 +57,11 @@ package struct RecordingIndex: Sendable {
     package private(set) var header: RecordingHeader
     /// The time of the last record.
     package private(set) var length = Duration.zero
-    /// What is wrong with the file, which is good up to there; `nil` if nothing is.
+    /// A description of the file's damage, or `nil` if it is intact.
+    ///
+    /// The file is usable up to the damage.
     package private(set) var flaw: String?
-    /// What happened, in order of time.
+    /// The events, in chronological order.
     package private(set) var events: [(time: Duration, event: RecordedEvent)] = []
     private(set) var places: [Place] = []
     /// The times of all snapshots, in order.
@@ -64,9 +69,9 @@ package struct RecordingIndex: Sendable {
     private(set) var lines: [Place] = []
     private(set) var typed: [Typed] = []
 
-    /// Reads the whole of a recording once.
+    /// Builds the index by reading the entire recording.
     ///
-    /// - Throws: ``RecordingFailure`` if there is nothing that can be shown.
+    /// - Throws: ``RecordingFailure`` if there is nothing to replay.
     package init(_ source: some RecordedBytes) throws {
         let start = try source.bytes(in: 0..<RecordingFormat.magic.count)
         guard start == RecordingFormat.magic else {
@@ -95,24 +100,26 @@ package struct RecordingIndex: Sendable {
                 do {
                     try record(kind, at: time, try source.bytes(in: payload))
                 } catch is DecodingError {
-                    flaw = "damaged at byte \(offset): what is before it is shown"
+                    flaw = "damaged at byte \(offset): showing the part before it"
                     return
                 }
             }
             length = max(length, time)
             offset = payload.upperBound
         }
-        if !hasEnded { flaw = "its end is missing: what there is is shown" }
+        if !hasEnded { flaw = "truncated: showing the part that was saved" }
     }
 
-    /// The record at a place; `nil` and a ``flaw`` if it is not whole.
+    /// Reads the record at an offset.
+    ///
+    /// If it is incomplete or damaged, sets ``flaw`` and returns `nil`.
     private mutating func record(
         _ source: some RecordedBytes,
         at offset: Int
     ) throws -> (RecordKind, Duration, Range<Int>)? {
         let head = try source.bytes(in: offset..<offset + RecordingFormat.headSize)
         guard head.count == RecordingFormat.headSize else {
-            flaw = "its end is missing: what there is is shown"
+            flaw = "truncated: showing the part that was saved"
             return nil
         }
         let time = Duration.nanoseconds(Int64(truncatingIfNeeded: head[1..<9].number))
@@ -121,18 +128,18 @@ package struct RecordingIndex: Sendable {
         guard let kind = RecordKind(rawValue: head[0]), size <= RecordingFormat.payloadMaximum,
             time >= length
         else {
-            flaw = "damaged at byte \(offset): what is before it is shown"
+            flaw = "damaged at byte \(offset): showing the part before it"
             return nil
         }
         guard start + size <= source.count else {
-            flaw = "its end is missing: what there is is shown"
+            flaw = "truncated: showing the part that was saved"
             return nil
         }
         var checksum = Checksum()
         checksum.feed(head[..<13])
         checksum.feed(try source.bytes(in: start..<start + size))
         guard UInt64(checksum.value) == head[13..<17].number else {
-            flaw = "damaged at byte \(offset): what is before it is shown"
+            flaw = "damaged at byte \(offset): showing the part before it"
             return nil
         }
         return (kind, time, start..<start + size)
@@ -151,23 +158,23 @@ package struct RecordingIndex: Sendable {
         }
     }
 
-    /// The last snapshot that is not after a time; the first one if all are.
+    /// Returns the last snapshot at or before a time, or the first snapshot if all are later.
     func place(at time: Duration) -> Int { max(0, Self.count(in: places, upTo: time, \.time) - 1) }
 
-    /// What was typed in the seconds before a time.
+    /// Returns the input typed in the interval before a time.
     package func typed(before time: Duration, within span: Duration) -> String {
         let end = Self.count(in: typed, upTo: time, \.time)
         let start = Self.count(in: typed, upTo: time - span, \.time)
         return typed[start..<end].map(\.words).joined()
     }
 
-    /// When the next event after a time is, or the last one before it.
+    /// Returns the time of the next or previous event.
     package func event(after time: Duration, forward: Bool) -> Duration? {
         if forward { return events.lazy.map(\.time).first { $0 > time } }
         return events.lazy.map(\.time).last { $0 < time }
     }
 
-    /// How many of what is in order are not after a time; O(log n).
+    /// Counts the sorted elements at or before a time, in O(log n).
     static func count<Element>(
         in elements: [Element],
         upTo time: Duration,

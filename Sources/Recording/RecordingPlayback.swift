@@ -3,13 +3,14 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// A place in a recording, with the cluster as it was there.
+/// A position in a recording, with the cluster's state at that position.
 ///
-/// Going on costs the changes in between, going back at most those since the last whole snapshot.
+/// Seeking forward applies the changes in between. Seeking backward applies at most the changes
+/// since the last full snapshot.
 package struct RecordingPlayback: Sendable {
     package let index: RecordingIndex
     private let source: any RecordedBytes
-    /// Which of the index's places the store is at; `nil` before the first.
+    /// The index of the snapshot that the store reflects, or `nil` before the first.
     private var place: Int?
     private var store: Store?
     private var frame: RecordedFrame?
@@ -19,22 +20,22 @@ package struct RecordingPlayback: Sendable {
         index = try RecordingIndex(source)
     }
 
-    /// The time of the snapshot that is shown at a time, and of the one after it.
+    /// Returns the times of the snapshot shown at `time` and of the next snapshot.
     package func neighbours(of time: Duration) -> (shown: Duration, next: Duration?) {
         let place = index.place(at: time)
         let next = place + 1 < index.places.count ? index.places[place + 1].time : nil
         return (index.places[place].time, next)
     }
 
-    /// The time of the snapshot so many after the one that is shown at a time, or before it.
+    /// Returns the time of the snapshot that is `steps` before or after the one shown at `time`.
     package func time(steps: Int, from time: Duration) -> Duration {
         let place = index.place(at: time) + steps
         return index.places[min(max(0, place), index.places.count - 1)].time
     }
 
-    /// The cluster as it was at a time.
+    /// Returns the cluster's state at a time.
     ///
-    /// - Throws: `DecodingError` if a record is not what it says, or what the source throws.
+    /// - Throws: `DecodingError` if a record is malformed, or the source's error.
     package mutating func snapshot(at time: Duration) throws -> ClusterSnapshot {
         let target = index.place(at: time)
         if place.map({ $0 > target || hasKey(between: $0, and: target) }) ?? true {
@@ -60,7 +61,7 @@ package struct RecordingPlayback: Sendable {
         } else {
             let change = try BinaryCoder.decode(RecordedChange.self, from: payload)
             guard var new = store else { throw RecordingFailure.empty }
-            // Copied and put back, so that a change that cannot be read leaves nothing half done.
+            // Apply the change to a copy, so that an unreadable change is never partly applied.
             change.apply(to: &new)
             store = new
             frame = change.frame
@@ -68,15 +69,15 @@ package struct RecordingPlayback: Sendable {
         place = next
     }
 
-    /// The log lines of a task or service that had been shown up to a time.
+    /// Returns the log lines of a task or service that had been displayed up to a time.
     ///
     /// - Parameters:
-    ///   - request: whose lines; the rest of it is for who asks.
-    ///   - start: only those that came after it; `.zero` = all.
-    ///   - end: the time up to which.
-    ///   - last: only so many of the newest.
-    /// - Returns: the lines in the order in which they came.
-    /// - Throws: `DecodingError` if a record is not what it says, or what the source throws.
+    ///   - request: the task or service. The caller handles the request's other fields.
+    ///   - start: excludes lines up to this time. `.zero` includes all lines.
+    ///   - end: excludes lines after this time.
+    ///   - last: the maximum number of lines, counted from the newest.
+    /// - Returns: the lines in the order in which they arrived.
+    /// - Throws: `DecodingError` if a record is malformed, or the source's error.
     package func lines(
         of request: LogRequest,
         from start: Duration = .zero,
@@ -88,7 +89,7 @@ package struct RecordingPlayback: Sendable {
         guard first < count else { return [] }
         var batches: [[LogLine]] = []
         var found = 0
-        // From the newest back, so that a few lines of a long recording are found at once.
+        // Search backward, so that the last few lines of a long recording are found quickly.
         for place in index.lines[first..<count].reversed() where found < last {
             let payload = try source.bytes(in: place.payload)
             let batch = try BinaryCoder.decode([RecordedLine].self, from: payload).map(\.line)

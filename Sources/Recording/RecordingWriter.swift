@@ -2,37 +2,42 @@ import Basics
 package import ClusterSession
 import SwarmModel
 
-/// Turns what a console is told into the bytes of a recording.
+/// Encodes the data that a console receives as a recording.
 ///
-/// Remembers the snapshot that was written last, and nothing more. A whole snapshot is written now
-/// and then, so that a reader need not begin at the beginning: when the changes since the last one
-/// are several times as long as it is.
+/// Keeps only the last snapshot written. A full snapshot is written when the changes since the
+/// previous one are several times its size, so that a reader does not have to start from the
+/// beginning.
 package struct RecordingWriter: Sendable {
-    /// Changes may be so many times as long as a whole snapshot before the next one is written.
+    /// The size of the changes, as a multiple of a full snapshot, after which the next full
+    /// snapshot is written.
     private static let growth = 4
-    /// Changes after which the next whole snapshot is written, however short they are.
+    /// The number of changes after which a full snapshot is written, regardless of their size.
     private static let changesMaximum = 2_000
 
     private var last: ClusterSnapshot?
     private var keySize = 0
     private var sinceKey = 0
     private var changesSinceKey = 0
-    /// How far each task's log has been written.
+    /// The position up to which each task's log has been written.
     private var heads: [TaskID: LogHead] = [:]
-    /// Tasks whose logs are remembered; beyond, lines may be written twice.
+    /// The maximum number of tracked logs.
+    ///
+    /// Beyond this, lines may be written twice.
     private static let headsMaximum = 20_000
 
     package init() {}
 
-    /// How a file begins.
+    /// Returns the start of a file.
     ///
-    /// - Throws: what the encoder throws.
+    /// - Throws: the encoder's error.
     package func begin(_ header: RecordingHeader) throws -> [UInt8] {
         RecordingFormat.magic
             + RecordingFormat.record(.header, at: .zero, try BinaryCoder.encode(header))
     }
 
-    /// A snapshot, whole or as a difference; nothing if it shows what the last one did.
+    /// Encodes a full or incremental snapshot.
+    ///
+    /// Returns no bytes if nothing changed.
     package mutating func write(_ snapshot: ClusterSnapshot, at time: Duration) throws -> [UInt8] {
         guard let last else { return try writeKey(snapshot, at: time) }
         let change = RecordedChange(from: last.store, to: snapshot)
@@ -66,12 +71,14 @@ package struct RecordingWriter: Sendable {
             ? [] : RecordingFormat.record(.events, at: time, try BinaryCoder.encode(events))
     }
 
-    /// What was typed, as words: a key's name, or a whole line.
+    /// Encodes typed input, which is a key name or an entire line.
     package func write(typed words: String, at time: Duration) throws -> [UInt8] {
         RecordingFormat.record(.typed, at: time, try BinaryCoder.encode([words]))
     }
 
-    /// Log lines; those that were written before, as when a log is opened again, are left out.
+    /// Encodes log lines.
+    ///
+    /// Lines that were already written, for example when a log is reopened, are skipped.
     package mutating func write(_ lines: [LogLine], at time: Duration) throws -> [UInt8] {
         if heads.count > Self.headsMaximum { heads = [:] }
         let new = lines.filter { heads[$0.task, default: LogHead()].passes($0) }
@@ -80,17 +87,19 @@ package struct RecordingWriter: Sendable {
             ? [] : RecordingFormat.record(.lines, at: time, try BinaryCoder.encode(new))
     }
 
-    /// How a file ends that was closed in good order.
+    /// Returns the record that ends a cleanly closed file.
     package func end(at time: Duration) -> [UInt8] { RecordingFormat.record(.end, at: time, []) }
 }
 
-/// How far a log has been written: lines come in order of time.
+/// The position up to which a log has been written.
+///
+/// Lines must arrive in chronological order.
 private struct LogHead {
     private var moment: Moment?
-    /// The lines of that moment.
+    /// The lines written with that timestamp.
     private var texts: Set<String> = []
 
-    /// Whether a line is new; it is not any more afterwards.
+    /// Returns whether a line is new, and marks it as seen.
     mutating func passes(_ line: LogLine) -> Bool {
         if let moment, line.moment < moment { return false }
         if line.moment != moment {

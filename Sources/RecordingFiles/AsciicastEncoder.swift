@@ -5,10 +5,10 @@ package import Theming
 
 /// Writes frames as an asciicast.
 ///
-/// When frames come faster than the disk takes them, some are left out: each is written as its
-/// difference from the one before.
+/// Frames are dropped if they arrive faster than the disk can write them. This is safe because each
+/// frame is encoded as a difference from the last frame written.
 package struct AsciicastEncoder: RecordEncoder {
-    /// A frame and the theme that it is seen in.
+    /// A frame and its theme.
     package struct Frame: Sendable {
         package var grid: Grid
         package var theme: Theme
@@ -19,7 +19,7 @@ package struct AsciicastEncoder: RecordEncoder {
         }
     }
 
-    /// Frames that may wait.
+    /// The maximum number of queued frames.
     private static let limit = 64
 
     private var cast: Asciicast
@@ -27,7 +27,8 @@ package struct AsciicastEncoder: RecordEncoder {
     private var theme: Theme?
     private var size: Size?
 
-    /// - Parameter cast: title, time and the longest pause; the size is the first frame's.
+    /// - Parameter cast: the title, timestamp and idle limit. The size is taken from the first
+    ///   frame.
     package init(_ cast: Asciicast) { self.cast = cast }
 
     package static func enqueue(
@@ -64,7 +65,7 @@ package struct AsciicastEncoder: RecordEncoder {
 
     package mutating func ending(at time: Duration) throws -> [UInt8] {
         guard size != nil else { return Array(cast.header.utf8) }
-        // The last picture is to be seen for as long as it was.
+        // Add a final event so that the last frame is shown for its full duration.
         return Array(Asciicast.line(.output("\u{1B}[?25h"), at: time).utf8)
     }
 }

@@ -2,27 +2,29 @@ import Basics
 import Glibc
 import Synchronization
 
-/// Turns items into bytes, one after the other.
+/// Encodes a sequence of items as bytes.
 package protocol RecordEncoder: Sendable {
     associatedtype Item: Sendable
 
-    /// Puts an item to those that wait to be written; what it makes needless may go.
+    /// Adds an item to the write queue.
+    ///
+    /// Queued items that it supersedes may be dropped.
     static func enqueue(_ item: Item, at time: Duration, in waiting: inout [Waiting<Item>])
 
-    /// What an item is in the file.
+    /// Encodes an item.
     ///
     /// - Parameters:
-    ///   - item: what happened.
-    ///   - time: when, since the file was begun; never less than before.
-    /// - Returns: what is appended to the file.
-    /// - Throws: why it cannot be written; nothing more is then.
+    ///   - item: the item to encode.
+    ///   - time: the time since the start of the file. It never decreases.
+    /// - Returns: the bytes to append to the file.
+    /// - Throws: an error if the item cannot be encoded. Writing then stops.
     mutating func bytes(for item: Item, at time: Duration) throws -> [UInt8]
 
-    /// How the file ends.
+    /// Returns the bytes that end the file.
     mutating func ending(at time: Duration) throws -> [UInt8]
 }
 
-/// An item and when it came.
+/// A queued item and its arrival time.
 package struct Waiting<Item: Sendable>: Sendable {
     package var item: Item
     package var time: Duration
@@ -33,7 +35,7 @@ package struct Waiting<Item: Sendable>: Sendable {
     }
 }
 
-/// Why a file cannot be made or read; words for the user.
+/// An error in creating or reading a file, shown to the user.
 package struct FileWriteError: Error, Hashable, Sendable, CustomStringConvertible {
     package let description: String
 
@@ -44,14 +46,14 @@ package struct FileWriteError: Error, Hashable, Sendable, CustomStringConvertibl
     }
 }
 
-/// Writes a new file beside everything else: whoever has an item never waits for the disk.
+/// Writes a new file in the background, so that producers never wait for the disk.
 package final class BackgroundWriter<Writer: RecordEncoder>: Sendable {
     private let mail = PendingWrites<Writer>()
     private let work: Task<String?, Never>
 
-    /// Makes the file; nobody else may read it.
+    /// Creates the file, readable only by its owner.
     ///
-    /// - Throws: ``FileWriteError``, also when there is such a file already.
+    /// - Throws: ``FileWriteError``, including if the file already exists.
     package init(path: String, scribe: Writer) throws(FileWriteError) {
         let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard file >= 0 else { throw FileWriteError(path, errno) }
@@ -62,18 +64,20 @@ package final class BackgroundWriter<Writer: RecordEncoder>: Sendable {
         }
     }
 
-    /// Hands an item over.
+    /// Queues an item for writing.
     package func record(_ item: Writer.Item) { mail.put(item) }
 
-    /// Writes what is left and closes the file.
+    /// Writes the remaining items and closes the file.
     ///
-    /// - Returns: why the file is not whole; `nil` if it is.
+    /// - Returns: the reason why the file is incomplete, or `nil` if it is complete.
     package func close() async -> String? {
         mail.close()
         return await work.value
     }
 
-    /// Why nothing is written any more, as soon as that is so; `nil` when the file was closed whole.
+    /// Waits until writing stops.
+    ///
+    /// The value is the error message, or `nil` if the file was closed cleanly.
     package var end: String? { get async { await work.value } }
 
     private static func work(
@@ -99,7 +103,7 @@ package final class BackgroundWriter<Writer: RecordEncoder>: Sendable {
         return nil
     }
 
-    /// The error's number; `nil` when all is written.
+    /// Returns the errno value, or `nil` if all bytes were written.
     private static func write(_ bytes: [UInt8], to file: Int32) -> Int32? {
         var sent = 0
         while sent < bytes.count {
@@ -114,7 +118,7 @@ package final class BackgroundWriter<Writer: RecordEncoder>: Sendable {
     }
 }
 
-/// What waits to be written.
+/// The queue of items to write.
 private final class PendingWrites<Writer: RecordEncoder>: Sendable {
     private struct Box {
         var waiting: [Waiting<Writer.Item>] = []
@@ -134,7 +138,7 @@ private final class PendingWrites<Writer: RecordEncoder>: Sendable {
 
     func put(_ item: Writer.Item) {
         box.withLock { box in
-            // Inside of the lock, so that no later item has an earlier time.
+            // Read the time under the lock, so that times never decrease.
             if !box.isClosed { Writer.enqueue(item, at: now, in: &box.waiting) }
         }
         ring.yield()
@@ -152,7 +156,7 @@ private final class PendingWrites<Writer: RecordEncoder>: Sendable {
         ring.yield()
     }
 
-    /// Nobody writes any more: nothing is kept.
+    /// Discards the queued items and all later ones, after the writer has stopped.
     func refuse() {
         box.withLock { box in
             box.isClosed = true
@@ -161,7 +165,7 @@ private final class PendingWrites<Writer: RecordEncoder>: Sendable {
     }
 }
 
-/// A clock that nobody sets.
+/// The system's monotonic clock.
 enum MonotonicTime {
     static var now: Duration {
         var time = timespec()
@@ -170,7 +174,7 @@ enum MonotonicTime {
     }
 }
 
-/// The wall's time.
+/// The system's wall clock.
 enum SystemWall {
     static var now: WallTime {
         var time = timespec()

@@ -1,11 +1,13 @@
 import Glibc
 import Recording
 
-/// A file that is read where it is needed, and never held in memory.
+/// A file that is read on demand instead of being loaded into memory.
 package final class FileBytes: RecordedBytes {
     private let file: Int32
     private let path: String
-    /// Of when it was opened: what is written afterwards is not looked at.
+    /// The size when the file was opened.
+    ///
+    /// Data appended later is ignored.
     package let count: Int
 
     /// - Throws: ``FileWriteError``.
@@ -24,11 +26,11 @@ package final class FileBytes: RecordedBytes {
 
     deinit { close(file) }
 
-    /// Why something of another kind than a file is not read, and what is.
+    /// Returns the error message for a path that is not a regular file.
     private static func complaint(about kind: mode_t) -> String {
         kind == S_IFDIR
-            ? "this is a folder: name a recording in it, as skep record FILE makes one"
-            : "this is no plain file, and a recording is read at many places: copy it into one"
+            ? "is a directory: specify a recording file created with skep record FILE"
+            : "not a regular file: replay needs to seek, so copy the recording to a file first"
     }
 
     package func bytes(in range: Range<Int>) throws -> [UInt8] {

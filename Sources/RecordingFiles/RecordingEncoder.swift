@@ -2,15 +2,15 @@ import Basics
 package import ClusterSession
 package import Recording
 
-/// Tells what happened from one snapshot to the next.
+/// Describes the events between consecutive snapshots.
 package protocol EventDescriber: Sendable {
     mutating func events(of snapshot: ClusterSnapshot) -> [RecordedEvent]
 }
 
-/// Writes a recording: snapshots, what was typed, and log lines.
+/// Encodes a recording of snapshots, keystrokes and log lines.
 ///
-/// Of snapshots that come faster than the disk takes them, only the newest is written; what else is
-/// too much is dropped, so that a slow disk fills no memory.
+/// If snapshots arrive faster than the disk can write them, only the latest is written. Other
+/// excess items are dropped, so that a slow disk does not fill memory.
 package struct RecordingEncoder: RecordEncoder {
     package enum Item: Sendable {
         case snapshot(ClusterSnapshot)
@@ -18,7 +18,7 @@ package struct RecordingEncoder: RecordEncoder {
         case lines([LogLine])
     }
 
-    /// Items that may wait.
+    /// The maximum number of queued items.
     private static let limit = 4_096
 
     private var writer = RecordingWriter()
@@ -37,7 +37,7 @@ package struct RecordingEncoder: RecordEncoder {
         in waiting: inout [Waiting<Item>]
     ) {
         if case .snapshot = item {
-            // At most one waits, and mostly it is among the last.
+            // At most one snapshot is queued, usually near the end.
             let old = waiting.lastIndex { if case .snapshot = $0.item { true } else { false } }
             if let old { waiting.remove(at: old) }
         } else if waiting.count >= limit {

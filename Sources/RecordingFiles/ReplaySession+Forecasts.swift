@@ -2,7 +2,7 @@ package import ClusterSession
 import Forecasting
 package import SwarmModel
 
-// Looking ahead of the moment that a recording shows.
+// Forecasts from the current position in a recording.
 extension ReplaySession {
     package func forecast(_ request: ForecastRequest) async throws(EngineError) -> Forecast {
         try await forecaster.forecast(request, of: last)

@@ -5,20 +5,19 @@ package import Recording
 package import SwarmModel
 import SwarmStore
 
-/// A recording as a cluster: its snapshots come at the pace in which they were recorded, or at
-/// another one, and nothing can be changed.
+/// A read-only session that replays a recording's snapshots at the recorded speed or another speed.
 package actor ReplaySession: ClusterSession {
-    package static let refusal = "this is a recording: nothing can be changed"
-    /// How often the place is told while nothing else happens.
+    package static let refusal = "this is a recording, so it is read-only"
+    /// The interval between position updates while nothing else changes.
     private static let tick = Duration.milliseconds(500)
-    /// For how long what was typed is told.
+    /// How long typed input stays visible.
     private static let typedSpan = Duration.seconds(4)
 
     private var playback: RecordingPlayback
     private let name: String
     private let events: [ReplayStatus.Event]
     private let describe: @Sendable (ClusterSnapshot, ObjectReference) -> String?
-    /// Where the recording was at ``since``.
+    /// The playback position at ``since``.
     private var anchor = Duration.zero
     private var since: Duration
     private var speed = 1.0
@@ -34,7 +33,7 @@ package actor ReplaySession: ClusterSession {
     let forecaster = MirrorForecaster { MonotonicTime.now }
     private let clock: @Sendable () -> Duration
 
-    /// Who reads lines, and up to where there were some.
+    /// A log reader and the position up to which it has received lines.
     private struct Follower {
         let request: LogRequest
         let lines: AsyncStream<[LogLine]>.Continuation
@@ -43,10 +42,10 @@ package actor ReplaySession: ClusterSession {
 
     /// - Parameters:
     ///   - source: the recording's bytes.
-    ///   - name: what it is called on the screen.
-    ///   - describe: an object of a snapshot as JSON.
-    ///   - clock: a time that only goes forward; the system's own, unless a test has another.
-    /// - Throws: ``RecordingFailure``, or what the source throws.
+    ///   - name: the display name.
+    ///   - describe: renders a snapshot's object as JSON.
+    ///   - clock: a monotonic clock. The default is the system's, and tests may override it.
+    /// - Throws: ``RecordingFailure``, or the source's error.
     package init(
         _ source: any RecordedBytes,
         name: String,
@@ -68,30 +67,30 @@ package actor ReplaySession: ClusterSession {
         lastPosition = anchor
     }
 
-    /// What is wrong with the file; `nil` if nothing is.
+    /// A description of the file's damage, or `nil` if it is intact.
     package var flaw: String? { playback.index.flaw }
 
-    // MARK: - Where it is
+    // MARK: - Playback position
 
     private var position: Duration {
         guard isPlaying else { return anchor }
         return min(playback.index.length, anchor + (clock() - since) * speed)
     }
 
-    /// Goes on from a place.
+    /// Continues playback from a position.
     private func restart(at place: Duration) {
         anchor = min(max(.zero, place), playback.index.length)
         since = clock()
     }
 
-    /// The snapshot at the place where the recording is now.
+    /// Returns the snapshot at the current playback position.
     private func current() -> ClusterSnapshot {
         let position = position
         if isPlaying, position >= playback.index.length {
             isPlaying = false
             restart(at: position)
         }
-        // A record that cannot be read leaves what was shown before.
+        // If a record is unreadable, keep showing the previous snapshot.
         guard var snapshot = try? playback.snapshot(at: position) else { return last }
         if snapshot.era != recordedEra || position < lastPosition { era += 1 }
         recordedEra = snapshot.era
@@ -108,7 +107,7 @@ package actor ReplaySession: ClusterSession {
         snapshot.forecasts = .estimate
         snapshot.replay = status(at: position)
         if let contact = snapshot.lostContact {
-            // Ages are counted from the wall's time now.
+            // Shift the time, because ages are computed from the current wall-clock time.
             let ago = playback.index.header.startedAt + position - contact.since
             snapshot.lostContact?.since = wall + (.zero - ago)
         }
@@ -138,7 +137,7 @@ package actor ReplaySession: ClusterSession {
         schedule()
     }
 
-    /// Wakes at the next recorded change, or when the place is to be told again.
+    /// Schedules a wake-up for the next recorded change or the next position update.
     private func schedule() {
         ticker?.cancel()
         guard isPlaying, !readers.isEmpty || !followers.isEmpty else { return }
@@ -152,7 +151,7 @@ package actor ReplaySession: ClusterSession {
         }
     }
 
-    // MARK: - What the console asks
+    // MARK: - ClusterSession
 
     package func snapshot() -> ClusterSnapshot { current() }
 
@@ -184,9 +183,9 @@ package actor ReplaySession: ClusterSession {
         let place = position
         let wasPlaying = isPlaying
         isPlaying = !clock.isPaused
-        // The clock that is shown is the recorded one's as well.
+        // The displayed speed also includes the recorded clock's speed.
         if clock.speed != last.clock.speed { speed = min(max(clock.speed, 0.01), 10_000) }
-        // What has come to its end begins anew.
+        // Resuming at the end restarts playback from the beginning.
         restart(at: isPlaying && !wasPlaying && place >= playback.index.length ? .zero : place)
         publish()
     }
@@ -216,7 +215,8 @@ package actor ReplaySession: ClusterSession {
                 publish()
                 throw EngineError(
                     status: 404,
-                    message: forward ? "no event comes any more" : "no event was before this"
+                    message: forward
+                        ? "no later event in this recording" : "no earlier event in this recording"
                 )
             }
             restart(at: time)

@@ -1,9 +1,9 @@
 import CReplicaShim
 package import Glibc
 
-/// The few calls about files that a runtime needs.
+/// The file operations that a runtime needs.
 package enum Files {
-    /// Makes a folder and those above it that are missing, all with this mode.
+    /// Creates a directory and any missing parents, all with this mode.
     package static func makeFolder(_ path: String, mode: mode_t = 0o700) throws(ReplicaRefusal) {
         if mkdir(path, mode) == 0 { return }
         if errno == ENOENT, let slash = path.lastIndex(of: "/"), slash != path.startIndex {
@@ -20,7 +20,7 @@ package enum Files {
 
     package static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
 
-    /// The names in a folder, in their order; none if there is no such folder.
+    /// Returns the sorted names in a directory, or an empty list if it does not exist.
     package static func names(in path: String) -> [String] {
         guard let folder = opendir(path) else { return [] }
         defer { closedir(folder) }
@@ -34,7 +34,9 @@ package enum Files {
         return names.sorted()
     }
 
-    /// A small text; `nil` if there is none.
+    /// Reads a small text file.
+    ///
+    /// Returns `nil` if it cannot be read.
     package static func read(_ path: String) -> String? {
         let file = open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { return nil }
@@ -44,7 +46,7 @@ package enum Files {
         return count < 0 ? nil : String(decoding: bytes[..<count], as: UTF8.self)
     }
 
-    /// Writes a file that was not there.
+    /// Creates a file that must not exist yet.
     package static func create(_ path: String, _ bytes: [UInt8], mode: mode_t = 0o600)
         throws(ReplicaRefusal)
     {
@@ -55,7 +57,7 @@ package enum Files {
         else { throw .last(path) }
     }
 
-    /// Writes a file whole or not at all, over the one that is there.
+    /// Atomically replaces a file.
     package static func replace(_ path: String, with text: String) throws(ReplicaRefusal) {
         let draft = path + ".draft"
         unlink(draft)
@@ -63,7 +65,7 @@ package enum Files {
         guard rename(draft, path) == 0 else { throw .last(path) }
     }
 
-    /// Writes into a file of the system's, such as a cgroup's.
+    /// Writes to an existing system file, such as a cgroup control file.
     @discardableResult
     package static func put(_ text: String, into path: String) -> Bool {
         let file = open(path, O_WRONLY | O_CLOEXEC)
@@ -73,6 +75,6 @@ package enum Files {
         return write(file, bytes, bytes.count) == bytes.count
     }
 
-    /// Removes a file, or a folder with all that is in it.
+    /// Removes a file, or a directory and its contents.
     package static func remove(_ path: String) { creplica_remove(path) }
 }

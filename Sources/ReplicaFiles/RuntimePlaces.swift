@@ -1,9 +1,11 @@
 import CReplicaShim
 import Glibc
 
-/// Places that all runtimes of this machine share.
+/// The locations that all runtimes on this host share.
 package enum RuntimePlaces {
-    /// Tells what is one runtime's from others': the same for the same folder, in every process.
+    /// Returns a unique name for a runtime.
+    ///
+    /// The same directory gives the same name in every process.
     package static func name(of folder: String) -> String {
         let resolved = realpath(folder, nil)
         defer { free(resolved) }
@@ -14,7 +16,7 @@ package enum RuntimePlaces {
         return "skep-" + String(number, radix: 36).suffix(8)
     }
 
-    /// Where a system keeps files in memory for everybody, and for who is logged in.
+    /// A writable in-memory directory: the system-wide one, or else the logged-in user's.
     package static var memory: String? {
         let own = getenv("XDG_RUNTIME_DIR").map { String(cString: $0) }
         return ["/dev/shm", own].compactMap { $0 }.first { place in
@@ -22,15 +24,16 @@ package enum RuntimePlaces {
         }
     }
 
-    /// The folder for a runtime's replicas: a name that anybody could have taken before.
+    /// Creates the directory for a runtime's replicas and checks its owner, because any user could
+    /// have created it first.
     package static func shared(at place: String, name: String) throws(ReplicaRefusal) -> String {
         let path = "\(place)/\(name)-\(geteuid())"
         if mkdir(path, 0o711) != 0, errno != EEXIST { throw .last(path) }
         var status = stat()
         guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR,
             status.st_uid == geteuid()
-        else { throw ReplicaRefusal("\(path) belongs to somebody else") }
-        // Who a replica runs as must get through to its own.
+        else { throw ReplicaRefusal("\(path) is owned by another user") }
+        // A replica's user must be able to reach its own subdirectory.
         chmod(path, 0o711)
         return path
     }

@@ -1,10 +1,12 @@
-/// Passes values on, one at a time: a slow reader has the writers wait, and fills no memory.
+/// A channel that passes one value at a time.
+///
+/// A slow reader blocks the writers instead of filling memory.
 package actor Handover<Value: Sendable> {
     private var waiting: [(value: Value, writer: CheckedContinuation<Void, Never>)] = []
     private var reader: CheckedContinuation<Value?, Never>?
     private var isFinished = false
 
-    /// Returns once somebody has taken the value, or nobody will.
+    /// Returns when the value has been received or the channel is finished.
     package func put(_ value: Value) async {
         if isFinished { return }
         if let reader {
@@ -14,7 +16,7 @@ package actor Handover<Value: Sendable> {
         await withCheckedContinuation { waiting.append((value, $0)) }
     }
 
-    /// `nil` at the end.
+    /// Returns the next value, or `nil` at the end.
     fileprivate func next() async -> Value? {
         if !waiting.isEmpty {
             let (value, writer) = waiting.removeFirst()
@@ -35,7 +37,9 @@ package actor Handover<Value: Sendable> {
 }
 
 extension AsyncStream where Element: Sendable {
-    /// What `write` hands over, no faster than it is read; `write` is called off with the stream.
+    /// Streams the values that `write` produces, no faster than they are read.
+    ///
+    /// Canceling the stream cancels `write`.
     package static func paced(
         _ write: @escaping @Sendable (Handover<Element>) async -> Void
     ) -> Self {
@@ -48,7 +52,9 @@ extension AsyncStream where Element: Sendable {
     }
 }
 
-/// The work behind a stream, which ends with it, also when nobody says that it does.
+/// The task that feeds a stream.
+///
+/// It is canceled with the stream, even if the stream is simply discarded.
 private final class Writing<Value: Sendable>: Sendable {
     let handover = Handover<Value>()
     private let task: Task<Void, Never>

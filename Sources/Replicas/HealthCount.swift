@@ -1,6 +1,6 @@
 package import SwarmModel
 
-/// What the checks of a replica's health come to.
+/// Derives a replica's health status from the results of its probes.
 ///
 /// - Source: moby: daemon/health.go, `handleProbeResult` and `monitor`.
 package struct HealthCount: Sendable {
@@ -11,11 +11,13 @@ package struct HealthCount: Sendable {
     private let startInterval: Duration
     private let retries: Int
 
-    /// `nil` = nothing has been decided.
+    /// `nil` while the status is still undecided.
     package private(set) var isWell: Bool?
     private var failures = 0
 
-    /// Goes on from what was decided before; `nil` for a check that asks nothing.
+    /// Resumes from a previous status.
+    ///
+    /// Returns `nil` if the check has no command.
     package init?(_ check: HealthConfig?, isWell: Bool?) {
         guard let check, check.test.count > 1 else { return nil }
         switch check.test[0] {
@@ -34,12 +36,14 @@ package struct HealthCount: Sendable {
         self.isWell = isWell
     }
 
-    /// How long to wait for the next check, so long after the start.
+    /// Returns the delay before the next probe, given the replica's age.
     package func pause(after age: Duration) -> Duration {
         isWell == nil && age < startPeriod ? min(startInterval, interval) : interval
     }
 
-    /// Counts a check that began so long after the start; whether anything has changed by it.
+    /// Records the result of a probe that started at the given age.
+    ///
+    /// Returns whether the status changed.
     package mutating func take(succeeded: Bool, after age: Duration) -> Bool {
         let before = isWell
         if succeeded {
@@ -52,12 +56,13 @@ package struct HealthCount: Sendable {
         return isWell != before
     }
 
-    /// Checks again and again, until it is called off.
+    /// Probes repeatedly until the task is canceled.
     ///
     /// - Parameters:
-    ///   - age: how long the replica has run.
-    ///   - probe: one check; `nil` if it could not be made, which says nothing of the replica.
-    ///   - tell: gets each new verdict, with what the check has printed.
+    ///   - age: returns how long the replica has been running.
+    ///   - probe: runs one probe. It returns `nil` if the probe could not run, which does not
+    ///     affect the status.
+    ///   - tell: receives each status change and the probe's output.
     package func watch(
         age: () -> Duration,
         probe: () async -> (isWell: Bool, output: String)?,

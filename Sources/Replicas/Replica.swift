@@ -1,24 +1,28 @@
 package import Basics
 package import SwarmModel
 
-/// One replica as a runtime makes it: a task's container with its templates expanded.
+/// A replica as a runtime creates it: a task's container with its templates expanded.
 package struct Replica: Hashable, Sendable {
     package var task: TaskID
-    /// As a container's name: `web.1.` and the task's id.
+    /// The container name, such as `web.1.` followed by the task ID.
     package var name: String
-    /// Host name of the simulated node that it belongs to; named volumes are that node's own.
+    /// The hostname of the replica's simulated node.
+    ///
+    /// Named volumes are local to that node.
     package var node: String
     package var container: ContainerSpec
     package var resources: ResourceRequirements
-    /// Secrets and configs, open: never written to a disk, a log or a message.
+    /// The secrets and configs in plaintext.
+    ///
+    /// Never write them to disk, a log or a message.
     package var files: [ReplicaFile]
-    /// What it listens on inside, as the service publishes it or its image says.
+    /// The ports that the replica listens on, as published by the service or exposed by the image.
     package var ports: [UInt32]
-    /// Those of them that take datagrams.
+    /// The subset of ``ports`` that use UDP.
     package var datagramPorts: Set<UInt32> = []
-    /// Replicas on no network in common do not see each other.
+    /// Replicas that share no network cannot reach each other.
     package var networks: [ReplicaNetwork]
-    /// `nil` = the runtime's own way to keep a log.
+    /// `nil` selects the runtime's default logging.
     package var logDriver: DriverSpec?
 
     package init(
@@ -42,11 +46,11 @@ package struct Replica: Hashable, Sendable {
     }
 }
 
-/// A network that a replica is on.
+/// A network that a replica is attached to.
 package struct ReplicaNetwork: Hashable, Sendable {
     package var id: NetworkID
     package var spec: NetworkSpec
-    /// By which others find the replica there.
+    /// The replica's DNS names on this network.
     package var names: [String]
 
     package init(id: NetworkID, spec: NetworkSpec, names: [String]) {
@@ -56,9 +60,9 @@ package struct ReplicaNetwork: Hashable, Sendable {
     }
 }
 
-/// A secret's or config's content, where the replica finds it.
+/// The content of a secret or config, and its path in the replica.
 package struct ReplicaFile: Hashable, Sendable {
-    /// Absolute inside the replica, such as `/run/secrets/db`.
+    /// An absolute path inside the replica, such as `/run/secrets/db`.
     package var path: String
     package var target: FileTarget
     package var isSecret: Bool
@@ -72,13 +76,17 @@ package struct ReplicaFile: Hashable, Sendable {
     }
 }
 
-/// What a replica is to be now.
+/// The desired state of a replica.
 ///
-/// Said anew it changes nothing.
+/// Setting the same goal again has no effect.
 package enum ReplicaGoal: Hashable, Sendable {
-    /// Created, not started: the image is there, and so are its files.
+    /// Created but not started.
+    ///
+    /// The image and the files are in place.
     case ready
     case running
-    /// The stop signal first, a kill when the grace period is over; `nil` = its image's signal.
+    /// Sends the stop signal, then kills the replica after the grace period.
+    ///
+    /// `nil` selects the image's stop signal.
     case stopped(signal: UInt8?, grace: Duration)
 }

@@ -1,34 +1,39 @@
 package import SwarmModel
 
-/// A runtime that is another program and speaks the Engine API: it can hang, and be asked itself.
+/// A runtime backed by a separate program that implements the Engine API.
+///
+/// It can become unresponsive, and it can be queried directly.
 package protocol ReplicaEngine: ReplicaRuntime {
-    /// Whether it is silent: now, and on each change. One reader at a time.
+    /// Streams whether the engine is unreachable, starting with the current state.
+    ///
+    /// Supports one reader at a time.
     func silences() async -> AsyncStream<Bool>
 
-    /// Has the engine answer a client's call.
+    /// Forwards a client's request to the engine.
     ///
-    /// - Throws: the engine's refusal.
+    /// - Throws: the engine's error.
     func pass(_ call: PassedCall) async throws(EngineError) -> PassedAnswer
 
-    /// Its answer to `GET /system/df` with the containers and volumes of one node, as that calls them.
+    /// Returns the engine's response to `GET /system/df`, limited to one node's containers and
+    /// volumes under that node's names for them.
     func diskUsage(of node: String) async throws(EngineError) -> JSONValue
 }
 
-/// A cluster whose replicas may be containers of an engine.
+/// A cluster whose replicas may run as containers on an engine.
 package protocol ReplicaEngineOwner: Sendable {
     func replicaEngine() async -> (any ReplicaEngine)?
 }
 
-/// A call of the Engine API as a client has made it.
+/// An Engine API request as received from a client.
 package struct PassedCall: Sendable {
     package var method: String
-    /// The parts of its path after the version, decoded.
+    /// The decoded path components after the API version.
     package var parts: [String]
     package var query: [(name: String, value: String)] = []
     package var body: [UInt8] = []
-    /// Whether HTTP is taken off the connection after the answer's head.
+    /// Whether the connection switches from HTTP to a raw stream after the response headers.
     package var isUpgrade = false
-    /// The image whose registry is asked, with the user's login.
+    /// The image whose registry the request contacts, using the user's login.
     package var image: ImageReference?
 
     package init(method: String, parts: [String]) {
@@ -38,9 +43,10 @@ package struct PassedCall: Sendable {
 }
 
 package enum PassedAnswer: Sendable {
-    /// Headers have their names in lower case.
+    /// Header names are lowercase.
     case reply(status: Int, headers: [String: String], body: AsyncStream<[UInt8]>)
-    /// Carries bytes both ways until the engine has said all, or `write` says that nobody listens.
+    /// Relays bytes in both directions until the engine closes its output or `write` reports that
+    /// the client has disconnected.
     case upgrade(
         @Sendable (_ input: AsyncStream<[UInt8]>, _ write: @Sendable ([UInt8]) async -> Bool) async
             -> Void

@@ -1,55 +1,63 @@
 package import Basics
 package import SwarmModel
 
-/// What runs replicas for real: processes of this machine, or containers of an engine.
+/// Runs real replicas, either as local processes or as containers on an engine.
 ///
-/// It is told what is to be, not what to do: whoever asks may be killed at any moment, and asks for the
-/// same again afterwards. Replicas outlive the program that asked for them.
+/// The interface is declarative, because the caller may be killed at any time and then requests the
+/// same state again. Replicas outlive the program that requested them.
 package protocol ReplicaRuntime: Sendable {
-    /// Everything that happens to replicas, in the order in which it happened to each.
+    /// Streams all replica events, in order for each replica.
     ///
-    /// Begins with where those stand that an earlier run has left, their ends included, so that nothing
-    /// is missed between two runs. One reader at a time.
+    /// The stream starts with the status of the replicas left by a previous run, including their
+    /// exits, so no event is missed between runs. Supports one reader at a time.
     func reports() async -> AsyncStream<ReplicaReport>
 
-    /// Sees to it that a replica becomes what is wanted; returns without waiting for that.
+    /// Starts moving a replica to its desired state and returns without waiting.
     func bring(_ replica: Replica, to goal: ReplicaGoal) async
 
-    /// Removes what is left of a replica: its process if there still is one, its files, its log.
+    /// Removes a replica's process, files and log.
     func remove(_ task: TaskID) async
 
-    /// Sends a replica's first process a signal, once.
+    /// Sends a signal to a replica's main process, once.
     func send(_ signal: UInt8, to task: TaskID) async
 
-    /// Removes the data of a node's named volume, which no replica that runs has mounted.
+    /// Removes the data of a node's named volume.
+    ///
+    /// No running replica may have it mounted.
     func removeVolume(_ name: String, on node: String) async
 
-    /// The replicas that there are, running or not; what nobody knows any more is an orphan.
+    /// Returns all existing replicas, running or not.
+    ///
+    /// A replica that the cluster no longer knows is an orphan.
     func known() async -> [TaskID]
 
-    /// What a replica has written.
+    /// Streams a replica's output.
     ///
     /// - Parameters:
-    ///   - task: whose lines.
-    ///   - follow: whether to go on with new lines until the replica is removed.
-    ///   - tail: at most so many old lines; `nil` = all that are kept.
+    ///   - task: the replica's task.
+    ///   - follow: whether to keep streaming new lines until the replica is removed.
+    ///   - tail: the maximum number of existing lines, or `nil` for all retained lines.
     /// - Returns: the lines, oldest first, in batches.
     func lines(of task: TaskID, follow: Bool, tail: Int?) async -> AsyncStream<[ReplicaLine]>
 
-    /// Ends this program's part; replicas run on.
+    /// Detaches from the replicas and leaves them running.
     func leave() async
 
-    /// Ends all replicas hard and removes all that the runtime ever made, volumes included.
+    /// Kills all replicas and removes everything that the runtime created, including volumes.
     ///
-    /// - Throws: why something is left.
+    /// - Throws: an error if something could not be removed.
     func removeEverything() async throws
 }
 
-/// One line of a replica's output, raw: whoever shows it makes it safe first.
+/// One raw line of a replica's output.
+///
+/// Sanitize the text before displaying it.
 package struct ReplicaLine: Hashable, Sendable {
     package var time: WallTime
     package var isError: Bool
-    /// UTF-8 as the replica wrote it, without the line's end; may be anything.
+    /// The UTF-8 text that the replica wrote, without the line ending.
+    ///
+    /// It can contain any character.
     package var text: String
 
     package init(time: WallTime, isError: Bool, text: String) {

@@ -2,19 +2,23 @@ import COpenSSL
 import Ciphers
 import Glibc
 
-/// What connections of one kind have in common: who is trusted, and who one is oneself.
+/// The TLS settings shared by a group of connections: the trusted authorities and the local
+/// certificate.
 package final class TLSContext: Sendable {
     package enum Side: Sendable {
-        /// - Parameter verifies: whether the server's certificate must be good.
+        /// - Parameter verifies: whether to verify the server's certificate.
         case client(verifies: Bool)
-        /// Lets in whoever has a certificate of the authority.
+        /// Accepts clients that have a certificate signed by the authority.
         case server
-        /// Lets in whoever speaks TLS: who that is comes to light in what is said.
+        /// Accepts any TLS client.
+        ///
+        /// The application protocol authenticates the client.
         case openServer
     }
 
-    /// Where the certificates of the public authorities are, by distribution; the same as Go looks for
-    /// (crypto/x509/root_linux.go), and so docker.
+    /// The locations of the public CA bundle on various distributions.
+    ///
+    /// Go (crypto/x509/root_linux.go), and therefore docker, uses the same list.
     private static let publicAuthorities = [
         "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt",
         "/etc/ssl/ca-bundle.pem", "/etc/pki/tls/cacert.pem",
@@ -22,14 +26,14 @@ package final class TLSContext: Sendable {
     ]
 
     let side: Side
-    /// OpenSSL locks it where it must.
+    /// OpenSSL does its own locking.
     nonisolated(unsafe) let pointer: OpaquePointer
 
     /// - Parameters:
-    ///   - side: which end of its connections is ours.
-    ///   - authority: a file with the certificates that are trusted; the public ones if `nil`.
-    ///   - certificate: a file with one's own certificate, and those between it and its authority.
-    ///   - key: the file with its key.
+    ///   - side: whether this end is the client or the server.
+    ///   - authority: a file of trusted certificates, or `nil` for the public CAs.
+    ///   - certificate: a file with the local certificate and its intermediate certificates.
+    ///   - key: the file with the certificate's private key.
     /// - Throws: ``TLSFailure/badFile(path:reason:)``.
     package init(
         _ side: Side,
@@ -44,9 +48,10 @@ package final class TLSContext: Sendable {
         self.pointer = pointer
         _ = SSL_CTX_require_TLS1_2(pointer)
         SSL_CTX_forbid_renegotiation(pointer)
-        // Docker takes keys that OpenSSL's higher levels refuse.
+        // Docker accepts keys that OpenSSL's higher security levels reject.
         SSL_CTX_set_security_level(pointer, 1)
-        // A key with a password is no use: OpenSSL would ask for it in the middle of the screen.
+        // Reject password-protected keys. OpenSSL would otherwise prompt in the middle of the
+        // console.
         SSL_CTX_set_default_passwd_cb(pointer) { _, _, _, _ in -1 }
         try trust(authority)
         if let certificate {
@@ -74,9 +79,9 @@ package final class TLSContext: Sendable {
             SSL_CTX_set_verify(pointer, verifies ? SSL_VERIFY_PEER : SSL_VERIFY_NONE, nil)
         case .server:
             SSL_CTX_set_verify(pointer, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nil)
-            // Clients choose their certificate by these names.
+            // Clients choose their certificate based on these names.
             SSL_CTX_set_client_CA_list(pointer, authority.flatMap { SSL_load_client_CA_file($0) })
-            // Without a name of their own, sessions of clients with certificates cannot be resumed.
+            // Sessions with client certificates cannot be resumed without a session ID context.
             SSL_CTX_set_session_id_context(pointer, "skep", 4)
         case .openServer: break
         }

@@ -1,23 +1,26 @@
 import COpenSSL
 
-/// Why there is no safe connection.
+/// The reason why a TLS connection failed.
 package enum TLSFailure: Error, Hashable, Sendable {
-    /// The other side's certificate is no good, in OpenSSL's words.
+    /// The peer's certificate is not trusted.
+    ///
+    /// The value is OpenSSL's message.
     case distrusted(String)
     case outOfDate
     case anotherHost
-    /// The other side wants a certificate, and another than it got.
+    /// The peer requires a client certificate and did not get an acceptable one.
     case refused
     case noTLS
-    /// The connection ended without a word.
+    /// The connection was closed without a TLS shutdown.
     case cutOff
-    /// A file of certificates or keys is of no use.
+    /// A certificate or key file is unusable.
     case badFile(path: String, reason: String)
     case other(String)
 }
 
 extension TLSFailure {
-    /// What OpenSSL has just reported in this thread, about a connection if there is one.
+    /// Returns OpenSSL's latest error on this thread, with details from the connection if one is
+    /// given.
     static func latest(_ connection: OpaquePointer? = nil) -> TLSFailure {
         let (code, words) = takeReason()
         let reason = Int32(truncatingIfNeeded: code & 0x7F_FFFF)
@@ -27,13 +30,13 @@ extension TLSFailure {
             return distrust(SSL_get_verify_result(connection))
         case SSL_R_WRONG_VERSION_NUMBER, SSL_R_HTTP_REQUEST, SSL_R_HTTPS_PROXY_REQUEST:
             return .noTLS
-        // Alerts have the numbers from here on (SSL_AD_REASON_OFFSET); those about certificates are these.
+        // Alert codes start at SSL_AD_REASON_OFFSET. These are the certificate alerts.
         case 1_041...1_046, 1_048, SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED: return .refused
         default: return .other(words)
         }
     }
 
-    /// What OpenSSL has just reported in this thread, which forgets it.
+    /// Returns and clears OpenSSL's latest error on this thread.
     static func takeReason() -> (code: UInt, words: String) {
         let code = ERR_peek_error()
         ERR_clear_error()

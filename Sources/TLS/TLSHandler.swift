@@ -2,9 +2,11 @@ import COpenSSL
 import Ciphers
 package import NIOCore
 
-/// Speaks TLS on a connection: plain bytes on the program's side, sealed ones on the network's.
+/// Implements TLS on a connection, with plaintext on the application side and ciphertext on the
+/// network side.
 ///
-/// OpenSSL is given what came, and asked for what is to be sent: it has no socket of its own.
+/// OpenSSL has no socket of its own. The handler feeds it the received bytes and collects the bytes
+/// to send.
 package final class TLSHandler: ChannelDuplexHandler {
     package typealias InboundIn = ByteBuffer
     package typealias InboundOut = ByteBuffer
@@ -17,7 +19,7 @@ package final class TLSHandler: ChannelDuplexHandler {
         case ended
     }
 
-    /// The longest text of one TLS record.
+    /// The maximum plaintext length of a TLS record.
     private static let recordLength = 16_384
 
     private let context: TLSContext
@@ -27,18 +29,18 @@ package final class TLSHandler: ChannelDuplexHandler {
     private let sealed: OpaquePointer
     private var phase = Phase.greeting
     private var written: [(text: ByteBuffer, promise: EventLoopPromise<Void>?)] = []
-    /// How many of those written are to be sent as soon as that can be.
+    /// The number of pending writes that were flushed and must be sent as soon as possible.
     private var flushed = 0
-    /// An end of output that was asked for before there was any.
+    /// A request to close the output that was made before the handshake finished.
     private var closesOutput: (((any Error)?) -> Void)?
     private var hasHeardEnd = false
     private var hasDelivered = false
 
     /// - Parameters:
-    ///   - context: what it has in common with others.
-    ///   - host: the name or address that the other side must prove to have; `nil` for any.
-    ///   - isKnown: tells by its SHA-256 digest whether the other side's certificate is the right one, where no
-    ///     authority vouches for it; `nil` for any.
+    ///   - context: the shared TLS settings.
+    ///   - host: the hostname or address that the peer's certificate must match, or `nil` for any.
+    ///   - isKnown: checks the SHA-256 digest of a peer certificate that no authority has signed.
+    ///     `nil` accepts any certificate.
     /// - Throws: ``TLSFailure``.
     package init(
         _ context: TLSContext,
@@ -58,7 +60,7 @@ package final class TLSHandler: ChannelDuplexHandler {
         case .client: SSL_set_connect_state(connection)
         case .server, .openServer: SSL_set_accept_state(connection)
         }
-        // An address is no name, and is not sent as one (RFC 6066, 3).
+        // An IP address must not be sent as a server name (RFC 6066, 3).
         if let host, X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(connection), host) != 1 {
             SSL_set1_host(connection, host)
             _ = SSL_send_server_name(connection, host)
@@ -84,7 +86,9 @@ package final class TLSHandler: ChannelDuplexHandler {
         send(context)
         if let failure { return fail(failure, context) }
         guard result == 1 else { return }
-        guard isRightCertificate else { return fail(.distrusted("another certificate"), context) }
+        guard isRightCertificate else {
+            return fail(.distrusted("unexpected certificate"), context)
+        }
         phase = .open
         sendWritten(context)
         closesOutput?(nil)
@@ -98,7 +102,7 @@ package final class TLSHandler: ChannelDuplexHandler {
         return isKnown(OwnCertificate.digest(of: certificate))
     }
 
-    /// `nil` if it only waits for more.
+    /// Returns the failure for a result, or `nil` if OpenSSL only needs more data.
     private func failure(of result: Int32) -> TLSFailure? {
         guard result <= 0 else { return nil }
         switch SSL_get_error(connection, result) {
@@ -125,7 +129,7 @@ package final class TLSHandler: ChannelDuplexHandler {
     }
 }
 
-// MARK: - From the network
+// MARK: - Inbound
 
 extension TLSHandler {
     package func channelRead(context: ChannelHandlerContext, data: NIOAny) {
@@ -167,7 +171,8 @@ extension TLSHandler {
     }
 
     package func channelReadComplete(context: ChannelHandlerContext) {
-        // Whoever asked for one piece is still waiting if this was the talk of TLS alone.
+        // If this read contained only TLS protocol data, the caller is still waiting, so read
+        // again.
         let readsItself = try? context.channel.syncOptions?.getOption(.autoRead)
         if !hasDelivered, readsItself == false { context.read() }
         hasDelivered = false
@@ -191,7 +196,7 @@ extension TLSHandler {
     }
 }
 
-// MARK: - To the network
+// MARK: - Outbound
 
 extension TLSHandler {
     package func write(
@@ -229,14 +234,14 @@ extension TLSHandler {
         send(context, all)
     }
 
-    /// OpenSSL takes all of a text, since the place for what it seals has no end.
+    /// OpenSSL always consumes the entire buffer, because its output buffer is unbounded.
     private func seal(_ text: ByteBuffer) -> Bool {
         text.withUnsafeReadableBytes { bytes in
             bytes.isEmpty || SSL_write(connection, bytes.baseAddress, Int32(bytes.count)) > 0
         }
     }
 
-    /// Sends what OpenSSL has for the other side.
+    /// Sends OpenSSL's pending output to the peer.
     private func send(_ context: ChannelHandlerContext, _ promise: EventLoopPromise<Void>? = nil) {
         let count = BIO_ctrl_pending(sealed)
         guard count > 0 || promise != nil else { return }
@@ -247,7 +252,8 @@ extension TLSHandler {
         context.writeAndFlush(wrapOutboundOut(bytes), promise: promise)
     }
 
-    /// Says goodbye before it closes, but does not wait for an answer, as Go and RFC 8446 (6.1) have it.
+    /// Sends close_notify before closing but does not wait for the reply, as in Go and RFC 8446
+    /// (6.1).
     package func close(
         context: ChannelHandlerContext,
         mode: CloseMode,

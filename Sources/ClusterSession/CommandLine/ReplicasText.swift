@@ -1,6 +1,6 @@
 package import SwarmModel
 
-/// The words of the docker command line about services and nodes.
+/// Formats services and nodes as the docker CLI does.
 package enum CommandLineWords {
     /// The REPLICAS column of `service ls`.
     ///
@@ -15,7 +15,7 @@ package enum CommandLineWords {
         case .replicatedJob(_, let total):
             return "\(start) (\(counts.completed)/\(total) completed)"
         case .globalJob:
-            // What is still wanted and what is done together are all that there is to do.
+            // The total is the sum of the desired and the completed tasks.
             let total = counts.desired + counts.completed
             return "\(start) (\(counts.completed)/\(total) completed)"
         }
@@ -29,18 +29,20 @@ package enum CommandLineWords {
         return manager.isLeader ? "Leader" : capitalized(manager.reachability.rawValue)
     }
 
-    /// `Running 5 minutes ago`, the CURRENT STATE column of `service ps`.
+    /// The CURRENT STATE column of `service ps`, such as `Running 5 minutes ago`.
     ///
     /// - Parameters:
-    ///   - state: the state.
-    ///   - age: how long it has been so.
+    ///   - state: the task's state.
+    ///   - age: how long the task has been in that state.
     /// - Returns: the column's text.
     /// - Source: LIF-60.
     package static func currentState(_ state: TaskState, since age: Duration) -> String {
         "\(capitalized(state.word)) \(humanDuration(age).lowercased()) ago"
     }
 
-    /// The ERROR column of `service ps`: quoted, and cut at thirty characters unless all is wanted.
+    /// The ERROR column of `service ps`.
+    ///
+    /// The text is quoted, and truncated to 30 characters if `isCut` is set.
     ///
     /// - Source: LIF-60.
     package static func error(_ text: String, isCut: Bool = true) -> String {
@@ -51,7 +53,7 @@ package enum CommandLineWords {
             : "\"\(text)\""
     }
 
-    /// The PORTS column of `service ps`: ports that the node itself has bound.
+    /// The PORTS column of `service ps`, which lists the ports bound on the node itself.
     ///
     /// - Source: LIF-60.
     package static func ports(_ ports: [PortConfig]) -> String {
@@ -63,7 +65,7 @@ package enum CommandLineWords {
         word.prefix(1).uppercased() + word.dropFirst()
     }
 
-    /// A duration in the words of the command line, one unit, rounded down.
+    /// Formats a duration as the docker CLI does, in a single unit and rounded down.
     package static func humanDuration(_ duration: Duration) -> String {
         let seconds = duration.components.seconds
         if seconds < 1 { return "Less than a second" }
@@ -72,7 +74,7 @@ package enum CommandLineWords {
         let minutes = seconds / 60
         if minutes == 1 { return "About a minute" }
         if minutes < 60 { return "\(minutes) minutes" }
-        // Hours are rounded, half an hour up.
+        // Hours are rounded to the nearest hour.
         let hours = (seconds + 1_800) / 3_600
         if hours == 1 { return "About an hour" }
         if hours < 48 { return "\(hours) hours" }

@@ -8,13 +8,15 @@ package struct TaskRow: Hashable, Sendable {
     package let task: SwarmTask
     /// `SERVICE.SLOT`, or `SERVICE.NODEID`.
     package let name: String
-    /// Whether the row above is of the same place, and newer.
+    /// Whether the row above shows a newer task of the same slot.
     package let isHistory: Bool
 
-    /// The NAME column; older tasks of a place stand under its newest.
+    /// The NAME column.
+    ///
+    /// A slot's older tasks are indented under its newest task.
     package var indentedName: String { isHistory ? " \\_ \(name)" : name }
 
-    /// All tasks in the order of `service ps`: names naturally, the newest of each first.
+    /// Sorts tasks as `service ps` does: by name in natural order, then newest first.
     package static func rows(of tasks: [SwarmTask]) -> [TaskRow] {
         let named = tasks.map { (task: $0, name: $0.rowName) }.sorted { one, other in
             if one.name != other.name { return NaturalOrder.isLess(one.name, other.name) }

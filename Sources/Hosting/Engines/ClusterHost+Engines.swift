@@ -7,10 +7,11 @@ import SwarmStore
 import SwarmWorld
 
 extension ClusterHost {
-    /// Waits until the cluster's clock shows a moment, however it runs meanwhile.
+    /// Waits until the cluster's clock reaches a time, even if the clock is paused or changes
+    /// speed.
     ///
-    /// Returns early when the task is canceled, or the host is closed. When an earlier moment
-    /// becomes the present, what was left to wait counts from there.
+    /// Returns early if the task is canceled or the host is closed. If the cluster is rewound, the
+    /// remaining wait starts from the new time.
     func sleep(until moment: Moment) async {
         var (end, era, last) = (moment, self.era, now)
         while !Task.isCancelled, !isClosed, now < end {
@@ -40,14 +41,14 @@ extension ClusterHost {
 
     private func wakeSleeper(_ number: UInt64) { sleepers.wake(number) }
 
-    /// Tells readers of the cluster that a machine's own containers are not what they were.
+    /// Notifies the cluster's readers that a machine's standalone containers changed.
     func noteEngines() {
         guard !isClosed else { return }
         publisher.record()
         rearm()
     }
 
-    /// The containers that no swarm started, on machines that are nodes.
+    /// The standalone containers on the machines that are nodes.
     var singleContainers: [SingleContainerInfo] {
         let containers = board.containers
         guard !containers.isEmpty else { return [] }

@@ -3,8 +3,8 @@ import Machines
 import SwarmModel
 import Synchronization
 
-/// What others may know of the engines at any moment, without waiting for one of them: their containers,
-/// and what happens there.
+/// Publishes the engines' containers and events, so that other code can read them without waiting
+/// for an engine.
 final class EngineBoard: Sendable {
     private struct State {
         var containers: [String: [SingleContainer]] = [:]

@@ -3,18 +3,19 @@ import Foundation
 import Machines
 import SwarmModel
 
-/// Where the engines of a cluster's machines are kept: a folder for each, with a file for each
-/// container and one for all else.
+/// Stores the engines of a cluster's machines.
+///
+/// Each engine has a directory with one file per container and one file for its other state.
 struct EngineFiles: Sendable {
     private static let engineName = "engine"
     private static let aside = ".unread"
 
     let folder: String
 
-    /// All engines that were kept.
+    /// Loads all saved engines.
     ///
-    /// One that cannot be read, such as a later version's, is put aside and not written over. It is
-    /// tried again as long as its machine has no other.
+    /// An unreadable engine, such as one saved by a later version, is moved aside rather than
+    /// overwritten. Loading it is retried as long as its machine has no other engine.
     func load() -> [MachineEngine] {
         takeBack()
         return names.filter { !$0.hasSuffix(Self.aside) }.compactMap { name in
@@ -38,7 +39,8 @@ struct EngineFiles: Sendable {
         ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
     }
 
-    /// Under a name that nothing has: what is there may be needed yet.
+    /// Moves a directory to an unused name, because directories moved aside earlier may still be
+    /// needed.
     private func putAside(_ place: String) {
         var target = place + Self.aside
         while FileManager.default.fileExists(atPath: target) { target += Self.aside }
@@ -82,7 +84,9 @@ struct EngineFiles: Sendable {
         try? SystemFiles.writePrivately(bytes, to: place + "/" + name)
     }
 
-    /// Host names may have anything in them.
+    /// Returns a machine's directory.
+    ///
+    /// The hostname is escaped because it can contain any character.
     private func place(of machine: String) -> String {
         let name = machine.utf8.map { byte in
             let isPlain =

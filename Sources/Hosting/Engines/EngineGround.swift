@@ -6,9 +6,9 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// What an engine has under its feet: the cluster's clock, its catalogue, and the swarm.
+/// An engine's access to the cluster's clock, the image catalog and the swarm.
 ///
-/// It keeps no cluster alive that nobody needs any more.
+/// The reference is weak, so it does not keep an unused cluster alive.
 struct EngineGround: Sendable {
     private final class Reference: Sendable {
         weak let host: ClusterHost?
@@ -28,14 +28,14 @@ struct EngineGround: Sendable {
         }
     }
 
-    /// Returns after that much of the cluster's time, or when the task is canceled.
+    /// Sleeps for a duration of cluster time, or until the task is canceled.
     func sleep(_ duration: Duration) async {
         guard let host else { return }
-        // Longer ones, as users may ask for, would end before they began.
+        // Users can request longer durations, which would overflow.
         await host.sleep(until: await host.now + min(duration, .seconds(3_000_000_000)))
     }
 
-    /// The node that a machine is now; `nil` = it is in no swarm.
+    /// Returns a machine's current node, or `nil` if it is not in a swarm.
     func node(of machine: String) async -> NodeID? {
         guard let host else { return nil }
         for node in await host.snapshot().store.nodes where node.description.hostname == machine {
@@ -44,7 +44,7 @@ struct EngineGround: Sendable {
         return nil
     }
 
-    /// Whether a machine is a node that is switched off.
+    /// Returns whether a machine is a powered-off node.
     func isOff(_ machine: String) async -> Bool {
         guard let host else { return false }
         for node in await host.snapshot().store.nodes where node.description.hostname == machine {
@@ -53,9 +53,9 @@ struct EngineGround: Sendable {
         return false
     }
 
-    /// Gets a container a place on a network of the swarm.
+    /// Attaches a container to a swarm network.
     ///
-    /// - Throws: in the engine's words, that there is no such network, or that it is not for everybody.
+    /// - Throws: the engine's error if the network does not exist or is not attachable.
     func place(
         on network: String,
         _ container: ContainerID,
@@ -82,7 +82,7 @@ struct EngineGround: Sendable {
         }
         for await snapshot in await host.snapshots() {
             guard let found = snapshot.store.task(task) else { break }
-            // Names are found from a place only once its node has it.
+            // Names resolve from an attachment only after its node has received it.
             guard found.state == .running, let given = found.networks.first,
                 let address = given.addresses.first,
                 let whole = snapshot.store.network(given.network)
@@ -96,7 +96,7 @@ struct EngineGround: Sendable {
         }
         throw EngineError(
             status: 500,
-            message: "Could not attach to network \(network): the attachment is gone"
+            message: "Could not attach to network \(network): the attachment no longer exists"
         )
     }
 

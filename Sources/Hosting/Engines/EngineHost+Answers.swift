@@ -6,7 +6,7 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-// What processes ask of the world around their container.
+// Handles the requests that a container's processes make to the outside.
 extension EngineHost {
     func answer(_ question: ShellQuestion, from id: ContainerID) async -> ShellOutput {
         switch question {
@@ -29,7 +29,8 @@ extension EngineHost {
         case .secret: return .error("no secret is mounted here", code: 1)
         case .signalFirst(let number):
             if number == 9 {
-                // The kernel keeps this one, too, from the first process of a container.
+                // The kernel does not deliver even SIGKILL to a container's PID 1 from inside the
+                // container.
                 return ShellOutput()
             }
             processes.send(.signal(number), to: id.description)
@@ -43,7 +44,7 @@ extension EngineHost {
             || owner.endpoints.contains { !$0.address.isEmpty || $0.network == "host" }
     }
 
-    /// What a name stands for: on the machine's own networks, then on the swarm's.
+    /// Resolves a name on the machine's local networks first, then on the swarm's networks.
     private func resolve(_ name: String, from id: ContainerID) async -> NameAnswer {
         if InternetAddress(name) != nil {
             return NameAnswer(.container, [.init(address: name, owner: .host, name: name)])
@@ -55,7 +56,7 @@ extension EngineHost {
         guard let host = ground.host, let owner = engine.networkOwner(of: id) else {
             return NameAnswer(.unknown)
         }
-        var last = NameAnswer(.unknown, note: "the simulated networks know no such name")
+        var last = NameAnswer(.unknown, note: "no such name in the simulated networks")
         for place in owner.endpoints.compactMap(\.attachment) {
             let query = NameQuery(name, from: place)
             guard let answer = try? await HostSession(host).resolve(query) else { continue }
@@ -90,7 +91,7 @@ extension EngineHost {
         return snapshot.store.nodes.contains { $0.status.address == address }
     }
 
-    // MARK: - Pages
+    // MARK: - HTTP requests
 
     private func fetch(_ fetch: ShellFetch, from id: ContainerID) async -> ShellOutput {
         guard let host = ground.host, let owner = engine.networkOwner(of: id) else {
@@ -107,7 +108,7 @@ extension EngineHost {
             let path = fetch.path.prefix { $0 != "?" }
             let page = info?.answers.first { $0.path == path }
             guard !(info?.exposedPorts.isEmpty ?? true), server.isRunning else {
-                report.failure = .refused("no program listens there")
+                report.failure = .refused("no process is listening on that port")
                 return ShellAnswers.fetch(fetch, report, body: nil)
             }
             report.traces = [
@@ -123,7 +124,8 @@ extension EngineHost {
         return await fetchFromSwarm(fetch, address, port, owner, host)
     }
 
-    /// The container that answers at an address: its own, or one of its machine that leads there.
+    /// Returns the container that serves an address, either its own or its machine's through a
+    /// published port.
     private func server(
         at address: String,
         _ port: UInt32,
@@ -178,14 +180,14 @@ extension EngineHost {
         )
         report.failure =
             address.isEmpty
-            ? .unknownName("the simulated networks know no such name")
-            : .refused("nothing in the simulated networks listens there")
+            ? .unknownName("no such name in the simulated networks")
+            : .refused("no simulated service is listening on that address and port")
         return ShellAnswers.fetch(fetch, report, body: nil)
     }
 }
 
 extension ClusterHost {
-    /// Single containers that bear a name on networks of the swarm.
+    /// Returns the standalone containers that have this name on the given swarm networks.
     func singleContainers(called name: String, on networks: [NetworkID]) -> [NameAnswer.Record] {
         let wanted = name.lowercased()
         for network in networks.map(\.description) {

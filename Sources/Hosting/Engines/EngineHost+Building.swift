@@ -21,7 +21,7 @@ extension EngineHost {
     }
 }
 
-/// Why a build has ended before its end.
+/// The reason why a build failed.
 struct BuildFailure: Error {
     var words: String
     var code: Int32?
@@ -34,9 +34,11 @@ struct BuildFailure: Error {
     init(_ error: EngineError) { self.init(error.message) }
 }
 
-/// Carries out a Dockerfile, one instruction after the other; each makes an image.
+/// Runs a Dockerfile one instruction at a time.
 ///
-/// - Source: what the classic builder prints; moby daemon/builder/dockerfile.
+/// Each instruction creates an image.
+///
+/// - Source: the classic builder's output; moby daemon/builder/dockerfile.
 struct ImageBuild {
     private static let proxies: Set<String> = [
         "HTTP_PROXY", "HTTPS_PROXY", "FTP_PROXY", "NO_PROXY", "ALL_PROXY",
@@ -47,12 +49,14 @@ struct ImageBuild {
     let ground: EngineGround
     let output: AsyncStream<BuildNews>.Continuation
 
-    /// The image that the next step is done to; empty = none yet.
+    /// The base image for the next step.
+    ///
+    /// Empty if there is none yet.
     private var image = ""
     private var config = ContainerForms.config
     private var hasCommand = false
     private var usesCache: Bool
-    /// Arguments that count in this stage, and those from before the first one.
+    /// The build arguments in scope for this stage, and those declared before the first stage.
     private var arguments: [String: String] = [:]
     private var global: [String: String] = [:]
     private var stages: [String: String] = [:]
@@ -119,7 +123,7 @@ struct ImageBuild {
         }
     }
 
-    /// Whether the last stage that was begun is the one that is wanted.
+    /// Returns whether the most recently started stage is the build target.
     private func isTarget(_ count: Int) -> Bool {
         guard count > 0, !order.target.isEmpty else { return false }
         return order.target == "\(count - 1)"
@@ -136,7 +140,7 @@ struct ImageBuild {
         }
     }
 
-    // MARK: - Words
+    // MARK: - Variables
 
     private static func isProxy(_ name: String) -> Bool { proxies.contains(name.uppercased()) }
 
@@ -220,22 +224,22 @@ struct ImageBuild {
         noteStage()
     }
 
-    /// Later stages copy from this one by its name or number.
+    /// Records the stage's image, so that later stages can copy from it by name or number.
     private mutating func noteStage() {
         let number = stageCount - 1
         stages["image of \(number)"] = image
         for (name, mark) in stages where mark == "#\(number)" { stages["image of " + name] = image }
     }
 
-    /// An image that the machine has, else one of the catalogue, which is pulled.
+    /// Returns the machine's local image, or else pulls it from the catalog.
     private func find(_ name: String) async throws(BuildFailure) -> EngineImage {
         if let image = await engine.reading().images.lookUp(name) { return image }
         guard let host = ground.host, ImageReference(name) != nil,
             let info = await HostSession(host).image(named: name)
         else {
             throw BuildFailure(
-                "pull access denied for \(name), repository does not exist or may require 'docker "
-                    + "login': skep's catalogue has no such image"
+                "pull access denied for \(name), repository does not exist or may require "
+                    + "'docker login': skep's catalog has no such image"
             )
         }
         let tagged = FamiliarName.tagged(name)
@@ -245,7 +249,7 @@ struct ImageBuild {
         }
     }
 
-    /// Notes a change of settings as an image of its own.
+    /// Commits a configuration change as a new image.
     private mutating func settle(_ text: String) async throws(BuildFailure) {
         if image.isEmpty { return try await make("#(nop) " + text, .empty) }
         if try await useCache("#(nop) " + text) { return }
@@ -272,7 +276,7 @@ struct ImageBuild {
             let found = await engine.reading().cached(after: image, key, from: order.cacheSources),
             let old = await engine.reading().images[found]
         else {
-            // What comes after a step that was done anew is done anew as well.
+            // After a cache miss, every later step is rebuilt too.
             usesCache = false
             return false
         }
@@ -284,7 +288,7 @@ struct ImageBuild {
         return true
     }
 
-    /// What a step hangs on besides the image before.
+    /// Returns a step's cache key, which does not include the parent image.
     private func stepKey(_ step: String) -> String {
         let values = arguments.sorted { $0.key < $1.key }.map { "\($0)=\($1)" }
         return values.joined(separator: " ") + "|" + step
@@ -316,13 +320,13 @@ struct ImageBuild {
         }
         let sources = Array(parts.dropLast())
         if line.name == "ADD", let address = sources.first(where: { $0.contains("://") }) {
-            throw BuildFailure("ADD failed: skep fetches nothing from anywhere: \(address)")
+            throw BuildFailure("ADD failed: skep does not download from URLs: \(address)")
         }
         let folder = config["WorkingDir"]?.text ?? ""
         let base = folder.isEmpty ? "/" : folder
         let absolute =
             target.hasPrefix("/") ? target : base + (base.hasSuffix("/") ? "" : "/") + target
-        // A dot is the directory itself.
+        // A dot refers to the directory itself.
         let isFolder = target.hasSuffix("/") || target == "." || target.hasSuffix("/.")
         var copy = BuildContext.Copy(sources: sources, target: isFolder ? absolute + "/" : absolute)
         copy.unpacks = line.name == "ADD"
@@ -417,7 +421,7 @@ struct ImageBuild {
         try await make(shown, files)
     }
 
-    /// Runs a container to its end, and tells what it prints.
+    /// Runs a container until it exits and forwards its output.
     private func finish(_ id: ContainerID) async throws(BuildFailure) -> Int32 {
         let lines = await engine.output(
             of: id,

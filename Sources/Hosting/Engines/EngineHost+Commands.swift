@@ -2,7 +2,7 @@ package import ContainerShell
 package import Machines
 package import SwarmModel
 
-// Commands that users run in containers.
+// Exec: the commands that users run in containers.
 extension EngineHost {
     package func prepare(_ exec: EngineExec) {
         execs[exec.id] = exec

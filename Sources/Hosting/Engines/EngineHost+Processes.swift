@@ -3,11 +3,11 @@ import ContainerShell
 import Machines
 import SwarmModel
 
-// Processes of containers, step by step.
+// Runs container processes step by step.
 extension EngineHost {
     static let killed: Int32 = 137
 
-    /// The first process of a container.
+    /// Creates a container's main process.
     func process(of container: SingleContainer) -> ShellProcess {
         ShellProcess(
             words: container.command,
@@ -22,7 +22,7 @@ extension EngineHost {
         )
     }
 
-    /// A command that was asked for later.
+    /// Creates the process for an exec.
     func process(_ exec: EngineExec, in container: SingleContainer) -> ShellProcess {
         let (user, directory) = (container.config.text("User"), container.config.text("WorkingDir"))
         return ShellProcess(
@@ -65,7 +65,7 @@ extension EngineHost {
         return setting
     }
 
-    /// Lets a process go on until it ends.
+    /// Runs a process until it exits.
     ///
     /// - Returns: its exit code.
     func live(_ key: String) async -> Int32 {
@@ -115,7 +115,7 @@ extension EngineHost {
         }
     }
 
-    /// What a process hears next: input, a signal, or that its time is over.
+    /// Waits for a process's next event: input, a signal or a timeout.
     func hear(_ key: String, within time: Duration?) async -> ShellProcess.Event? {
         if let event = processes.next(for: key) { return event }
         let number = processes.nextNumber()
@@ -129,7 +129,9 @@ extension EngineHost {
         return await withCheckedContinuation { processes.wait(key, number, $0) }
     }
 
-    /// Brings what a process has written to where it goes; a terminal needs a return before each line end.
+    /// Sends a process's output to its destination.
+    ///
+    /// For a terminal, each newline gets a carriage return.
     func deliver(_ output: ShellOutput, of key: String, isCooked: Bool = false) async {
         var output = output
         if processes.isTerminal(key), !isCooked {
@@ -152,7 +154,7 @@ extension EngineHost {
 
     // MARK: - Health
 
-    /// Asks for a container's health until nobody wants to know any more.
+    /// Runs a container's health check repeatedly until the task is canceled.
     func watchHealth(of id: ContainerID) async {
         guard let check = HealthCheckRule(engine.containers[id]?.config["Healthcheck"]) else {
             return
@@ -180,7 +182,8 @@ extension EngineHost {
         let start = await ground.now
         let word = check.words.first ?? ""
         if !ShellProcess.knows(word, container.files) {
-            // The image's own check asks its own program, which the catalogue acts out.
+            // The image's health check calls the image's own program, which is simulated from the
+            // catalog.
             let isWell = await isWell(container)
             return HealthRecord.Probe(
                 start: start,

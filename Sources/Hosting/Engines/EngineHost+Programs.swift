@@ -6,10 +6,10 @@ import Machines
 import SwarmModel
 import SwarmStore
 
-// Images whose programs are no commands of the shell: their catalogue says what they write, and when
-// they end, as it does for the swarm's tasks.
+// Simulates image programs that are not shell commands. As for swarm tasks, the catalog defines
+// their output and when they exit.
 extension EngineHost {
-    /// Acts out the program that an image is there for.
+    /// Simulates an image's main program.
     ///
     /// - Returns: its exit code.
     func actOut(_ id: ContainerID) async -> Int32 {
@@ -67,7 +67,7 @@ extension EngineHost {
         return profile.stopExitCode == 143 ? 128 + Int32(signal) : profile.stopExitCode
     }
 
-    /// A task that runs as the container does, since the catalogue's logs are those of tasks.
+    /// Builds a task that mirrors the container, because the catalog generates logs only for tasks.
     private static func task(
         for container: SingleContainer,
         image: String,
@@ -97,7 +97,7 @@ extension EngineHost {
         )
     }
 
-    /// How the program ends by itself; `nil` = it runs on.
+    /// Returns the rule by which the program exits on its own, or `nil` if it keeps running.
     private static func exit(of container: SingleContainer, _ profile: ImageProfile) -> ExitRule? {
         let environment = container.config.texts("Env").map { $0.lowercased() }
         return profile.exits.first { rule in
@@ -107,7 +107,7 @@ extension EngineHost {
         }
     }
 
-    /// Whether the program of an image says that it is well, when its own check asks.
+    /// Returns whether an image's program passes the image's own health check.
     func isWell(_ container: SingleContainer) async -> Bool {
         guard let host = ground.host, let origin = engine.images[container.imageID]?.origin else {
             return false

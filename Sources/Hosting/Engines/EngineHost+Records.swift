@@ -2,7 +2,8 @@ import Machines
 import SwarmModel
 
 extension SingleContainer {
-    /// Whether what is kept of it is the same, as far as a user can change it without a process.
+    /// Returns whether the stored fields that a user can change without running a process are
+    /// equal.
     func isSameRecord(as other: SingleContainer?) -> Bool {
         guard let other else { return false }
         return name == other.name && config == other.config && host == other.host

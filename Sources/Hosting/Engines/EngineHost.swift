@@ -6,8 +6,9 @@ package import Machines
 package import SwarmModel
 import SwarmStore
 
-/// The only owner of a machine's engine: runs the processes of its containers with the cluster's own
-/// clock, and keeps on disk what must last.
+/// The sole owner of a machine's engine.
+///
+/// It runs container processes on the cluster's clock and saves persistent state to disk.
 package actor EngineHost: EngineAtWork {
     let ground: EngineGround
     private(set) var engine: MachineEngine
@@ -24,7 +25,7 @@ package actor EngineHost: EngineAtWork {
     private var count = 0
     private(set) var isClosed = false
 
-    /// What is on disk besides the containers.
+    /// The engine state last saved to disk, excluding containers.
     private var kept: MachineEngine?
     private var isWatching = false
     private var isOff = false
@@ -48,7 +49,7 @@ package actor EngineHost: EngineAtWork {
 
     // MARK: - Changes
 
-    /// Lets others know what changed, and keeps it.
+    /// Notifies observers of a change and saves it.
     func changed(_ container: ContainerID? = nil) {
         board.tell(engine.takeEvents(), of: engine.machine)
         board.show(engine.listed, of: engine.machine)
@@ -114,12 +115,14 @@ package actor EngineHost: EngineAtWork {
 
     private func forget(_ number: Int) { readers[number] = nil }
 
-    // MARK: - Start and end
+    // MARK: - Starting and stopping
 
-    /// Goes on after the program was not running: what ran has ended, and some of it begins again.
+    /// Resumes after skep was not running.
+    ///
+    /// Containers that were running have exited, and some are restarted.
     func comeUp() async {
         let now = await ground.now
-        // With those that remove themselves, whose files go as well.
+        // Include auto-removed containers, so that their files are deleted too.
         let known = Array(engine.containers.keys)
         let wanted = engine.cameUp(at: now)
         for id in known { changed(id) }
@@ -132,7 +135,7 @@ package actor EngineHost: EngineAtWork {
     package func start(_ id: ContainerID) async throws(EngineError) -> Bool {
         if try engine.runsAlready(id) { return false }
         guard !isOff, !isClosed else {
-            throw EngineError(status: 503, message: "the machine \(engine.machine) is switched off")
+            throw EngineError(status: 503, message: "the machine \(engine.machine) is powered off")
         }
         var places: [SwarmPlace] = []
         do throws(EngineError) {
@@ -156,7 +159,7 @@ package actor EngineHost: EngineAtWork {
         return true
     }
 
-    /// - Throws: 400 for a command that there is not, as the runtime has it.
+    /// - Throws: 400 if the command does not exist, like the OCI runtime.
     private func checkProgram(of id: ContainerID, at now: WallTime) throws(EngineError) {
         guard let container = engine.containers[id], let word = container.command.first else {
             return
@@ -179,7 +182,7 @@ package actor EngineHost: EngineAtWork {
         throw EngineError(status: 400, message: words)
     }
 
-    /// A program with a slash in its name is looked for from the working directory.
+    /// A program name that contains a slash is resolved against the working directory.
     static func path(of word: String, in container: SingleContainer) -> String {
         let folder = container.config.text("WorkingDir")
         return word.contains("/")
@@ -205,11 +208,11 @@ package actor EngineHost: EngineAtWork {
     }
 
     private func ended(_ id: ContainerID, _ code: Int32) async {
-        // What is kept says that it ran: it has a right to come again.
+        // The saved state still shows the container as running, so it can be restarted later.
         guard !isClosed else { return }
         let key = id.description
         processes.remove(key)
-        // Whatever else runs in a container ends with it.
+        // Every other process in the container exits with the main process.
         for other in processes.keys(in: id) { processes.kill(other) }
         let now = await ground.now
         let places = engine.attachments(of: id)
@@ -282,7 +285,9 @@ package actor EngineHost: EngineAtWork {
         processes.resume(id)
     }
 
-    /// Waits for the end of a container's process; `false` when the time is over before.
+    /// Waits for a container's process to exit.
+    ///
+    /// Returns `false` on timeout.
     private func ends(_ id: ContainerID, within grace: Duration?) async -> Bool {
         let news = self.news()
         return await withTaskGroup(of: Bool.self) { group in
@@ -310,7 +315,7 @@ package actor EngineHost: EngineAtWork {
         guard container.isRunning else {
             throw EngineError(status: 409, message: "Container \(id) is not running")
         }
-        // Who ends a container does not want it to come again.
+        // A container that the user killed must not be restarted.
         engine.noteStop(id)
         engine.note("kill", of: id, ["signal": "\(number)"], at: await ground.now)
         changed()
@@ -339,7 +344,7 @@ package actor EngineHost: EngineAtWork {
                 _ = await ends(id, within: Self.patience)
             }
         }
-        // One that removes itself may be gone by now.
+        // An auto-removed container may no longer exist at this point.
         guard engine.containers[id] != nil || !isForced else { return }
         try await discard(id, withVolumes: withVolumes)
     }
@@ -353,9 +358,9 @@ package actor EngineHost: EngineAtWork {
         keepStock()
     }
 
-    // MARK: - The machine
+    // MARK: - Machine
 
-    /// Follows what becomes of the machine and its swarm while something runs on it.
+    /// Watches the machine and its swarm for changes while containers are running on it.
     private func watchMachine() {
         guard !isWatching, let host = ground.host else { return }
         isWatching = true
@@ -370,14 +375,16 @@ package actor EngineHost: EngineAtWork {
         }
     }
 
-    /// A machine that is switched off takes its containers along; some begin again with it.
+    /// Powering a machine off kills its containers.
+    ///
+    /// Some are restarted when it is powered on.
     private func turn(off isOff: Bool) async {
         self.isOff = isOff
         if isOff { processes.killAll() } else { await comeUp() }
     }
 
-    /// Gets new places for containers whose old ones the swarm knows nothing of any more: it went back in
-    /// time, or another one began.
+    /// Reattaches containers whose network attachments no longer exist, because the swarm was
+    /// rewound or replaced.
     private func mendPlaces(in store: Store) async {
         for container in engine.containers.values where container.isRunning {
             for endpoint in container.endpoints {
@@ -416,7 +423,7 @@ package actor EngineHost: EngineAtWork {
         await ground.giveUp([endpoint.attachment].compactMap(\.self), of: engine.machine)
     }
 
-    // MARK: - What it prints
+    // MARK: - Output
 
     package func output(
         of id: ContainerID,
@@ -444,7 +451,7 @@ package actor EngineHost: EngineAtWork {
 
     private func forget(_ number: Int, of id: ContainerID) { writers[id]?[number] = nil }
 
-    /// Takes in what a container's process has written.
+    /// Records the output of a container's process.
     func write(_ bytes: [UInt8], isError: Bool, by id: ContainerID, at now: WallTime) {
         guard !bytes.isEmpty, let start = engine.containers[id]?.output.end else { return }
         engine.write(bytes, isError: isError, by: id, at: now)
@@ -454,7 +461,7 @@ package actor EngineHost: EngineAtWork {
     }
 
     package func type(_ input: [UInt8]?, to process: String) async {
-        // Who attaches before the start may type at once.
+        // A client that attaches before the container starts may send input immediately.
         if let id = ContainerID(process), !isAlive(id) {
             for await _ in news() where isAlive(id) || engine.containers[id] == nil { break }
             if Task.isCancelled { return }
@@ -468,14 +475,14 @@ package actor EngineHost: EngineAtWork {
         await deliver(ShellOutput(out: echo), of: process, isCooked: true)
     }
 
-    /// Gives others a hold of the engine, for what is done step by step.
+    /// Gives extensions mutable access to the engine for step-by-step work.
     func withEngine<Result, Failure: Error>(
         _ act: (inout MachineEngine) throws(Failure) -> Result
     ) throws(Failure) -> Result { try act(&engine) }
 
-    // MARK: - The end
+    // MARK: - Closing
 
-    /// Ends all processes as a machine does that is switched off, and keeps everything.
+    /// Kills every process, as powering off the machine would, and saves the engine's state.
     func close() async {
         guard !isClosed else { return }
         isClosed = true

@@ -2,7 +2,9 @@ import Basics
 import Machines
 import SwarmModel
 
-/// The engines of all machines of a cluster, each made when somebody asks for it, or because it was kept.
+/// The engines of a cluster's machines.
+///
+/// Each is created on demand or restored from disk.
 actor EngineHosts {
     private let files: EngineFiles?
     private let board: EngineBoard
@@ -14,7 +16,7 @@ actor EngineHosts {
         self.board = board
     }
 
-    /// Brings up the engines that were kept, with the containers that their policies start again.
+    /// Restores the saved engines and restarts containers according to their restart policies.
     func comeUp(_ ground: EngineGround) async {
         for kept in files?.load() ?? [] {
             let engine = EngineHost(kept, ground, files, board)
@@ -30,14 +32,14 @@ actor EngineHosts {
             seed: UInt64.random(in: .min ... .max),
             now: await ground.now
         )
-        // Somebody else may have made it meanwhile.
+        // Another caller may have created the engine during the await.
         if let engine = engines[machine] { return engine }
         let engine = EngineHost(fresh, ground, files, board)
         engines[machine] = engine
         return engine
     }
 
-    /// The engines that there are, by machine.
+    /// The existing engines, sorted by machine.
     var all: [EngineHost] { engines.keys.sorted().compactMap { engines[$0] } }
 
     func close() async {

@@ -1,7 +1,7 @@
 import ContainerShell
 import SwarmModel
 
-/// The processes of a machine's containers, what they are to hear, and who waits for them.
+/// Tracks the processes in a machine's containers, their pending events and their waiters.
 struct ProcessTable {
     private struct Entry {
         let container: ContainerID
@@ -10,7 +10,7 @@ struct ProcessTable {
         var reader: (number: Int, continuation: CheckedContinuation<ShellProcess.Event?, Never>)?
         var isKilled = false
         var terminal: TerminalLine?
-        /// Where its output goes; `nil` = into the container's log.
+        /// The destination of the output, or `nil` for the container's log.
         let output: AsyncStream<ShellOutput>.Continuation?
     }
 
@@ -46,7 +46,7 @@ struct ProcessTable {
         entries.removeValue(forKey: key)?.reader?.continuation.resume(returning: nil)
     }
 
-    /// Lends a process the files of its container for a step.
+    /// Gives `act` mutable access to a process for one step.
     mutating func step(
         _ key: String,
         _ act: (inout ShellProcess) -> ShellProcess.Step?
@@ -55,7 +55,7 @@ struct ProcessTable {
         return act(&entries.values[index].process)
     }
 
-    // MARK: - What processes hear
+    // MARK: - Process events
 
     mutating func send(_ event: ShellProcess.Event, to key: String) {
         guard let entry = entries[key] else { return }
@@ -67,7 +67,7 @@ struct ProcessTable {
         }
     }
 
-    /// Takes what was typed at a process's terminal; gives what the terminal shows of it.
+    /// Sends terminal input to a process and returns the terminal's echo.
     mutating func type(_ bytes: [UInt8], to key: String) -> [UInt8] {
         guard var terminal = entries[key]?.terminal else { return [] }
         let events = terminal.feed(bytes)
@@ -87,7 +87,7 @@ struct ProcessTable {
         return echo
     }
 
-    /// Something that came already, for a process that does not have to wait for it.
+    /// Returns a process's next queued event without waiting.
     mutating func next(for key: String) -> ShellProcess.Event? {
         guard let first = entries[key]?.waiting.first else { return nil }
         entries[key]?.waiting.removeFirst()
@@ -99,7 +99,8 @@ struct ProcessTable {
         return count
     }
 
-    /// Has somebody wait for what a process is to hear next; `nil` for one that is gone.
+    /// Resumes the continuation with a process's next event, or with `nil` if the process no longer
+    /// exists.
     mutating func wait(
         _ key: String,
         _ number: Int,
@@ -112,13 +113,13 @@ struct ProcessTable {
         entries[key]?.reader = (number, continuation)
     }
 
-    /// Tells a process that its time is over, unless it has heard something else since.
+    /// Wakes a process after its timeout, unless it has received another event since.
     mutating func wake(_ key: String, _ number: Int) {
         guard entries[key]?.reader?.number == number else { return }
         send(.woke, to: key)
     }
 
-    // MARK: - Ends and pauses
+    // MARK: - Killing and pausing
 
     mutating func kill(_ key: String) {
         guard let entry = entries[key] else { return }

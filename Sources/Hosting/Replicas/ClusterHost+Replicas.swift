@@ -6,19 +6,20 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// What is wanted of a runtime at one moment.
+/// The desired state for a runtime at one point in time.
 struct ReplicaWork: Sendable {
     let orders: [ReplicaOrder]
     let snapshot: ClusterSnapshot
-    /// Where tasks take connections now.
+    /// The endpoints on which each task currently accepts connections.
     let endpoints: [TaskID: [ReplicaReport.Endpoint]]
 }
 
-// Clusters whose replicas run for real.
+// Support for clusters with real replicas.
 extension ClusterHost {
-    /// What the runtime is to do, and who takes connections.
+    /// Returns the runtime's orders and the tasks' endpoints.
     ///
-    /// Written down first: a replica that nobody remembers after a crash would be an orphan.
+    /// The state is journaled first. Otherwise a crash could leave an orphaned replica that the
+    /// cluster does not know.
     func replicaWork() -> ReplicaWork {
         look()
         markOrders()
@@ -30,20 +31,20 @@ extension ClusterHost {
         return ReplicaWork(orders: orders, snapshot: makeSnapshot(), endpoints: endpoints)
     }
 
-    /// Opens what a task's replica needs and makes it.
+    /// Decrypts the secrets that a task needs and returns a builder for its replica.
     func replicaMaker(for task: SwarmTask) -> ReplicaMaker {
         var secrets: [SecretID: [UInt8]] = [:]
         for id in ReplicaMaker.secrets(of: task) { secrets[id] = plainData(of: id) }
         return ReplicaMaker(store: world.store, secrets: secrets)
     }
 
-    /// Goes on to the time that the wall's clock shows: replicas ran on while skep did not.
+    /// Advances the cluster to real time, because the replicas kept running while skep was stopped.
     func catchUpWithWall() {
         let behind = clock.wallTime - (identity.epoch + (now - .zero))
         if behind > .milliseconds(100) { skip(behind) }
     }
 
-    /// Refuses what cannot be done to the time that real processes live in.
+    /// Rejects clock changes in a cluster with real replicas.
     func requireOwnTime() throws(EngineError) {
         if hasRealReplicas { throw .wallTime }
     }
@@ -56,6 +57,7 @@ extension HostSession: ReplicaEngineOwner {
 extension EngineError {
     fileprivate static let wallTime = EngineError(
         status: 501,
-        message: "the replicas run for real: their time is the wall's"
+        message:
+            "this cluster has real replicas and runs in real time, so its clock cannot be changed"
     )
 }

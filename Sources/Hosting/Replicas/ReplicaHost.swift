@@ -5,42 +5,47 @@ package import Replicas
 package import SwarmModel
 import SwarmStore
 
-/// Between a cluster and the runtime that runs its replicas.
+/// Connects a cluster to the runtime that runs its replicas.
 ///
-/// Tells the runtime what is wanted whenever that changes, and the cluster what became of it. It keeps
-/// nothing: who is killed between two steps begins again with what the cluster wants and what the
-/// runtime has.
+/// Sends the desired state to the runtime whenever it changes, and reports the results to the
+/// cluster. It persists nothing. After a kill, it resumes from the cluster's desired state and the
+/// runtime's actual state.
 package actor ReplicaHost {
-    /// Opens the published ports: the cluster as it is, and where its tasks take connections.
+    /// Opens the published ports, given the cluster's state and its tasks' endpoints.
     package typealias OpenPorts =
         @Sendable (ClusterSnapshot, [TaskID: [ReplicaReport.Endpoint]]) async -> Void
 
-    /// What the runtime was told last of one task.
+    /// The last order sent to the runtime for one task.
     private struct Told {
         var number: UInt32?
         var goal: ReplicaGoal
-        /// As it was made ready, until it is started: its secrets may be gone from the cluster then.
+        /// The prepared replica.
+        ///
+        /// It is kept until the start, because its secrets may have been removed from the cluster
+        /// by then.
         var replica: Replica?
     }
 
-    /// How long a report waits that cannot be written down, as when the disk is full.
+    /// The delay before retrying a report that cannot be journaled, for example because the disk is
+    /// full.
     private static let patience = Duration.seconds(1)
 
     private let host: ClusterHost
     private let runtime: any ReplicaRuntime
     private let openPorts: OpenPorts
     private var told: [TaskID: Told] = [:]
-    /// Replicas that were there before.
+    /// The replicas left by a previous run.
     private var found: Set<TaskID> = []
     private var work: [Task<Void, Never>] = []
 
-    /// Takes over what an earlier run left, and lets the cluster's replicas run from now on.
+    /// Adopts the replicas of a previous run and starts running the cluster's replicas.
     ///
     /// - Parameters:
-    ///   - host: a cluster whose replicas a runtime runs.
-    ///   - runtime: that runtime.
-    ///   - openPorts: is told of the published ports, before a replica behind them is stopped.
-    /// - Returns: what goes on until the cluster is closed.
+    ///   - host: a cluster with real replicas.
+    ///   - runtime: the runtime that runs them.
+    ///   - openPorts: receives the published ports. It is called before a replica behind them is
+    ///     stopped.
+    /// - Returns: the replica host, which runs until the cluster is closed.
     package static func begin(
         _ host: ClusterHost,
         _ runtime: any ReplicaRuntime,
@@ -63,20 +68,20 @@ package actor ReplicaHost {
         self.openPorts = openPorts
     }
 
-    /// Lets go of the replicas, which run on.
+    /// Detaches from the replicas and leaves them running.
     func leave() async {
         await stop()
         await runtime.leave()
     }
 
-    /// Tells neither side anything any more.
+    /// Stops forwarding orders and reports.
     func stop() async {
         for task in work { task.cancel() }
         for task in work { await task.value }
         work = []
     }
 
-    // MARK: - What there was before
+    // MARK: - Adopting existing replicas
 
     private func takeOver() async {
         found = Set(await runtime.known())
@@ -85,14 +90,14 @@ package actor ReplicaHost {
         for orphan in found.subtracting(wanted).sorted() { await runtime.remove(orphan) }
         found.formIntersection(wanted)
         for order in orders where order.hasProcess && !found.contains(order.task) {
-            // Not even its record is left.
+            // The runtime has no record of this replica.
             let end = ReplicaReport.Event.ended(code: 255, error: "")
             await take(ReplicaReport(task: order.task, event: end, time: host.clock.wallTime))
         }
         await host.catchUpWithWall()
     }
 
-    // MARK: - Both ways
+    // MARK: - Orders and reports
 
     private func follow() {
         work = [
@@ -113,14 +118,14 @@ package actor ReplicaHost {
 
     private func take(_ report: ReplicaReport) async { await take(.reportReplica(report)) }
 
-    /// Has the cluster know of a report, which it must not lose.
+    /// Delivers a report to the cluster, retrying so that it is not lost.
     private func take(_ report: ClusterCommand) async {
         while !Task.isCancelled {
             do throws(EngineError) {
                 _ = try await host.perform(report)
                 return
             } catch {
-                // Anything else is no news, or for nobody any more.
+                // Any other error means that the report is redundant or no longer has a recipient.
                 guard error.status == 500 else { return }
                 await host.clock.sleep(until: host.clock.now + Self.patience)
             }
@@ -128,7 +133,8 @@ package actor ReplicaHost {
     }
 
     private func tell(_ work: ReplicaWork) async {
-        // Nobody is sent to a replica that is about to stop.
+        // Update the ports first, so that no connection is routed to a replica that is about to
+        // stop.
         await openPorts(work.snapshot, work.endpoints)
         let wanted = Set(work.orders.map(\.task))
         for task in told.keys.sorted() where !wanted.contains(task) { await remove(task) }
@@ -149,7 +155,7 @@ package actor ReplicaHost {
         if let before {
             if before.goal == order.goal, before.number == order.number { return }
             if isOver, order.number == nil, case .stopped = before.goal { return }
-            // The machine was off and on again: another container of the same task.
+            // The machine was power cycled, so the task has a new container.
             if !isOver, before.number != order.number { await remove(order.task) }
         } else if isOver, !found.contains(order.task) {
             return
@@ -179,12 +185,12 @@ package actor ReplicaHost {
         }
     }
 
-    // MARK: - By hand
+    // MARK: - User commands
 
-    /// The engine whose containers the replicas are; `nil` for processes.
+    /// The engine that runs the replicas as containers, or `nil` if they are processes.
     nonisolated var engine: (any ReplicaEngine)? { runtime as? any ReplicaEngine }
 
-    /// Does the runtime's part of a command that the cluster has taken.
+    /// Performs the runtime's part of a command that the cluster has accepted.
     func complete(_ command: ClusterCommand) async {
         switch command {
         case .signalContainer(let task, let signal):
@@ -198,7 +204,7 @@ package actor ReplicaHost {
 
     // MARK: - Logs
 
-    /// What the replicas have written, in place of the lines that a simulated cluster works out.
+    /// Streams the replicas' real output instead of the lines that a simulated cluster generates.
     nonisolated func logs(_ request: LogRequest) -> AsyncStream<[LogLine]> {
         ReplicaLogs(request, host, runtime).lines()
     }

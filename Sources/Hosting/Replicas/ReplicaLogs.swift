@@ -4,10 +4,10 @@ import Replicas
 import SwarmModel
 import SwarmStore
 
-/// Lines of one task's or one service's replicas, as their runtime has them.
+/// Reads the log lines of a task's or service's replicas from their runtime.
 struct ReplicaLogs: Sendable {
     private static let batchMaximum = 1_000
-    /// How long after its end a replica's lines are still waited for.
+    /// How long to wait for a replica's remaining lines after it exits.
     private static let lastWords = Duration.milliseconds(300)
 
     private let request: LogRequest
@@ -15,12 +15,14 @@ struct ReplicaLogs: Sendable {
     private let runtime: any ReplicaRuntime
     private let epoch: WallTime
 
-    /// Where the old lines of a task ended: new ones come after so many of that time.
+    /// The end of a task's existing lines: the last timestamp and the number of lines that have it.
     private struct End {
         var time: WallTime
         var count: Int
 
-        /// Whether a line was among the old ones; lines have to come in order.
+        /// Returns whether a line was among the existing lines.
+        ///
+        /// Lines must be passed in order.
         mutating func covers(_ line: ReplicaLine) -> Bool {
             if line.time < time { return true }
             guard line.time == time, count > 0 else { return false }
@@ -36,7 +38,7 @@ struct ReplicaLogs: Sendable {
         epoch = host.identity.epoch
     }
 
-    /// Oldest first; new ones in the order in which they come.
+    /// Streams the existing lines oldest first, then new lines as they arrive.
     func lines() -> AsyncStream<[LogLine]> {
         .paced { await read(into: $0) }
     }
@@ -73,14 +75,14 @@ struct ReplicaLogs: Sendable {
         await withDiscardingTaskGroup { group in
             var followed: Set<TaskID> = []
             for await snapshot in await host.snapshots() {
-                // Before that the runtime knows of none, and has nothing to follow.
+                // Before a task is ready, the runtime has no replica to follow.
                 for task in tasks(in: snapshot)
                 where task.state >= .ready && followed.insert(task.id).inserted {
                     let isNew = known[task.id] == nil
                     group.addTask { await follow(task, isNew, after: ends[task.id], into: channel) }
                 }
                 guard isOver(snapshot) else { continue }
-                // Its last lines are on their way.
+                // Wait for the last lines to arrive.
                 await host.clock.sleep(until: host.clock.now + Self.lastWords)
                 break
             }
@@ -89,10 +91,10 @@ struct ReplicaLogs: Sendable {
     }
 
     /// - Parameters:
-    ///   - task: whose lines.
-    ///   - isNew: whether it came after the old lines were read.
-    ///   - end: where they ended; `nil` = there were none.
-    ///   - channel: takes them.
+    ///   - task: the task to follow.
+    ///   - isNew: whether the task was created after the existing lines were read.
+    ///   - end: the end of the existing lines, or `nil` if there were none.
+    ///   - channel: receives the lines.
     private func follow(
         _ task: SwarmTask,
         _ isNew: Bool,
@@ -100,7 +102,7 @@ struct ReplicaLogs: Sendable {
         into channel: Handover<[LogLine]>
     ) async {
         var end = end
-        // Nothing old is wanted: what is there already was not asked for.
+        // With a tail of 0, skip the lines that already exist.
         let tail = !isNew && end == nil && request.tail == 0 ? 0 : nil
         for await batch in await runtime.lines(of: task.id, follow: true, tail: tail) {
             let new = batch.filter { end?.covers($0) != true }
@@ -130,7 +132,7 @@ struct ReplicaLogs: Sendable {
         }
     }
 
-    /// Whether no line will ever come any more.
+    /// Returns whether the target can produce no more lines.
     private func isOver(_ snapshot: ClusterSnapshot) -> Bool {
         switch request.target {
         case .task(let id): snapshot.store.task(id)?.isDead ?? true

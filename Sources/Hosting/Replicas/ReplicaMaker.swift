@@ -5,10 +5,11 @@ import Replicas
 import SwarmModel
 import SwarmStore
 
-/// Makes of a task what its runtime is told: templates expanded, secrets and configs open.
+/// Converts a task into a replica for the runtime, with templates expanded and secrets and configs
+/// in plaintext.
 struct ReplicaMaker: Sendable {
     let store: Store
-    /// The plain data of the secrets that the task has.
+    /// The plaintext of the task's secrets.
     let secrets: [SecretID: [UInt8]]
 
     /// The secrets that a task's replica needs.
@@ -16,7 +17,7 @@ struct ReplicaMaker: Sendable {
         task.spec.value.container.secrets.map(\.id)
     }
 
-    /// What is enough to stop it.
+    /// Returns a minimal replica that is sufficient for stopping the task.
     static func bare(_ task: SwarmTask, _ store: Store) -> Replica {
         Replica(
             task: task.id,
@@ -26,7 +27,7 @@ struct ReplicaMaker: Sendable {
         )
     }
 
-    /// - Throws: the fault of a template, for which the node cannot start it (LIF-52).
+    /// - Throws: a template error, which prevents the node from starting the task (LIF-52).
     func replica(of task: SwarmTask) throws(TemplateError) -> Replica {
         let node = task.nodeID.flatMap { store.node($0) }?.description
         let container = try task.container(on: node)
@@ -52,7 +53,9 @@ struct ReplicaMaker: Sendable {
         return (endpoint?.ports.isEmpty == false ? endpoint?.ports : endpoint?.spec.ports) ?? []
     }
 
-    /// Without the ingress network, on which nobody has a name.
+    /// Returns the task's networks.
+    ///
+    /// The ingress network is excluded, because it has no DNS names.
     private func networks(of task: SwarmTask) -> [ReplicaNetwork] {
         task.spec.value.networks.compactMap { attachment in
             guard let network = store.network(attachment.target) else { return nil }
@@ -95,7 +98,7 @@ struct ReplicaMaker: Sendable {
                 ReplicaFile(
                     path: ContainerPath.absolute(target.name, from: "/"),
                     target: target,
-                    // A template may have put a secret into it.
+                    // A template may have inserted a secret.
                     isSecret: spec.templating != nil,
                     data: try template.expand(spec.data, templating: spec.templating)
                 )
