@@ -142,7 +142,7 @@ package protocol ClusterSession: Sendable {
     /// Rewinds a simulated cluster to an earlier time and continues from there.
     ///
     /// - Returns: the location where the abandoned timeline is saved, or `nil` if it is not saved.
-    /// - Throws: an error if the time is too far in the past or the cluster is live.
+    /// - Throws: an error if the time is outside the retained history or the cluster is live.
     func branch(at moment: Moment) async throws(EngineError) -> String?
 
     /// Seeks to another position in a recording.

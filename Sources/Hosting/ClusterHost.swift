@@ -329,7 +329,8 @@ package actor ClusterHost {
     /// Callers that are waiting for a response from the abandoned timeline get an error.
     ///
     /// - Returns: the location of the abandoned timeline, or `nil` for an in-memory cluster.
-    /// - Throws: an error if the time is too far in the past or the journal cannot be written.
+    /// - Throws: an error if the time is outside the retained history or the journal cannot be
+    ///   written.
     package func branch(at moment: Moment) async throws(EngineError) -> String? {
         try requireOwnTime()
         while keeper.isSaving {

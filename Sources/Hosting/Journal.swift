@@ -163,7 +163,7 @@ final class Journal: Sendable {
     /// write. If the disk is full, the log is left unchanged.
     func layOutLog() {
         guard isOnDisk else { return }
-        // Block writers meanwhile, and write only past the end of the log.
+        // Hold the lock to block writers, and write only past the end of the log.
         try? read { _ in try SystemFiles.lengthen(path + "-wal", to: Self.logLength) }
     }
 
