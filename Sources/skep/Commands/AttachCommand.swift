@@ -3,24 +3,35 @@ import ClusterSession
 import EngineClient
 import FoundationEssentials
 
-/// `skep attach`: the console on a real Docker Swarm.
+/// `skep attach`: opens the console on a real Docker Swarm.
 struct AttachCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "attach",
-        abstract: "Open the console on a real Docker Swarm, by way of one of its managers.",
+        abstract: "Open the console on a real Docker Swarm.",
         discussion: """
-            Without a host, the engine is found as the docker command finds it: DOCKER_HOST, \
-            DOCKER_CONTEXT, the context in use, the standard socket. DOCKER_TLS, DOCKER_TLS_VERIFY and \
-            DOCKER_CERT_PATH are respected, and so are the certificates of a context. A host behind \
-            ssh:// is reached by the ssh program, with its settings and without a question. When a \
-            manager is lost that was reached over the network, the others are tried. Several hosts \
-            or docker contexts are opened in a tab each.
+            Connects to a manager node. Without a host, skep finds the engine as the docker CLI \
+            does: DOCKER_HOST, DOCKER_CONTEXT, the current context, then the default socket. It \
+            honors DOCKER_TLS, DOCKER_TLS_VERIFY, DOCKER_CERT_PATH and the certificates of a \
+            context. An ssh:// host uses your ssh client and its configuration, and must not \
+            prompt for a login.
+
+            If a remote manager becomes unreachable, skep tries the other managers. Each host \
+            or context opens in its own tab.
+
+            Examples:
+              skep attach
+              skep attach ssh://admin@manager1
+              skep attach staging production
+              skep attach production --read-only --at services/web
             """
     )
 
     @Argument(
         help: ArgumentHelp(
-            "unix:///path/to/docker.sock, [tcp://]HOST:PORT, ssh://USER@HOST or a docker context.",
+            """
+            Docker context, unix:///PATH, [tcp://]HOST:PORT or ssh://USER@HOST. (default: the \
+            engine that the docker CLI uses)
+            """,
             valueName: "host"
         ),
         completion: .dockerContexts
@@ -28,7 +39,10 @@ struct AttachCommand: AsyncParsableCommand {
     var hosts: [String] = []
 
     @Option(
-        help: ArgumentHelp("A docker context.", valueName: "name"),
+        help: ArgumentHelp(
+            "Docker context to use. (default: the current context)",
+            valueName: "name"
+        ),
         completion: .dockerContexts
     )
     var context: String?
@@ -38,7 +52,7 @@ struct AttachCommand: AsyncParsableCommand {
     func validate() throws {
         try options.console.refuseClusterOptions()
         if options.view.isPlain, hosts.count + (context == nil ? 0 : 1) > 1 {
-            throw ValidationError("--plain tells of one cluster, not of several")
+            throw ValidationError("--plain supports only one cluster at a time")
         }
     }
 
@@ -48,9 +62,10 @@ struct AttachCommand: AsyncParsableCommand {
         try await Self.open(targets.isEmpty ? [.usual] : targets, options: options)
     }
 
-    /// The program's own options, of which only how the console looks makes sense here.
+    /// The root command's options, of which only the view options apply here.
     ///
-    /// On a recording the speed does, too. The others are taken all the same, so that they can be refused: the program would swallow them.
+    /// Replay also uses the speed. The other options are declared so that they can be rejected,
+    /// because the root command would otherwise consume them silently.
     struct Options: ParsableArguments {
         @OptionGroup var view: ViewOptions
         @OptionGroup(visibility: .hidden) var cluster: ClusterOptions
@@ -67,7 +82,9 @@ struct AttachCommand: AsyncParsableCommand {
         }
     }
 
-    /// Attaches to engines, the docker command's own unless others are named, and opens the console.
+    /// Connects to the engines and opens the console.
+    ///
+    /// The default is the docker CLI's engine.
     static func open(_ choices: [EngineChoice] = [.usual], options: ConsoleOptions) async throws {
         var sessions: [any ClusterSession] = []
         do throws(AttachFailure) {
@@ -91,19 +108,21 @@ struct AttachCommand: AsyncParsableCommand {
     }
 }
 
-/// Which engine a word of the user's means.
+/// The engine that a command-line argument refers to.
 enum EngineChoice {
-    /// The one that the docker command would talk to.
+    /// The engine that the docker CLI would use.
     case usual
     case host(String)
     case context(String)
 
-    /// An address has a scheme or a port, or is a socket's path; everything else is a docker context.
+    /// Treats a socket path, or an argument with a scheme or port, as an address.
+    ///
+    /// Any other argument is a Docker context.
     init(_ word: String) {
         self = word.hasPrefix("/") || word.contains(":") ? .host(word) : .context(word)
     }
 
-    /// Opens a session on that engine.
+    /// Opens a session on the engine.
     func attach() async throws(AttachFailure) -> EngineSession {
         let contexts = DockerContexts(environment: ProcessInfo.processInfo.environment)
         let target =

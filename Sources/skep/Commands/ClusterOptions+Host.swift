@@ -8,7 +8,7 @@ import SwarmModel
 
 extension ClusterOptions {
     func stateFolder(below name: String?) throws -> StateFolder {
-        // The console may go to another folder while it runs.
+        // Use an absolute path, because the console can change its working directory.
         if let path = stateFolder {
             let here = FileManager.default.currentDirectoryPath
             return StateFolder(path: path.hasPrefix("/") ? path : "\(here)/\(path)")

@@ -3,7 +3,7 @@ import EngineClient
 import FoundationEssentials
 import Theming
 
-// What a shell offers for words that only the program knows.
+// Shell completions for values that are only known at run time.
 extension CompletionKind {
     static var themes: CompletionKind { .custom { _, _, _ in ThemeLibrary.ofThisProgram.names } }
 

@@ -3,11 +3,18 @@ import ConfigFile
 import Console
 import FoundationEssentials
 
-/// `skep config`: looks after the configuration, and never writes it.
+/// `skep config`: inspects the configuration file without modifying it.
 struct ConfigCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "config",
-        abstract: "Check the configuration, or print one to begin with.",
+        abstract: "Validate and inspect the configuration.",
+        discussion: """
+            These commands never modify the configuration file.
+
+            Examples:
+              skep config check
+              skep config template
+            """,
         subcommands: [
             ConfigCheckCommand.self, ConfigKeysCommand.self, ConfigPathCommand.self,
             ConfigTemplateCommand.self,
@@ -15,23 +22,41 @@ struct ConfigCommand: AsyncParsableCommand {
     )
 }
 
-/// `skep config check [FILE]`: says what is wrong; exit code 1 if anything is.
+/// `skep config check [FILE]`: prints configuration errors, and exits with 1 if there are any.
 struct ConfigCheckCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
-        abstract: "Find unknown keys, bad values, and keys that two actions want."
+        abstract: "Check the configuration file for errors.",
+        discussion: """
+            Reports unknown keys, invalid values and conflicting key bindings. Exits with 1 if \
+            there are errors.
+
+            Examples:
+              skep config check
+              skep config check ./config.yml
+            """
     )
 
-    @Argument(help: "A file instead of the usual one.", completion: .file(extensions: ["yml"]))
+    @Argument(
+        help: "File to check. (default: the file that `skep config path` prints)",
+        completion: .file(extensions: ["yml"])
+    )
     var file: String?
 
     func run() async throws {
         guard let path = file ?? UserConfig.path else {
-            throw ValidationError("neither XDG_CONFIG_HOME nor HOME is set: name a file")
+            throw ValidationError(
+                "cannot locate the configuration: set XDG_CONFIG_HOME or HOME, or specify a file"
+            )
         }
         guard FileManager.default.fileExists(atPath: path) else {
-            guard file == nil else { throw ValidationError("there is no file \(path)") }
-            return print("\(path): not there, which is fine; skep config template prints one")
+            guard file == nil else { throw ValidationError("no such file: \(path)") }
+            return print(
+                """
+                \(path) does not exist, so the defaults apply. Run `skep config template` to \
+                print a template.
+                """
+            )
         }
         let problems = UserConfig.read(path).problems
         for problem in problems { print(problem) }
@@ -40,11 +65,17 @@ struct ConfigCheckCommand: AsyncParsableCommand {
     }
 }
 
-/// `skep config keys`: the actions by their ids, with the keys that they have now.
+/// `skep config keys`: lists the action IDs and their current key bindings.
 struct ConfigKeysCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "keys",
-        abstract: "List the ids that keys can be given to, with the keys they have now."
+        abstract: "List actions and their key bindings.",
+        discussion: """
+            Use the listed action IDs to change key bindings in the configuration file.
+
+            Examples:
+              skep config keys
+            """
     )
 
     func run() async throws {
@@ -53,11 +84,18 @@ struct ConfigKeysCommand: AsyncParsableCommand {
     }
 }
 
-/// `skep config path`: where the configuration is looked for.
+/// `skep config path`: prints the path of the configuration file.
 struct ConfigPathCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "path",
-        abstract: "Print where the configuration is looked for."
+        abstract: "Print the path of the configuration file.",
+        discussion: """
+            The file is config.yml in $XDG_CONFIG_HOME/skep or ~/.config/skep. It does not need \
+            to exist.
+
+            Examples:
+              skep config path
+            """
     )
 
     func run() async throws {
@@ -68,11 +106,18 @@ struct ConfigPathCommand: AsyncParsableCommand {
     }
 }
 
-/// `skep config template`: a configuration with everything explained.
+/// `skep config template`: prints a commented configuration template.
 struct ConfigTemplateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "template",
-        abstract: "Print a configuration with everything explained and nothing said."
+        abstract: "Print a commented configuration template.",
+        discussion: """
+            The template documents every setting and leaves the defaults unchanged.
+
+            Examples:
+              skep config template
+              skep config template > config.yml
+            """
     )
 
     func run() async throws { print(ConfigTemplate.text, terminator: "") }

@@ -2,23 +2,36 @@ import ArgumentParser
 
 /// The options of every command that opens a cluster.
 struct ClusterOptions: ParsableArguments {
-    /// Cluster seconds per wall second that may be asked for.
+    /// The allowed simulation speeds, in cluster seconds per real second.
     static let speeds = 0.1...1_000.0
 
     @Option(
         name: .customLong("state"),
         help: ArgumentHelp(
-            "The folder that keeps the cluster, instead of the one in $XDG_STATE_HOME.",
+            """
+            Use the simulated or local cluster in this state directory. By default, skep stores \
+            its clusters under $XDG_STATE_HOME/skep.
+            """,
             valueName: "dir"
         ),
         completion: .directory
     )
     var stateFolder: String?
 
-    @Option(help: "Cluster seconds per second of the wall, 0.1 to 1000.")
+    @Option(
+        help: ArgumentHelp(
+            "Simulation speed from 0.1 to 1000, where 1 is real time.",
+            valueName: "factor"
+        )
+    )
     var speed = 1.0
 
-    @Option(help: "Decides every matter of chance in a cluster that is created now.")
+    @Option(
+        help: ArgumentHelp(
+            "Random seed for a new simulated cluster. (default: random)",
+            valueName: "number"
+        )
+    )
     var seed: UInt64?
 
     func validate() throws {
@@ -28,40 +41,52 @@ struct ClusterOptions: ParsableArguments {
     }
 }
 
-/// How the console looks and what it may do, whatever the cluster.
+/// Options for the console's appearance and permissions, for any kind of cluster.
 ///
-/// One and the same group for all commands: an option that the program has, too, is taken by it,
-/// and reaches a command only by the same way.
+/// All commands must share this group. The root command consumes its own options wherever they
+/// appear, and a subcommand receives them only through the same group.
 struct ViewOptions: ParsableArguments {
     @Option(
-        help: "A theme's name or the path of a theme file; see `skep theme list`.",
+        help: ArgumentHelp(
+            """
+            Theme name or theme file. See `skep theme list`. (default: the configured theme, or \
+            dark)
+            """,
+            valueName: "name|file"
+        ),
         completion: .themes
     )
     var theme: String?
 
     @OptionGroup var readOnly: ReadOnlyOption
 
-    @Flag(name: .customLong("plain"), help: "No screen: write what happens line by line.")
+    @Flag(
+        name: .customLong("plain"),
+        help: "Print events line by line instead of opening the console."
+    )
     var isPlain = false
 
-    @Flag(name: .customLong("no-mouse"), help: "Leave the mouse to the terminal.")
+    @Flag(name: .customLong("no-mouse"), help: "Disable mouse support.")
     var leavesMouse = false
 
     @Option(
         name: .customLong("at"),
         help: ArgumentHelp(
-            "Begin with a view, such as services/web/logs; :where tells a view's address.",
+            """
+            View to open first, such as services/web/logs. In the console, :where shows the \
+            address of a view. (default: the configured view, or the dashboard)
+            """,
             valueName: "view"
         )
     )
     var address: String?
 
     func validate() throws {
-        if isPlain, address != nil { throw ValidationError("--plain has no view to begin with") }
+        if isPlain, address != nil { throw ValidationError("--at cannot be used with --plain") }
     }
 }
 
-/// The options of every command that opens the console on a cluster of its own.
+/// The options of every command that opens the console on a cluster hosted by skep.
 struct ConsoleOptions: ParsableArguments {
     @OptionGroup var view: ViewOptions
 
@@ -69,19 +94,21 @@ struct ConsoleOptions: ParsableArguments {
 
     @OptionGroup var serving: ServeOptions
 
-    /// Refuses what only a cluster of skep's own understands.
+    /// Rejects options that apply only to clusters hosted by skep.
     ///
-    /// The group is the same for all commands, since an option of the program's own is never one of
-    /// a command's.
+    /// All commands share this group, because a subcommand cannot redefine an option of the root
+    /// command.
     func refuseClusterOptions() throws {
         if cluster.stateFolder != nil || cluster.seed != nil {
-            throw ValidationError("--state and --seed are about clusters of skep's own")
+            throw ValidationError("--state and --seed apply only to simulated and local clusters")
         }
         if serving.listen != nil || serving.folder != nil {
-            throw ValidationError("--listen and --listen-all are about clusters of skep's own")
+            throw ValidationError(
+                "--listen and --listen-all apply only to simulated and local clusters"
+            )
         }
         if serving.isPublishing {
-            throw ValidationError("--publish is about clusters of skep's own")
+            throw ValidationError("--publish applies only to simulated clusters")
         }
     }
 }

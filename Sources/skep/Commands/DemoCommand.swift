@@ -1,14 +1,21 @@
 import ArgumentParser
 
-/// `skep demo`: the console on a ready-made cluster with an update under way.
+/// `skep demo`: opens the console on a prepared cluster and starts a rolling update.
 struct DemoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "demo",
-        abstract: "Open the console on a simulated cluster of five nodes with stacks running.",
+        abstract: "Open the console on a simulated demo cluster.",
         discussion: """
-            A rolling update begins by itself after a few seconds. A demo that was killed goes on \
-            where it stopped; one that was left with :q begins anew the next time, unless --state \
-            names a folder that keeps it.
+            The demo has five nodes and four running stacks. A rolling update starts after a \
+            few seconds.
+
+            Quitting with :q discards the cluster, unless you keep it with --state. If skep is \
+            killed, the next demo resumes the cluster.
+
+            Examples:
+              skep demo
+              skep demo --speed 5
+              skep demo --state ./demo-cluster
             """
     )
 

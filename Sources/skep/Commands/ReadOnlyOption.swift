@@ -8,7 +8,7 @@ import Synchronization
 ///
 /// The root command consumes this flag wherever it appears, so subcommands must use this group.
 struct ReadOnlyOption: ParsableArguments {
-    @Flag(name: .customLong("read-only"), help: "Refuse every action that changes the cluster.")
+    @Flag(name: .customLong("read-only"), help: "Reject every action that changes the cluster.")
     var isSet = false
 
     /// Returns the session with read-only mode enforced.

@@ -6,27 +6,42 @@ import EngineServer
 import Hosting
 import SwarmStore
 
-/// `skep serve`: the cluster without a screen, for the docker command line and its like.
+/// `skep serve`: serves a simulated cluster to the docker CLI and other clients, without the
+/// console.
 struct ServeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "serve",
-        abstract: "Serve the Engine API over a cluster, so that docker commands drive it.",
+        abstract: "Serve a simulated cluster to the docker CLI.",
         discussion: """
-            Opens the cluster of this user's own, or makes one, and answers docker's commands at a \
-            socket: the line that is printed tells a shell where. The nodes and containers are \
-            simulated, as docker info and docker version say.
+            Opens or creates your simulated cluster and serves the Docker Engine API on a \
+            socket. Run the printed export command in another shell to point docker at it. The \
+            nodes and containers are simulated, and `docker info` and `docker version` report \
+            that.
+
+            Examples:
+              skep serve
+              skep serve --state ./cluster --nodes 5 --managers 3
+              skep serve --listen unix:///tmp/skep.sock
             """
     )
 
     @OptionGroup var serving: ServeOptions
 
-    @Option(help: "How many nodes a cluster has that is created now.")
+    @Option(help: ArgumentHelp("Number of nodes in a new cluster.", valueName: "count"))
     var nodes = 1
 
-    @Option(help: "How many of them are managers; 1, or 3 of three and more, when not given.")
+    @Option(
+        help: ArgumentHelp(
+            "Number of managers in a new cluster. (default: 3, or 1 with fewer than 3 nodes)",
+            valueName: "count"
+        )
+    )
     var managers: Int?
 
-    @Flag(help: "Create the nodes as engines that are in no swarm: docker swarm init begins one.")
+    @Flag(
+        help:
+            "Create the nodes outside of a swarm, so that you can run `docker swarm init` yourself."
+    )
     var fresh = false
 
     @OptionGroup var cluster: ClusterOptions
@@ -46,7 +61,7 @@ struct ServeCommand: AsyncParsableCommand {
     func run() async throws {
         let address = try ServeAddress.parse(serving.listen, isSecured: serving.tlsverify)
         let folder = try cluster.stateFolder(below: nil)
-        // A cluster that is made now has settled before anybody sees it.
+        // Backdate a new cluster, so that it has converged before the first client connects.
         let age = folder.holdsCluster || fresh ? Duration.zero : Self.settlingTime
         let host = try await cluster.openHost(in: folder, name: "local", age: age)
         let session = HostSession(host)
@@ -77,23 +92,24 @@ struct ServeCommand: AsyncParsableCommand {
     }
 }
 
-/// A server at work, and where.
+/// A running API server and its addresses.
 struct Serving {
     let server: EngineServer
     let addresses: [ListenAddress]
-    /// Whether clients on TCP have to prove who they are.
+    /// Whether TCP clients must present a certificate.
     let isSecured: Bool
 
-    /// Begins to serve a session.
+    /// Starts serving a session.
     ///
     /// - Parameters:
     ///   - session: the cluster.
-    ///   - addresses: where the engine of `options.node` answers.
-    ///   - options: whose engine that is, and where those of all nodes answer.
-    ///   - fresh: machines that are in no swarm yet.
-    ///   - onlookers: one more socket; nobody is told of it who could do nothing there.
+    ///   - addresses: the addresses that serve the engine of `options.node`.
+    ///   - options: the node to serve, and the directory for per-node sockets.
+    ///   - fresh: the nodes that have not joined a swarm yet.
+    ///   - onlookers: an extra listener, which is left out of the returned addresses if it is
+    ///     read-only.
     /// - Returns: the server and its addresses.
-    /// - Throws: a message for the user.
+    /// - Throws: an error with a user-facing message.
     static func start(
         _ session: any ClusterSession,
         at addresses: [ListenAddress],
@@ -136,7 +152,7 @@ struct Serving {
         }
     }
 
-    /// The same for who looks at the console.
+    /// The addresses as notices for the console.
     var notes: [String] {
         addresses.map { "serving the Engine API: \(Self.export($0))" }
     }
@@ -145,7 +161,7 @@ struct Serving {
         "export DOCKER_HOST=" + ShellQuoting.quoted(address.description)
     }
 
-    /// Says where docker's commands find the cluster.
+    /// Prints how to point the docker CLI at the cluster.
     func announce() {
         if let first = addresses.first {
             print("Serving the Engine API of a simulated cluster. In another shell:")
@@ -156,8 +172,8 @@ struct Serving {
                 )
             }
         }
-        for other in addresses.dropFirst() { print("  also at \(other)") }
-        print("Ctrl-C ends it.")
+        for other in addresses.dropFirst() { print("  also listening on \(other)") }
+        print("Press Ctrl-C to stop.")
         StandardOutput.flush()
     }
 
@@ -166,12 +182,12 @@ struct Serving {
     }
 }
 
-/// Told to serve a machine that there is not.
+/// The error for a `--node` value that matches no node.
 private struct UnknownMachine: Error, CustomStringConvertible {
     let name: String
     let known: [String]
 
     var description: String {
-        "there is no node named \(name): there are \(known.joined(separator: ", "))"
+        "no such node: \(name) (available: \(known.joined(separator: ", ")))"
     }
 }

@@ -2,15 +2,15 @@ import ArgumentParser
 import EngineServer
 import FoundationEssentials
 
-/// Where and as whom the Engine API is served.
+/// Options for the addresses, node and TLS settings of the Engine API server.
 ///
-/// One group for all commands: an option that two groups define goes to the one of the program,
-/// whichever command it was given to.
+/// All commands share this group. If two groups define an option, the root command's group receives
+/// it, whichever subcommand it was passed to.
 struct ServeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Serve the Engine API at unix:///PATH or tcp://HOST:PORT.",
-            discussion: "skep serve takes $XDG_RUNTIME_DIR/skep/docker.sock when none is given.",
+            discussion: "The default for `skep serve` is $XDG_RUNTIME_DIR/skep/docker.sock.",
             valueName: "address"
         )
     )
@@ -19,8 +19,8 @@ struct ServeOptions: ParsableArguments {
     @Option(
         name: .customLong("node"),
         help: ArgumentHelp(
-            "Whose engine answers: a node's host name. Otherwise that of a manager that can help.",
-            valueName: "name"
+            "Hostname of the node whose engine is served. (default: an available manager)",
+            valueName: "hostname"
         )
     )
     var node: String?
@@ -28,7 +28,7 @@ struct ServeOptions: ParsableArguments {
     @Option(
         name: .customLong("listen-all"),
         help: ArgumentHelp(
-            "Serve every node's engine, too, at DIR/NAME.sock.",
+            "Also serve each node's engine at DIR/NAME.sock.",
             valueName: "dir"
         ),
         completion: .directory
@@ -37,27 +37,30 @@ struct ServeOptions: ParsableArguments {
 
     @Flag(
         name: .customLong("publish"),
-        help: "Open the ports that services publish on this machine, too: http://localhost:PORT."
+        help: "Open the published ports of services at http://localhost:PORT."
     )
     var isPublishing = false
 
-    @Flag(help: "Serve TCP to clients only that prove who they are with a certificate.")
+    @Flag(help: "Use TLS on TCP and require client certificates.")
     var tlsverify = false
 
     @Option(
-        help: "Certificates of those who may vouch for clients, for --tlsverify.",
+        help: ArgumentHelp(
+            "CA certificates for verifying clients, with --tlsverify.",
+            valueName: "file"
+        ),
         completion: .file()
     )
     var tlscacert: String?
 
     @Option(
-        help: "The server's own certificate, for --tlsverify.",
+        help: ArgumentHelp("Server certificate, with --tlsverify.", valueName: "file"),
         completion: .file()
     )
     var tlscert: String?
 
     @Option(
-        help: "The key of that certificate, for --tlsverify.",
+        help: ArgumentHelp("Server private key, with --tlsverify.", valueName: "file"),
         completion: .file()
     )
     var tlskey: String?
@@ -65,26 +68,26 @@ struct ServeOptions: ParsableArguments {
     func validate() throws {
         let files = [("--tlscacert", tlscacert), ("--tlscert", tlscert), ("--tlskey", tlskey)]
         if tlsverify, let missing = files.first(where: { $0.1 == nil }) {
-            throw ValidationError("--tlsverify needs \(missing.0) FILE, too")
+            throw ValidationError("--tlsverify requires \(missing.0) FILE")
         }
         if !tlsverify, let given = files.first(where: { $0.1 != nil }) {
             throw ValidationError(
-                "\(given.0) does nothing without --tlsverify: skep lets nobody in without a "
-                    + "certificate once it serves TLS"
+                "\(given.0) requires --tlsverify, because skep does not serve TLS without "
+                    + "verifying client certificates"
             )
         }
     }
 
-    /// How both sides prove who they are; `nil` = they do not.
+    /// The mutual TLS settings, or `nil` if TLS is disabled.
     var tls: ServerTLS? {
         guard tlsverify, let tlscacert, let tlscert, let tlskey else { return nil }
         return ServerTLS(authority: tlscacert, certificate: tlscert, key: tlskey)
     }
 }
 
-/// Addresses as the arguments name them.
+/// Parses listen addresses from the command line.
 enum ServeAddress {
-    /// - Throws: a message for the user.
+    /// - Throws: an error with a user-facing message.
     static func parse(_ text: String?, isSecured: Bool = false) throws -> ListenAddress {
         do throws(ListenError) {
             guard let text, !text.isEmpty else {

@@ -1,16 +1,25 @@
 import ArgumentParser
 
-/// The program: the console on the cluster of this user's own, unless a command says otherwise.
+/// The root command.
+///
+/// Without a subcommand, it opens the console on the user's simulated cluster.
 struct Skep: AsyncParsableCommand {
     static let version = "0.1.0"
 
     static let configuration = CommandConfiguration(
         commandName: "skep",
-        abstract: "A console for container clusters that work as Docker Swarm does.",
+        abstract: "Monitor, operate and simulate Docker Swarm clusters.",
         discussion: """
-            Without a command, skep opens the console on a cluster of its own that lives in this \
-            process and is kept on disk. Its nodes and containers are simulated; its orchestration \
-            follows Docker Swarm's rules. On the first start it asks what to begin with.
+            Without a subcommand, skep opens the console on your simulated cluster, which runs \
+            inside skep and is saved to disk. Its nodes and containers are simulated, and its \
+            orchestration follows Docker Swarm's rules. On the first run, skep asks which kind \
+            of cluster to open.
+
+            Examples:
+              skep demo
+              skep attach ssh://admin@manager1
+              skep status
+              skep deploy -c stack.yml shop --wait
             """,
         version: BuildInfo.words,
         subcommands: [

@@ -4,11 +4,19 @@ import Compose
 import Glibc
 import SwarmModel
 
-/// `skep stack`: looks into stack files, without a cluster.
+/// `skep stack`: inspects Compose files without a cluster.
 struct StackCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "stack",
-        abstract: "See what comes of stack files, without a cluster.",
+        abstract: "Inspect Compose files without a cluster.",
+        discussion: """
+            Use `skep plan` to compare Compose files with a running stack, and `skep deploy` to \
+            deploy them.
+
+            Examples:
+              skep stack config -c base.yml -c prod.yml
+              skep stack specs -c stack.yml shop
+            """,
         subcommands: [StackSpecsCommand.self, StackConfigCommand.self]
     )
 
@@ -17,7 +25,9 @@ struct StackCommand: AsyncParsableCommand {
         _ = write(STDERR_FILENO, line, line.count)
     }
 
-    /// Does what may fail for what is in the files, and says why.
+    /// Runs `work`.
+    ///
+    /// If it throws, prints the error to stderr and exits with 1.
     fileprivate static func complaining(_ work: () throws -> Void) throws {
         do {
             try work()
@@ -30,15 +40,19 @@ struct StackCommand: AsyncParsableCommand {
 
 extension StackRules: ExpressibleByArgument {}
 
-/// `skep stack config -c FILE…`: several files as one.
+/// `skep stack config -c FILE…`: merges Compose files into one.
 struct StackConfigCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "config",
-        abstract: "Print the one file that several amount to by the rules of docker compose.",
+        abstract: "Merge Compose files and print the result.",
         discussion: """
-            What `docker compose config` prints, `docker stack deploy` does not take: it has a name, and \
-            ports in quotes. This it does: `skep stack config -c a.yml -c b.yml | docker stack deploy -c - \
-            NAME`.
+            Merges the files by the rules of `docker compose`. You can pipe the output to \
+            `docker stack deploy`, which rejects the output of `docker compose config` because \
+            of its top-level name and quoted ports.
+
+            Examples:
+              skep stack config -c base.yml -c prod.yml
+              skep stack config -c a.yml -c b.yml | docker stack deploy -c - shop
             """
     )
 
@@ -51,13 +65,13 @@ struct StackConfigCommand: AsyncParsableCommand {
     }
 }
 
-/// The files that commands on stacks read.
+/// The Compose file option of the stack commands.
 struct StackFileOptions: ParsableArguments {
     @Option(
         name: [.customShort("c"), .customLong("compose-file")],
         parsing: .singleValue,
         help: ArgumentHelp(
-            "A stack file, `-` for what comes in; later ones are laid over earlier ones.",
+            "Compose file, or `-` for stdin. Can be repeated. Later files override earlier ones.",
             valueName: "file"
         ),
         completion: .file()
@@ -65,29 +79,36 @@ struct StackFileOptions: ParsableArguments {
     var files: [String]
 }
 
-/// `skep stack specs -c FILE… NAME`: the objects that a deployment would make.
+/// `skep stack specs -c FILE… NAME`: prints the objects that a deployment would create.
 struct StackSpecsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "specs",
-        abstract: "Print what a deployment would send to an engine, as JSON.",
+        abstract: "Print the API requests of a deployment as JSON.",
         discussion: """
-            Networks, secrets, configs and services, each as {"POST": path, "body": spec}, are those \
-            that `docker stack deploy` sends for the same files to a cluster without such a stack. An \
-            object's id is "id-of-" and its name. Secrets' data is among them.
+            Prints each network, secret, config and service as {"POST": path, "body": spec}. \
+            `docker stack deploy` sends the same requests for a new stack. An object's ID is \
+            shown as "id-of-" followed by its name. The output includes secret data.
+
+            Examples:
+              skep stack specs -c stack.yml shop
+              skep stack specs -c base.yml -c prod.yml --rules compose shop
             """
     )
 
     @OptionGroup var input: StackFileOptions
 
     @Option(
-        help: """
-            Whose rules the files are read by: `stack` as `docker stack deploy -c a -c b`, `compose` as \
-            `docker compose -f a -f b config`, with the .env beside the first file.
+        help: ArgumentHelp(
             """
+            Read the files as `docker stack deploy` does (stack), or as `docker compose config` \
+            does (compose), which also loads the .env file next to the first file.
+            """,
+            valueName: "mode"
+        )
     )
     var rules: StackRules = .stack
 
-    @Argument(help: "The stack's name.")
+    @Argument(help: ArgumentHelp("Name of the stack.", valueName: "stack"))
     var name: String
 
     func run() async throws {
@@ -107,7 +128,7 @@ struct StackSpecsCommand: AsyncParsableCommand {
 }
 
 extension JSONValue {
-    /// The same with all keys in order.
+    /// The value with its object keys sorted recursively.
     fileprivate var sorted: JSONValue {
         switch self {
         case .object(let members):

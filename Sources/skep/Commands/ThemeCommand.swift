@@ -1,26 +1,45 @@
 import ArgumentParser
 import Theming
 
-/// `skep theme`: looks after theme files.
+/// `skep theme`: inspects themes.
 struct ThemeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "theme",
-        abstract: "Check and list themes, or print one to begin with.",
+        abstract: "List and validate color themes.",
+        discussion: """
+            Select a theme with --theme, or with :theme in the console. Custom themes go in \
+            ~/.config/skep/themes.
+
+            Examples:
+              skep theme list
+              skep theme check my-theme.toml
+            """,
         subcommands: [
             ThemeCheckCommand.self, ThemeListCommand.self, ThemeTemplateCommand.self,
         ]
     )
 }
 
-/// `skep theme check [NAME|FILE …]`: says what is wrong with themes; exit code 1 if anything is.
+/// `skep theme check [NAME|FILE …]`: prints theme errors, and exits with 1 if there are any.
 struct ThemeCheckCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
-        abstract: "Find unknown keys, bad colours, missing slots and weak contrast."
+        abstract: "Check themes for errors and low contrast.",
+        discussion: """
+            Reports unknown keys, invalid colors, missing slots and low contrast. Exits with 1 \
+            if there are errors.
+
+            Examples:
+              skep theme check
+              skep theme check dark ./my-theme.toml
+            """
     )
 
     @Argument(
-        help: "Themes by name, or files; all that can be found when none is given.",
+        help: ArgumentHelp(
+            "Theme names or files. (default: all available themes)",
+            valueName: "name|file"
+        ),
         completion: .themes
     )
     var themes: [String] = []
@@ -42,11 +61,17 @@ struct ThemeCheckCommand: AsyncParsableCommand {
     }
 }
 
-/// `skep theme list`: the names that `--theme` and `:theme` take.
+/// `skep theme list`: lists the names that `--theme` and `:theme` accept.
 struct ThemeListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List the themes that can be used."
+        abstract: "List the available themes.",
+        discussion: """
+            Prints the names that --theme and :theme accept.
+
+            Examples:
+              skep theme list
+            """
     )
 
     func run() async throws {
@@ -54,11 +79,18 @@ struct ThemeListCommand: AsyncParsableCommand {
     }
 }
 
-/// `skep theme template`: a theme with every slot explained, to copy from.
+/// `skep theme template`: prints a theme template that documents every slot.
 struct ThemeTemplateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "template",
-        abstract: "Print a theme with every slot explained, to copy from."
+        abstract: "Print a commented theme template.",
+        discussion: """
+            The template documents every color slot. Use it as the starting point for a custom \
+            theme.
+
+            Examples:
+              skep theme template > my-theme.toml
+            """
     )
 
     func run() async throws { print(BuiltInThemes.template, terminator: "") }

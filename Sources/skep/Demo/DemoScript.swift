@@ -8,16 +8,18 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// What the demo does by itself: five nodes, four stacks, and an update while the user looks on.
+/// The demo's scripted actions.
+///
+/// It creates five nodes, deploys four stacks and then starts an update.
 struct DemoScript: Sendable {
-    /// How long the demo's cluster has been running when the user first sees it.
+    /// The age of the demo cluster when the console opens.
     static let age = Duration.seconds(900)
-    /// When the update begins, counted from the first frame; in cluster time.
+    /// The delay from the first frame to the update, in cluster time.
     private static let updateDelay = Duration.seconds(6)
 
     let host: ClusterHost
     private let actions: ExternalOperationFile
-    /// What the demo asks of the cluster, as it asks it.
+    /// A stream of the operations that the demo performs.
     let operations: AsyncStream<ExternalOperation>
     private let asked: AsyncStream<ExternalOperation>.Continuation
     private var session: HostSession { HostSession(host) }
@@ -28,7 +30,7 @@ struct DemoScript: Sendable {
         (operations, asked) = AsyncStream.makeStream()
     }
 
-    /// Builds the cluster and lets it settle.
+    /// Builds the cluster and lets it converge.
     func prepare() async throws {
         let setup = ClusterSetup(session: session)
         try await noting(.beginSwarm(nodes: 5)) { try await setup.addNodes(5) }
@@ -44,7 +46,7 @@ struct DemoScript: Sendable {
         if rest > .zero { await host.skip(rest) }
     }
 
-    /// Begins the update once the user has had a look, unless it has been begun before.
+    /// Starts the update after a short delay, unless it has already been started.
     func play() async {
         guard (try? await Task.sleep(for: Self.updateDelay)) != nil else { return }
         let api = await session.snapshot().store.service(named: "numbers_numbers-api")
@@ -59,7 +61,7 @@ struct DemoScript: Sendable {
         }
     }
 
-    /// Does something, and tells that it was asked and what came of it.
+    /// Runs `work`, and records the operation and its result.
     private func noting(
         _ action: ExternalOperation.Action,
         _ work: () async throws -> Void
@@ -92,14 +94,14 @@ struct DemoScript: Sendable {
 struct ClusterSetup: Sendable {
     let session: any ClusterSession
 
-    /// Adds `node1` and so on, as `NewNode.row` has them.
+    /// Adds `node1`, `node2` and so on, as defined by `NewNode.row`.
     func addNodes(_ count: Int, managers: Int? = nil) async throws {
         for node in NewNode.row(of: count, managers: managers) {
             _ = try await session.perform(.addNode(node))
         }
     }
 
-    /// Sets a label of a node.
+    /// Sets a node label.
     func label(_ hostname: String, _ key: String, _ value: String) async throws {
         let nodes = await session.snapshot().store.nodes
         guard let node = nodes.first(where: { $0.description.hostname == hostname }) else { return }

@@ -4,15 +4,17 @@ import SwarmModel
 import SwarmStore
 
 extension ClusterSession {
-    /// A snapshot that shows what was done to services already: an engine's lists come later.
+    /// Waits for a snapshot that includes recent changes to services.
+    ///
+    /// An engine's lists lag behind its writes.
     ///
     /// - Parameters:
-    ///   - services: what was made or changed.
-    ///   - gone: what was removed.
-    ///   - progress: where it is said that the cluster does not answer.
-    /// - Returns: the snapshot. A cluster that does not answer is waited for: by an older one, what was
-    ///   done just now would be taken for somebody else's change.
-    /// - Throws: `CancellationError` when nobody wants to know any more.
+    ///   - services: the services that were created or updated.
+    ///   - gone: the services that were removed.
+    ///   - progress: receives a message while the cluster is unreachable.
+    /// - Returns: the snapshot. The call waits while the cluster is unreachable, because a stale
+    ///   snapshot would make this client's change look like another client's.
+    /// - Throws: `CancellationError` if the task is canceled.
     func snapshot(
         showing services: [ServiceID],
         without gone: [ServiceID] = [],
@@ -28,7 +30,7 @@ extension ClusterSession {
             let isOver = isNew && gone.allSatisfy { snapshot.store.service($0) == nil }
             if isOver, snapshot.lostContact == nil { return snapshot }
             progress?.tellSilence(of: snapshot)
-            // One that somebody has removed meanwhile is not waited for.
+            // Stop waiting for a service that has been removed in the meantime.
             for id in wanted.keys where snapshot.store.service(id) == nil {
                 if try await version(of: id, telling: progress) == nil { wanted[id] = nil }
             }
@@ -36,19 +38,19 @@ extension ClusterSession {
         }
     }
 
-    /// The version that a service has now; `nil` if there is no such service any more.
+    /// Returns the service's current version, or `nil` if the service no longer exists.
     private func version(
         of id: ServiceID,
         telling progress: ProgressLine?
     ) async throws -> UInt64? {
         var misses = 0
-        // One answer may fall into the moment in which an engine comes back.
+        // Require two misses, because a single miss can coincide with the engine coming back.
         while misses < 2 {
             if let text = await json(of: .service(id)) {
                 let object = try? JSONValue(bytes: Array(text.utf8))
                 return object?["Version"]?["Index"]?.integer.map { UInt64(clamping: $0) }
             }
-            // A cluster in this process answers always.
+            // An embedded cluster is always reachable.
             let snapshot = await snapshot()
             if snapshot.source.isEmbedded { return nil }
             progress?.tellSilence(of: snapshot)
@@ -64,8 +66,8 @@ extension ClusterSession {
 }
 
 extension ProgressLine {
-    /// Says that a cluster does not answer, if that is so.
+    /// Shows a message if the cluster is unreachable.
     fileprivate func tellSilence(of snapshot: ClusterSnapshot) {
-        if let lost = snapshot.lostContact { show("the cluster does not answer: \(lost.reason)") }
+        if let lost = snapshot.lostContact { show("the cluster is unreachable: \(lost.reason)") }
     }
 }

@@ -5,15 +5,20 @@ import Operations
 import StackDeployment
 import SwarmModel
 
-/// `skep deploy -c FILE STACK`: brings a stack to what files say, and waits for it.
+/// `skep deploy -c FILE STACK`: deploys a stack, and optionally waits for it to converge.
 struct DeployCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "deploy",
-        abstract: "Deploy a stack; with --wait, end when it runs or has failed.",
+        abstract: "Deploy or update a stack.",
         discussion: """
-            Does what `docker stack deploy` does, but sends only what is new, and finds out what \
-            would be refused before it begins. Each deployment is noted in the swarm, as a config of the \
-            stack: `skep rollout history` lists them, `skep rollout undo` goes back to one.
+            Works like `docker stack deploy`, but sends only the changes and checks for errors \
+            before it changes anything. Each deployment is recorded in a Swarm config. Use \
+            `skep rollout history` to list deployments and `skep rollout undo` to restore one.
+
+            Examples:
+              skep deploy -c stack.yml shop
+              skep deploy -c stack.yml shop --wait --timeout 10m
+              skep deploy -c base.yml -c prod.yml shop --prune -m "Release 2.1"
             """
     )
 
@@ -21,27 +26,34 @@ struct DeployCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Refuse if the stack was changed since `skep plan` printed this index.",
+            "Fail if the stack has changed since `skep plan` printed this index.",
             valueName: "index"
         )
     )
     var checkIndex: UInt64?
 
-    @Option(name: .shortAndLong, help: "What the deployment is for, to be noted with it.")
+    @Option(
+        name: .shortAndLong,
+        help: ArgumentHelp("Message to record in the deployment history.", valueName: "text")
+    )
     var message = ""
 
     @Flag(
         name: .customLong("pull-first"),
         help: ArgumentHelp(
-            "Have the nodes pull new images before any service is touched.",
+            "Pull new images on the nodes before updating any service.",
             discussion: """
-                Where a node's engine is out of reach, a task has the node pull, and runs nothing.
+                If a node's engine is unreachable, skep pulls the image through a temporary \
+                task that runs no command.
                 """
         )
     )
     var pullsFirst = false
 
-    @Flag(help: "Wait until all tasks are new and run; fail with the reason if they do not.")
+    @Flag(
+        help:
+            "Wait until all tasks are updated and running. If the rollout fails, print the reason."
+    )
     var wait = false
 
     @OptionGroup var waiting: WaitOptions
@@ -73,7 +85,7 @@ struct DeployCommand: AsyncParsableCommand {
 }
 
 extension OutputOptions {
-    /// Prints what a deployment has come to, after having waited for it if that is wanted.
+    /// Prints the result of a deployment, after waiting for it if `waits` is true.
     func finish(
         _ outcome: StackWork.Outcome,
         of stack: String,
@@ -91,7 +103,7 @@ extension OutputOptions {
         )
     }
 
-    /// The same for services that were changed.
+    /// Prints the result of service changes, after waiting for them if `waits` is true.
     func finish(
         _ watch: RolloutWatch,
         waits: Bool,

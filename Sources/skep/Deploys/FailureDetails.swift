@@ -4,19 +4,23 @@ import EngineClient
 import Operations
 import SwarmModel
 
-/// What a failed task leaves behind: its own error, its last log lines, what its health check said.
+/// Diagnostics for a failed task: its error, last log lines and health check output.
 struct FailureDetails: Sendable {
-    /// One failure is like the next.
+    /// The maximum number of failures to report, since most failures are alike.
     private static let count = 3
     private static let lines = 10
-    /// A node that is gone has no logs, and says so late or never.
+    /// The timeout for each request.
+    ///
+    /// A lost node responds late or never.
     private static let patience = Duration.seconds(4)
 
     let failure: TaskFailure
     let log: [String]
     let health: [String]
 
-    /// Asks for the newest failures that differ in their errors; after `end` their errors are all.
+    /// Loads details for the most recent failures with distinct errors.
+    ///
+    /// After the deadline `end`, only the errors are included.
     static func all(
         of failures: [TaskFailure],
         in session: any ClusterSession,
@@ -31,7 +35,8 @@ struct FailureDetails: Sendable {
                 continue
             }
             let log = await within(patience) { await Self.log(of: failure.task, in: session) }
-            // Only the engine that is asked tells of health, and only of its own containers.
+            // The connected engine reports health only for its own containers, so try every task
+            // with this error.
             let alike = failures.reversed().filter { $0.error == failure.error }.map(\.task)
             let health = await within(patience) { await Self.health(of: alike, in: session) }
             details.append(FailureDetails(failure: failure, log: log ?? [], health: health ?? []))
@@ -57,7 +62,7 @@ struct FailureDetails: Sendable {
         return found.suffix(lines)
     }
 
-    /// Does something for so long at most.
+    /// Runs `work`, and returns `nil` if it takes longer than `time`.
     private static func within<Value: Sendable>(
         _ time: Duration,
         _ work: @escaping @Sendable () async -> Value
@@ -73,11 +78,11 @@ struct FailureDetails: Sendable {
         }
     }
 
-    /// For a reader, the first line not indented.
+    /// The details as human-readable lines.
     var text: [String] {
         var text = ["  \(failure.words)"]
-        if !health.isEmpty { text += ["    its health check said:"] + health.map { "      \($0)" } }
-        if !log.isEmpty { text += ["    its last lines:"] + log.map { "      \($0)" } }
+        if !health.isEmpty { text += ["    health check output:"] + health.map { "      \($0)" } }
+        if !log.isEmpty { text += ["    last log lines:"] + log.map { "      \($0)" } }
         return text
     }
 

@@ -6,21 +6,27 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// `skep plan -c FILE STACK`: what a deployment would change; nothing is sent.
+/// `skep plan -c FILE STACK`: shows the changes of a deployment without applying them.
 struct PlanCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "plan",
-        abstract: "Show what a deployment would change, and which tasks it would replace.",
+        abstract: "Preview the changes of a deployment.",
         discussion: """
-            Ends with 0 when there is nothing to do, with 2 when there is, and with 1 when the deployment \
-            would be refused. The index that it prints stands for the stack as it is: \
-            `skep deploy --check-index` refuses once somebody has changed anything.
+            Lists the changes and the tasks that they would replace. Exits with 0 if there are \
+            no changes, 2 if there are changes, and 1 if the deployment would be rejected.
+
+            The printed index identifies the current state of the stack. Pass it to `skep \
+            deploy --check-index` to deploy only if the stack has not changed since the plan.
+
+            Examples:
+              skep plan -c stack.yml shop
+              skep plan -c stack.yml shop --prune --format json
             """
     )
 
     @OptionGroup var stack: StackDeployOptions
 
-    @Flag(name: .customLong("no-forecast"), help: "Do not work out how the rollout would go.")
+    @Flag(name: .customLong("no-forecast"), help: "Skip the forecast of the rollout.")
     var leavesForecast = false
 
     @OptionGroup var output: OutputOptions
@@ -35,7 +41,7 @@ struct PlanCommand: AsyncParsableCommand {
             let plan = StackPlan(ready, in: store)
             var forecast: Forecast?
             if !leavesForecast, !plan.isEmpty, plan.refusal == nil {
-                progress.show("looking ahead", changes: [])
+                progress.show("computing the forecast", changes: [])
                 forecast = try? await session.rehearse(StackDryRun(ready))
             }
             let answer = PlanAnswer(plan: plan, stack: stack.name, store: store, forecast: forecast)
@@ -45,7 +51,7 @@ struct PlanCommand: AsyncParsableCommand {
     }
 }
 
-/// A plan for readers and for scripts; `skep.plan/1`.
+/// A plan as text or as JSON with the schema `skep.plan/1`.
 struct PlanAnswer {
     let plan: StackPlan
     let stack: String
@@ -72,19 +78,20 @@ struct PlanAnswer {
         answer.remarks = plan.notes.map { .init($0.line.text, .warning) } + [.init(summary)]
         if let verdict {
             let color: Ink.Color? = verdict.severity == nil ? nil : .warning
-            answer.remarks.append(.init("Looking ahead: \(verdict.words).", color))
+            answer.remarks.append(.init("Expected result: \(verdict.words).", color))
         }
         answer.remarks.append(.init("Index: \(index)", .dim))
         return answer
     }
 
     private var summary: String {
-        if plan.refusal != nil { return "The deployment would be refused." }
-        if plan.isEmpty { return "Nothing to do." }
+        if plan.refusal != nil { return "The deployment would be rejected." }
+        if plan.isEmpty { return "No changes." }
         let marks = items.map { PlanMark($0.change) }
         let restarts = items.map(restarts).reduce(0, +)
-        return "\(marks.count { $0 == .add }) to add, \(marks.count { $0 == .change }) to change, "
-            + "\(marks.count { $0 == .remove }) to remove; \(restarts) tasks are replaced or stopped."
+        return "\(marks.count { $0 == .add }) to add, \(marks.count { $0 == .change }) to "
+            + "change, \(marks.count { $0 == .remove }) to remove. Tasks to replace or stop: "
+            + "\(restarts)."
     }
 
     private func row(_ item: StackPlan.Item) -> Answer.Row {
@@ -118,7 +125,7 @@ struct PlanAnswer {
         )
     }
 
-    /// How many tasks leave for it.
+    /// Returns the number of tasks that the item replaces or stops.
     private func restarts(_ item: StackPlan.Item) -> Int {
         guard item.kind == .service, let service = store.service(named: item.name) else { return 0 }
         let running = store.tally(of: service.id).running

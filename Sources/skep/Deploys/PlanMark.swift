@@ -1,6 +1,6 @@
 import StackDeployment
 
-/// What is done to an object, in a sign.
+/// The symbol for the change that a plan makes to an object.
 enum PlanMark: String {
     case add = "+"
     case change = "~"
@@ -40,6 +40,6 @@ enum PlanMark: String {
 }
 
 extension StackPlan.Item {
-    /// `+ service web`: what is done to it, in a sign and in words.
+    /// The change as a symbol and text, such as `+ service web`.
     var markedText: String { "\(PlanMark(change).rawValue) \(text)" }
 }

@@ -7,14 +7,14 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// Has nodes pull images, and waits until they have them.
+/// Pulls images on nodes and waits for the pulls to finish.
 struct PullWork: Sendable {
     let session: any ClusterSession
     let progress: ProgressLine
 
-    /// Pulls what a deployment needs and the services do not run yet.
+    /// Pulls the images of a deployment that its services do not run yet.
     ///
-    /// - Throws: that a node cannot have an image.
+    /// - Throws: an error if a node fails to pull an image.
     func pull(for request: StackRequest) async throws {
         let store = await session.snapshot().store
         for spec in PullAhead(for: request, in: store).services {
@@ -30,14 +30,14 @@ struct PullWork: Sendable {
             }
             guard failures.isEmpty else {
                 for failure in failures.dropFirst() { progress.warn("\(image) on \(failure)") }
-                throw Failure("\(image) cannot be pulled on \(failures[0]); nothing was deployed")
+                throw Failure("deployment canceled: cannot pull \(image) on \(failures[0])")
             }
         }
     }
 
     /// Pulls one image.
     ///
-    /// - Throws: that the work was called off, or that nothing is to be changed there.
+    /// - Throws: an error if the task is canceled or the cluster is read-only.
     func pull(_ order: PullOrder) async throws -> PullRun {
         // Report one error instead of one for each node.
         try await session.writeGate.check()
@@ -50,7 +50,7 @@ struct PullWork: Sendable {
                 run.note(step, of: node)
                 return (run.done, run.total)
             }
-            progress.show("pulling \(image): \(done) of \(total) nodes have it")
+            progress.show("pulling \(image): \(done) of \(total) nodes done")
         }
         await engines.close()
         try Task.checkCancellation()

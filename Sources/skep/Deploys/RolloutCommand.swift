@@ -7,11 +7,20 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// `skep rollout`: updates of services, and deployments of stacks.
+/// `skep rollout`: manages service updates and stack deployments.
 struct RolloutCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rollout",
-        abstract: "Show, pause, resume and undo updates and deployments.",
+        abstract: "Manage service updates and stack deployments.",
+        discussion: """
+            Each subcommand accepts the name of a service or a stack.
+
+            Examples:
+              skep rollout status web
+              skep rollout pause web
+              skep rollout history shop
+              skep rollout undo shop --wait
+            """,
         subcommands: [
             RolloutStatusCommand.self, RolloutPauseCommand.self, RolloutResumeCommand.self,
             RolloutUndoCommand.self, RolloutHistoryCommand.self,
@@ -19,15 +28,24 @@ struct RolloutCommand: AsyncParsableCommand {
     )
 }
 
-/// `skep rollout status NAME…`: how far updates are now; `skep wait` waits for them.
+/// `skep rollout status NAME…`: prints the progress of updates.
+///
+/// Unlike `skep wait`, it does not wait.
 struct RolloutStatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Show how far the last update of services is.",
-        discussion: "Ends with 1 when one has stopped or was rolled back."
+        abstract: "Show the status of the latest update.",
+        discussion: """
+            Exits with 1 if an update has failed or was rolled back. Use `skep wait` to wait \
+            for an update to finish.
+
+            Examples:
+              skep rollout status web
+              skep rollout status shop --format json
+            """
     )
 
-    @Argument(help: ArgumentHelp("Services and stacks.", valueName: "service|stack"))
+    @Argument(help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"))
     var names: [String]
 
     @OptionGroup var output: OutputOptions
@@ -56,10 +74,12 @@ struct RolloutPauseCommand: AsyncParsableCommand {
         commandName: "pause",
         abstract: "Pause updates that are in progress.",
         discussion: """
-            Swarm has no pause request, so skep sets an update delay of 30 days. Swarm finishes the \
-            tasks in progress and replaces one more. The original update config is kept in a label.
+            Swarm has no pause request, so skep sets an update delay of 30 days. Swarm finishes \
+            the tasks in progress and replaces one more. The original update config is kept in \
+            a label.
 
-                skep rollout pause web
+            Examples:
+              skep rollout pause web
             """
     )
 
@@ -82,12 +102,15 @@ struct RolloutPauseCommand: AsyncParsableCommand {
 struct RolloutResumeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resume",
-        abstract: "Resume updates that an operator or a failure has paused.",
+        abstract: "Resume paused updates.",
         discussion: """
-            If the failure action is rollback, this command waits for the update and rolls it back \
-            when it fails. Swarm cannot do that after a pause.
+            Resumes updates that an operator or a failure has paused. If the failure action is \
+            rollback, this command waits for the update and rolls it back if it fails, because \
+            Swarm cannot do that after a pause.
 
-                skep rollout resume web
+            Examples:
+              skep rollout resume web
+              skep rollout resume shop --timeout 10m
             """
     )
 
@@ -118,9 +141,9 @@ struct RolloutResumeCommand: AsyncParsableCommand {
     }
 }
 
-/// What commands take that change updates under way.
+/// The options of commands that change an update in progress.
 struct RolloutChangeOptions: ParsableArguments {
-    @Argument(help: ArgumentHelp("Services and stacks.", valueName: "service|stack"))
+    @Argument(help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"))
     var names: [String]
 
     @OptionGroup var output: OutputOptions
@@ -128,7 +151,7 @@ struct RolloutChangeOptions: ParsableArguments {
 
     /// The services that the command applies to.
     ///
-    /// If there is none, the first one gets the error.
+    /// If it applies to none, the first service is returned so that the command reports its error.
     func services(
         in session: any ClusterSession,
         where applies: (Service) -> Bool
@@ -142,30 +165,36 @@ struct RolloutChangeOptions: ParsableArguments {
 struct RolloutUndoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "undo",
-        abstract: "Roll a service or a stack back to its previous good release.",
+        abstract: "Roll back to the previous good release.",
         discussion: """
-            Failed releases are skipped, and a second undo goes further back. For a stack, undo \
-            restores all service specs and removes services that were added later. It does not \
-            change the contents of volumes. If the rollback needs a temporary update config, the \
-            command waits even without --wait, so that it can restore the original config.
+            Rolls back a service or a stack. Failed releases are skipped, and a second undo \
+            goes further back. For a stack, undo restores all service specs and removes \
+            services that were added later. It does not change the contents of volumes.
 
-                skep rollout undo web --wait
-                skep rollout undo shop --to 3
+            If the rollback needs a temporary update config, the command waits even without \
+            --wait, so that it can restore the original config.
+
+            Examples:
+              skep rollout undo web --wait
+              skep rollout undo shop --to 3
             """
     )
 
-    @Argument(help: ArgumentHelp("A service or stack.", valueName: "service|stack"))
+    @Argument(help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"))
     var name: String
 
     @Option(
         help: ArgumentHelp(
-            "A number from skep rollout history (default: the previous good one).",
+            """
+            Release or deployment to restore, from `skep rollout history`. (default: the \
+            previous good one)
+            """,
             valueName: "number"
         )
     )
     var to: Int?
 
-    @Flag(help: "Wait until all tasks are as they were.")
+    @Flag(help: "Wait for the rollback to finish.")
     var wait = false
 
     @OptionGroup var waiting: WaitOptions
@@ -195,7 +224,7 @@ struct RolloutUndoCommand: AsyncParsableCommand {
                 throw Failure(error)
             }
             let time = record.moment.toTheSecond.rfc3339
-            progress.note("stack \(name) goes back to deploy \(record.number) of \(time)")
+            progress.note("rolling back stack \(name) to deployment \(record.number) from \(time)")
             let outcome = try await StackWork(session: session, progress: progress).deploy(
                 request,
                 message: record.undoMessage
@@ -209,19 +238,29 @@ struct RolloutUndoCommand: AsyncParsableCommand {
     {
         guard let last = history.records.last else {
             throw Failure(
-                "no such service, and no deployment of a stack \(name) is noted: `skep deploy` notes them"
+                """
+                \(name) is not a service or a stack with a deployment history. Use `skep \
+                deploy` to record deployments.
+                """
             )
         }
         if let to {
             if let record = history.record(to) { return record }
             let known = history.records.map { "\($0.number)" }.joined(separator: ", ")
-            throw Failure("deploy \(to) of \(name) is not known any more: there are \(known)")
+            throw Failure(
+                "deployment \(to) is not in the history of stack \(name) (available: \(known))"
+            )
         }
         if let record = history.previousGood(in: snapshot.store, now: snapshot.now) {
             return record
         }
         guard history.records.count > 1 else {
-            throw Failure("deploy \(last.number) is the only one of \(name) that is known")
+            throw Failure(
+                """
+                cannot roll back: deployment \(last.number) is the only one in the history of \
+                stack \(name)
+                """
+            )
         }
         throw Failure(
             "stack \(name) has no earlier good deployment. "

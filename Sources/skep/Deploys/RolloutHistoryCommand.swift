@@ -10,17 +10,19 @@ import SwarmStore
 struct RolloutHistoryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
-        abstract: "List the releases of a service or the deployments of a stack.",
+        abstract: "List the releases of a service or stack.",
         discussion: """
-            skep keeps the last 10 of each, with their outcomes, in configs of the swarm. They \
-            contain service specs but no secret data. docker stack rm removes those of a stack.
+            skep keeps the last 10 releases of each service and the last 10 deployments of each \
+            stack, with their outcomes, in Swarm configs. They contain service specs but no \
+            secret data. `docker stack rm` removes the history of a stack.
 
-                skep rollout history shop
-                skep rollout history shop_web
+            Examples:
+              skep rollout history shop
+              skep rollout history shop_web
             """
     )
 
-    @Argument(help: ArgumentHelp("A service or stack.", valueName: "service|stack"))
+    @Argument(help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"))
     var name: String
 
     @OptionGroup var output: OutputOptions
@@ -63,7 +65,7 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
             let notes = [
                 release.number == history.current.number ? "current" : nil,
                 release.restores.map { "rollback to \($0)" },
-                release.number == target ? "undo returns here" : nil,
+                release.number == target ? "undo target" : nil,
             ]
             return Answer.Row(
                 name: "\(release.number)",
@@ -94,7 +96,7 @@ extension ReleaseOutcome {
     }
 }
 
-/// A stack's deployments for readers and for scripts; `skep.history/1`.
+/// A stack's deployments as text or as JSON with the schema `skep.history/1`.
 struct HistoryAnswer {
     let stack: String
     let records: [StackRecord]

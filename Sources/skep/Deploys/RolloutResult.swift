@@ -4,12 +4,12 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// What services have come to that somebody waited for, or changed.
+/// The result of changing services or waiting for them.
 struct RolloutResult: Sendable {
     enum Outcome: String, Sendable {
-        /// Nobody waited.
+        /// The changes were sent, and the command did not wait.
         case sent
-        /// Some are not done yet, and nobody waits.
+        /// Some services are still updating, and the command does not wait.
         case updating
         case done, failed, superseded, timeout
 
@@ -36,7 +36,7 @@ struct RolloutResult: Sendable {
     let snapshot: ClusterSnapshot
     var details: [ServiceID: [FailureDetails]] = [:]
 
-    /// Why it was not done, for a reader: each service with what its tasks left behind.
+    /// Lines that explain why the rollout is incomplete, with the failure details of each service.
     var reasons: [String] {
         if outcome == .updating {
             return services.filter { !$0.state.reason.isEmpty }.map {
@@ -46,7 +46,7 @@ struct RolloutResult: Sendable {
         guard outcome.end != .done else { return [] }
         var lines: [String] = []
         for service in services where service.state != .done {
-            // One failure ends the wait for all: what the others are at is no reason.
+            // One failure ends the whole wait, so the state of the other services is irrelevant.
             if outcome == .failed, !service.hasFailed { continue }
             if outcome == .superseded, !service.state.isOver { continue }
             lines.append("\(service.name): \(service.state.words)")
@@ -55,7 +55,7 @@ struct RolloutResult: Sendable {
         return lines
     }
 
-    /// The services as an answer; `skep.rollout/1`.
+    /// The result as command output with the schema `skep.rollout/1`.
     var answer: Answer {
         var answer = Answer(
             schema: "skep.rollout/1",
@@ -94,7 +94,7 @@ extension ServiceWatch {
 }
 
 extension ServiceWatch.State {
-    /// One word that a script can compare.
+    /// The state as a stable keyword for scripts, and its color.
     fileprivate var mark: (word: String, color: Ink.Color) {
         switch self {
         case .turning: ("updating", .accent)

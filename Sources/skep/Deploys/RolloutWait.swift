@@ -5,23 +5,25 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// Waits for services, and tells how their tasks turn.
+/// Waits for services to converge and shows their progress.
 struct RolloutWait: Sendable {
-    /// The time between two looks.
+    /// The polling interval.
     private static let interval = Duration.milliseconds(250)
 
-    /// For how long failures are asked about: less than commands get after their time is up.
+    /// The time limit for loading failure details.
+    ///
+    /// It must be shorter than the grace period that follows a command's timeout.
     private static let inquiry = Duration.seconds(10)
 
     let session: any ClusterSession
     let progress: ProgressLine
-    /// How long to wait; `nil` = as long as it takes.
+    /// The maximum wait, or `nil` for no limit.
     var timeout: TimeLimit?
 
-    /// Waits until all are as they should be, or it is clear that they will not be.
+    /// Waits until all services have converged, the rollout has failed or the timeout has expired.
     ///
-    /// - Returns: what it has come to.
-    /// - Throws: `CancellationError` when nobody wants to know any more.
+    /// - Returns: the result of the rollout.
+    /// - Throws: `CancellationError` if the task is canceled.
     func wait(for watch: RolloutWatch) async throws -> RolloutResult {
         var watch = watch
         let start = ContinuousClock.now
@@ -29,7 +31,7 @@ struct RolloutWait: Sendable {
         while true {
             let snapshot = await session.snapshot()
             if let lost = snapshot.lostContact {
-                if !isLost { progress.note("the cluster does not answer: \(lost.reason)") }
+                if !isLost { progress.note("the cluster is unreachable: \(lost.reason)") }
             } else {
                 // In read-only mode, a wait only observes.
                 let mayWrite = await session.writeGate.rejection == nil
@@ -65,7 +67,7 @@ struct RolloutWait: Sendable {
         }
     }
 
-    /// How far services are that nobody waits for.
+    /// Returns the current state of the services without waiting.
     func glance(at watch: RolloutWatch) async -> RolloutResult {
         var watch = watch
         let snapshot = await session.snapshot()
@@ -73,7 +75,7 @@ struct RolloutWait: Sendable {
         return RolloutResult(outcome: .sent, services: watch.services, snapshot: snapshot)
     }
 
-    /// What services have come to; of those that have failed, with what their tasks left behind.
+    /// Builds the result, and loads failure details for the services that failed.
     func result(
         of watch: RolloutWatch,
         _ outcome: RolloutResult.Outcome,
@@ -83,7 +85,7 @@ struct RolloutWait: Sendable {
         guard outcome == .failed || outcome == .timeout else { return result }
         let end = ContinuousClock.now + Self.inquiry
         for service in watch.services where service.state != .done && !service.failures.isEmpty {
-            progress.show("asking why tasks of \(service.name) failed", changes: [])
+            progress.show("loading failure details for \(service.name)", changes: [])
             result.details[service.id] = await FailureDetails.all(
                 of: service.failures,
                 in: session,

@@ -9,13 +9,25 @@ import SwarmModel
 struct ScaleCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "scale",
-        abstract: "Give services another number of replicas."
+        abstract: "Scale one or more services.",
+        discussion: """
+            Sets the desired number of replicas, as `docker service scale` does.
+
+            Examples:
+              skep scale web=5
+              skep scale shop_web=5 shop_api=3 --wait --timeout 5m
+            """
     )
 
-    @Argument(help: ArgumentHelp("Services with their numbers.", valueName: "service=replicas"))
+    @Argument(
+        help: ArgumentHelp(
+            "Service names and their desired replica counts.",
+            valueName: "service=replicas"
+        )
+    )
     var scales: [String]
 
-    @Flag(help: "Wait until all replicas run.")
+    @Flag(help: "Wait until all replicas are running.")
     var wait = false
 
     @OptionGroup var waiting: WaitOptions
@@ -24,7 +36,9 @@ struct ScaleCommand: AsyncParsableCommand {
 
     func validate() throws {
         for word in scales where Self.parts(of: word) == nil {
-            throw ValidationError("\(word): SERVICE=N is wanted, as in web=3")
+            throw ValidationError(
+                "invalid argument \(word): expected SERVICE=REPLICAS, such as web=3"
+            )
         }
     }
 
@@ -41,7 +55,7 @@ struct ScaleCommand: AsyncParsableCommand {
         try await waiting.run(on: target, progress) { session in
             let work = ServiceWork(session: session, progress: progress)
             let store = await session.snapshot().store
-            // All names are looked at before anything is done.
+            // Resolve all names before changing any service.
             let services = try wishes.map { try ServiceSelection.one($0.name, in: store) }
             var replicas: [ServiceID: UInt64] = [:]
             for (service, wish) in zip(services, wishes) {
@@ -50,7 +64,7 @@ struct ScaleCommand: AsyncParsableCommand {
                 progress.note(
                     isNew
                         ? "\(service.name) scaled to \(wish.replicas)"
-                        : "\(service.name) has \(wish.replicas) already"
+                        : "\(service.name) is already scaled to \(wish.replicas)"
                 )
             }
             let watch = try await work.watch(services, replicas: replicas)

@@ -2,11 +2,11 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Services as a user calls them: by name, by id or its beginning, or all of a stack.
+/// Resolves services by name, ID, ID prefix or stack name.
 enum ServiceSelection {
-    /// The services that words stand for, each once, in the words' order.
+    /// Returns the matching services in argument order, without duplicates.
     ///
-    /// - Throws: the first word that is nobody's name.
+    /// - Throws: an error for the first argument that matches no service or stack.
     static func services(_ words: [String], in store: Store) throws(Failure) -> [Service] {
         var found: [Service] = []
         for word in words {
@@ -25,9 +25,9 @@ enum ServiceSelection {
         throw Failure("no such service or stack: \(word)")
     }
 
-    /// The one service that a word stands for.
+    /// Returns the single service that `word` refers to.
     ///
-    /// - Throws: docker's words when there is none.
+    /// - Throws: Docker's error message if there is no match.
     static func one(_ word: String, in store: Store) throws(Failure) -> Service {
         guard let service = service(word, in: store) else {
             throw Failure("no such service: \(word)")
@@ -37,7 +37,7 @@ enum ServiceSelection {
 
     private static func service(_ word: String, in store: Store) -> Service? {
         if let service = store.service(named: word), service.name == word { return service }
-        // Ids begin with anything, also as a stack is called.
+        // A stack name takes precedence, because it can also be the prefix of a service ID.
         if store.services.contains(where: { $0.stack == word }) { return nil }
         let matches = store.services.filter { !word.isEmpty && "\($0.id)".hasPrefix(word) }
         return matches.count == 1 ? matches[0] : nil

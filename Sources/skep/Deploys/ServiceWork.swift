@@ -6,7 +6,7 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// Changes services as the console's boxes do.
+/// Changes services in the same way as the console's dialogs.
 struct ServiceWork: Sendable {
     private static let attempts = 5
 
@@ -20,11 +20,11 @@ struct ServiceWork: Sendable {
 
     /// Changes a service.
     ///
-    /// A service that is being updated gets another version with every step of that: then it is tried
-    /// again.
+    /// Retries on a version conflict, because each step of a running update changes the service's
+    /// version.
     ///
-    /// - Returns: whether there was anything to do.
-    /// - Throws: the refusal.
+    /// - Returns: whether the service needed a change.
+    /// - Throws: an error if the change is rejected.
     @discardableResult
     func change(_ service: Service, _ kind: ServiceChange.Kind, announces: Bool = false)
         async throws -> Bool
@@ -56,13 +56,13 @@ struct ServiceWork: Sendable {
         }
     }
 
-    /// Begins to watch services that were changed.
+    /// Starts tracking the rollout of changed services.
     ///
     /// - Parameters:
-    ///   - services: the services as they were.
-    ///   - replicas: what is asked for, where that is what is waited for.
-    /// - Returns: the watch, bound to the services as they are now.
-    /// - Throws: `CancellationError` when nobody wants to know any more.
+    ///   - services: the services before the change.
+    ///   - replicas: the desired replica counts, when waiting for a scale operation.
+    /// - Returns: a watch on the current versions of the services.
+    /// - Throws: `CancellationError` if the task is canceled.
     func watch(
         _ services: [Service],
         replicas: [ServiceID: UInt64] = [:]

@@ -5,38 +5,51 @@ import StackDeployment
 
 extension ImageResolution: ExpressibleByArgument {}
 
-/// What is deployed, and how: the same for a plan and for the deployment.
+/// The options that `plan` and `deploy` share.
 struct StackDeployOptions: ParsableArguments {
     @OptionGroup var input: StackFileOptions
 
-    @Option(help: "Whose rules the files are read by: `stack` or `compose`.")
+    @Option(
+        help: ArgumentHelp(
+            "Read the files as `docker stack deploy` (stack) or `docker compose` (compose) does.",
+            valueName: "mode"
+        )
+    )
     var rules: StackRules = .stack
 
-    @Flag(help: "Remove services that are no longer in the files.")
+    @Flag(help: "Remove services that are no longer in the Compose files.")
     var prune = false
 
-    @Option(help: "When the registry is asked what a tag stands for: always, changed or never.")
+    @Option(
+        help: ArgumentHelp(
+            "When to query the registry to resolve image digests.",
+            valueName: "when"
+        )
+    )
     var resolveImage: ImageResolution = .always
 
-    @Flag(help: "Send the credentials of the images' registries to the nodes.")
+    @Flag(help: "Send registry credentials to the nodes.")
     var withRegistryAuth = false
 
     @Flag(
         help: ArgumentHelp(
-            "Give secrets and configs whose files have changed a successor, NAME-v2.",
-            discussion: "Nobody can change one; without this the deployment is refused."
+            "Create a new version (NAME-v2) of each secret or config whose file has changed.",
+            discussion: """
+                Secrets and configs are immutable, so such a deployment is rejected without \
+                this option.
+                """
         )
     )
     var renew = false
 
-    @Argument(help: "The stack's name.")
+    @Argument(help: ArgumentHelp("Name of the stack.", valueName: "stack"))
     var name: String
 
-    /// Reads the files.
+    /// Loads the Compose files.
     ///
-    /// - Parameter progress: hears what is odd in them.
-    /// - Returns: the stack under its name.
-    /// - Throws: what is wrong, with file and line.
+    /// - Parameter progress: receives the warnings.
+    /// - Returns: the deployment request.
+    /// - Throws: an error with the file and line.
     func request(_ progress: ProgressLine) throws -> StackRequest {
         do {
             let stack = try StackFiles.load(input.files, rules: rules)

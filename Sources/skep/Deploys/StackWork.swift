@@ -9,20 +9,21 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// Brings a stack to what a request says, notes it in the swarm, and waits for it.
+/// Deploys a stack and records the deployment in the swarm.
 struct StackWork: Sendable {
     let session: any ClusterSession
     let progress: ProgressLine
 
-    /// What came of it.
+    /// The result of a deployment.
     struct Outcome: Sendable {
         let services: [ServiceWatch]
         let index: PlanIndex
-        /// The number that the swarm remembers it by; `nil` if nothing was new.
+        /// The deployment's number in the history, or `nil` if it was not recorded, such as when
+        /// there were no changes.
         let number: Int?
     }
 
-    /// Waits until nothing is left of a stack of that name that was removed.
+    /// Waits until a removed stack with this name has no tasks left.
     func waitForRemoval(of stack: String) async throws {
         while true {
             let left = StackRemains(of: stack, in: await session.snapshot().store).count
@@ -32,13 +33,13 @@ struct StackWork: Sendable {
         }
     }
 
-    /// Deploys.
+    /// Deploys the stack.
     ///
     /// - Parameters:
-    ///   - request: the stack, looked up.
-    ///   - message: what it is for, to be noted with it.
-    /// - Returns: the stack's services, to be waited for.
-    /// - Throws: the first refusal, or that it was interrupted.
+    ///   - request: the stack, with its images resolved.
+    ///   - message: the message to record in the history.
+    /// - Returns: the outcome, with a watch for each service.
+    /// - Throws: the first error, or an error if the deployment was interrupted.
     func deploy(_ request: StackRequest, message: String) async throws -> Outcome {
         let before = await session.snapshot().store
         let note = StackRecord(of: request, message, in: before)
@@ -78,38 +79,42 @@ struct StackWork: Sendable {
         }
     }
 
-    /// The reason, after what was done all the same.
+    /// Prints the completed and skipped steps, and returns the error to report.
     private func failure(_ error: StackError) -> Failure {
         switch error {
         case .halfDone(let reason, let made):
-            for step in made { progress.warn("done before it failed: \(step.line)") }
+            for step in made { progress.warn("completed before the failure: \(step.line)") }
             return failure(reason)
         case .stopped(let left, let unanswered):
-            for line in left { progress.warn("not done: \(line)") }
-            if let unanswered { progress.warn("perhaps done, nobody answered: \(unanswered)") }
+            for line in left { progress.warn("not applied: \(line)") }
+            if let unanswered {
+                progress.warn("may have been applied (no response): \(unanswered)")
+            }
         case .dataChanged(_, _, let next):
-            return Failure("\(error.message). --renew makes \(next) in its place")
+            return Failure("\(error.message). Use --renew to create \(next) as its replacement.")
         default: break
         }
         return Failure(error.message)
     }
 
-    /// Notes the deployment; one that cannot be noted is done all the same.
+    /// Records the deployment in the history.
+    ///
+    /// A failure to record it is only a warning.
     private func remember(_ record: StackRecord, of stack: String) async -> Int? {
         do throws(EngineError) {
             return try await StackHistory.note(record, of: stack, in: session)?.number
         } catch {
-            progress.warn("the deployment is not noted in the swarm: \(error.message)")
+            progress.warn("cannot record the deployment in the history: \(error.message)")
             return nil
         }
     }
 }
 
 extension StackRecord {
-    /// A deployment by whoever runs this program, before it is carried out.
+    /// Creates the record of a deployment by the current user, before it is applied.
     init(of request: StackRequest, _ message: String = "", in store: Store) {
         let environment = ProcessInfo.processInfo.environment
-        // A runner's own account says nothing of who has started the pipeline.
+        // In CI, the runner's account does not identify the user who started the pipeline.
         let names = ["GITHUB_ACTOR", "GITLAB_USER_LOGIN"]
         let user = names.lazy.compactMap { environment[$0] }.first { !$0.isEmpty }
         self.init(
@@ -124,7 +129,7 @@ extension StackRecord {
 }
 
 extension StackPlan.Item {
-    /// Whether a deployment sends something for it.
+    /// Whether the deployment sends a request for this item.
     var isSent: Bool {
         switch change {
         case .unchanged, .fixed, .unreadable, .leftOver(isPruned: false), .refused: false

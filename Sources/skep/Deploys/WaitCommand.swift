@@ -5,19 +5,23 @@ import Console
 import Operations
 import SwarmModel
 
-/// `skep wait SERVICE|STACK…`: until the last update has come to its end.
+/// `skep wait SERVICE|STACK…`: waits for the latest update to finish.
 struct WaitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "wait",
-        abstract: "Wait until services are as they were told last.",
+        abstract: "Wait for services to converge.",
         discussion: """
-            Ends with 0 when all tasks are new and run, with 1 when an update has stopped, was rolled \
-            back or superseded by a later one, and with 124 when the time is up. What was meant to end, \
-            such as a job, is waited for until it has.
+            Exits with 0 when all tasks are updated and running. Exits with 1 if an update \
+            fails, is rolled back or is superseded by a later update, and with 124 on timeout. \
+            For jobs and other tasks that are expected to exit, it waits until they complete.
+
+            Examples:
+              skep wait shop
+              skep wait web api --timeout 5m
             """
     )
 
-    @Argument(help: ArgumentHelp("Services and stacks.", valueName: "service|stack"))
+    @Argument(help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"))
     var names: [String]
 
     @OptionGroup var waiting: WaitOptions
@@ -38,20 +42,23 @@ struct WaitCommand: AsyncParsableCommand {
     }
 }
 
-/// How long a command waits.
+/// The timeout option of commands that wait.
 struct WaitOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "How long to wait at most, as in 90s or 5m; exit code 124 when it is over.",
-            valueName: "time"
+            """
+            Maximum time to wait, such as 90s or 5m. Exits with 124 on timeout. (default: no \
+            limit)
+            """,
+            valueName: "duration"
         )
     )
     var timeout: TimeLimit?
 
-    /// What is left to tell why it was not done in time.
+    /// Extra time after the timeout to report why the work did not finish.
     private static let grace = Duration.seconds(20)
 
-    /// Does work that minds the time by itself.
+    /// Runs work that enforces the timeout itself.
     func run(
         on target: TargetOptions,
         _ progress: ProgressLine,
@@ -68,14 +75,14 @@ struct WaitOptions: ParsableArguments {
 }
 
 extension OutputOptions {
-    /// Prints what a rollout has come to, its reasons first.
+    /// Prints the failure reasons of a rollout, followed by its result.
     func finish(
         _ result: RolloutResult,
         after progress: ProgressLine,
         facts: KeyValuePairs<String, JSONValue> = [:]
     ) throws -> CommandEnd {
         for line in result.reasons { progress.warn(line) }
-        if result.outcome == .timeout { progress.warn("skep: the time is up") }
+        if result.outcome == .timeout { progress.warn("skep: timed out") }
         var answer = result.answer
         answer.facts += facts.map { .init(key: $0.key, value: $0.value) }
         try print(answer, after: progress)

@@ -1,13 +1,15 @@
 import FoundationEssentials
 
-/// The user's browser, if this terminal is on a screen that can show one.
+/// Opens URLs in the user's browser if there is a graphical display.
 enum Browser {
-    /// Shows an address; whoever has no browser has read it.
+    /// Opens a URL.
+    ///
+    /// Without a display this is a no-op, since the URL is also shown on screen.
     static func show(_ address: String) {
         let environment = ProcessInfo.processInfo.environment
         let displays = ["DISPLAY", "WAYLAND_DISPLAY"].compactMap { environment[$0] }
         guard displays.contains(where: { !$0.isEmpty }) else { return }
-        // In a session of its own it outlives skep, and gets none of the terminal's signals.
+        // In its own session, the browser outlives skep and receives no terminal signals.
         let script = "exec </dev/null >/dev/null 2>&1; setsid xdg-open \"$1\" &"
         let command = ChildCommand(words: ["sh", "-c", script, "sh", address])
         Task { _ = try? await command.run() }

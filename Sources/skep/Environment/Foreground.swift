@@ -2,20 +2,20 @@ import FoundationEssentials
 import Glibc
 import Synchronization
 
-/// A number that another thread sets.
+/// An exit status that is set from another thread.
 final class ExitStatus: Sendable {
     private let number = Mutex<Int32>(-1)
     var value: Int32 { number.withLock { $0 } }
     func set(_ new: Int32) { number.withLock { $0 = new } }
 }
 
-/// A program that has the terminal while it runs.
+/// Runs a program in the foreground of the terminal.
 enum Foreground {
-    /// Runs a line of the shell with one argument, and waits for its end.
+    /// Runs a shell command with one argument and waits for it to exit.
     ///
-    /// The keys that interrupt are the program's alone meanwhile.
+    /// skep ignores SIGINT and SIGQUIT meanwhile, so that they affect only the command.
     ///
-    /// - Returns: its exit code; 127 when there is no shell.
+    /// - Returns: the exit code, or 127 if the shell cannot be started.
     static func run(_ line: String, _ argument: String) -> Int32 {
         let interrupt = signal(SIGINT, SIG_IGN)
         let quit = signal(SIGQUIT, SIG_IGN)

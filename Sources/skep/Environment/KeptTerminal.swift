@@ -2,20 +2,24 @@ import EngineClient
 import Glibc
 import Synchronization
 
-/// A terminal in a container whose command goes on while nobody looks.
+/// A container terminal whose command keeps running while the user is detached.
 ///
-/// What it wrote last is remembered: whoever comes back sees where it stands.
+/// Recent output is buffered and replayed when the user reattaches.
 final class KeptTerminal: Sendable {
     private struct State {
         var recent: [UInt8] = []
         var isSeen = false
         var hasEnded = false
-        /// Closed when the command ends: whoever looks polls the other end.
+        /// The write end of a pipe that the attached relay polls.
+        ///
+        /// It is closed when the command exits.
         var bell: Int32 = -1
     }
 
     private static let memory = 64 << 10
-    /// Clears what is there; and takes back what a program in the container may have asked for.
+    /// `clear` clears the screen.
+    ///
+    /// `reset` disables terminal modes that the container's program may have enabled.
     private static let clear = Array("\u{1B}[2J\u{1B}[H".utf8)
     private static let reset = Array(
         "\u{1B}[?1049l\u{1B}[?1000l\u{1B}[?1002l\u{1B}[?1003l\u{1B}[?1006l\u{1B}[?2004l\u{1B}[?25h\u{1B}[0m\r\n"
@@ -26,12 +30,12 @@ final class KeptTerminal: Sendable {
     private let state = Mutex(State())
 
     /// - Parameters:
-    ///   - terminal: whose output nobody else reads.
-    ///   - end: what is done when the command has ended.
+    ///   - terminal: the terminal, which must have no other reader.
+    ///   - end: called when the command exits.
     init(_ terminal: EngineTerminal, end: @escaping @Sendable () -> Void = {}) {
         self.terminal = terminal
         Task {
-            // No faster than the user's terminal takes it.
+            // Writes block, so the user's terminal applies backpressure.
             await terminal.read { bytes in
                 self.take(bytes)
                 return true
@@ -50,7 +54,7 @@ final class KeptTerminal: Sendable {
         state.withLock { state in
             state.recent += bytes
             if state.recent.count > 2 * Self.memory {
-                // It begins with a whole line, so that no control sequence is cut.
+                // Trim at a line boundary to avoid splitting a control sequence.
                 let rest = state.recent.suffix(Self.memory)
                 let line = rest.firstIndex(of: UInt8(ascii: "\n")).map { $0 + 1 }
                 state.recent = Array(rest[(line ?? rest.startIndex)...])
@@ -64,14 +68,16 @@ final class KeptTerminal: Sendable {
         state.bell = -1
     }
 
-    /// Writes what comes to the user's terminal from now on, and what came before.
+    /// Writes the buffered output to the user's terminal, and then forwards new output.
     ///
-    /// - Parameter isReturn: whether the user has seen it before, on a screen that is another one now.
-    /// - Returns: what can be read when the command has ended; `nil` where nothing can be opened.
+    /// - Parameter isReturn: whether the user is reattaching, in which case the screen is cleared
+    ///   first.
+    /// - Returns: a descriptor that becomes readable when the command exits, or `nil` if the pipe
+    ///   cannot be created.
     func show(isReturn: Bool) -> Int32? {
         var ends: [Int32] = [-1, -1]
         guard pipe(&ends) == 0 else { return nil }
-        // A program that is started meanwhile must not keep the bell from ringing.
+        // A child process must not inherit the pipe, which would keep it open.
         for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
         state.withLock { state in
             if isReturn { Self.write(Self.clear) }
@@ -83,7 +89,7 @@ final class KeptTerminal: Sendable {
         return ends[0]
     }
 
-    /// The screen is somebody else's again.
+    /// Stops forwarding output and resets the user's terminal.
     func hide() {
         state.withLock { state in
             state.isSeen = false

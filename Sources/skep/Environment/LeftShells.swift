@@ -2,7 +2,7 @@ import Console
 import EngineClient
 import Synchronization
 
-/// Commands in containers that their user has left running.
+/// The container shells that the user has detached from and that are still running.
 final class LeftShells: Sendable {
     struct Entry: Sendable {
         let shell: LeftShell
@@ -16,12 +16,12 @@ final class LeftShells: Sendable {
 
     private let state = Mutex(State())
     private let feed: AsyncStream<NodeReply>.Continuation
-    /// All of them, each time that one comes or goes.
+    /// Yields the list of shells whenever one is added or removed.
     let changes: AsyncStream<NodeReply>
 
     init() { (changes, feed) = AsyncStream.makeStream(of: NodeReply.self) }
 
-    /// A number that no other command has.
+    /// Returns a unique shell number.
     func number() -> Int {
         state.withLock { state in
             state.last += 1
@@ -31,23 +31,23 @@ final class LeftShells: Sendable {
 
     func keep(_ entry: Entry) {
         change { $0.append(entry) }
-        // It may have ended just then.
+        // The command may have exited before it was added.
         if entry.terminal.hasEnded { forget(entry.shell.number) }
     }
 
-    /// A command has ended, left or not.
+    /// Removes a shell whose command has exited, if it is in the list.
     func forget(_ number: Int) {
         change(isEnd: true) { $0.removeAll { $0.shell.number == number } }
     }
 
-    /// Hands one out, which is left no more.
+    /// Removes and returns a matching shell, so that the user can reattach to it.
     func take(where isMeant: (LeftShell) -> Bool) -> Entry? {
         change { entries in
             entries.firstIndex { isMeant($0.shell) }.map { entries.remove(at: $0) }
         }
     }
 
-    /// Tells shells that nobody types any more, and closes all.
+    /// Sends EOF to every shell and closes it.
     func close() async {
         let entries = change { entries in
             defer { entries = [] }

@@ -2,7 +2,7 @@ import Glibc
 
 /// The time zone of this machine.
 enum LocalTime {
-    /// How far local time is ahead of UTC now, in seconds.
+    /// The current offset of local time from UTC, in seconds.
     static var secondsFromGMT: Int {
         var seconds = time(nil)
         var parts = tm()

@@ -2,20 +2,20 @@ import Console
 import FoundationEssentials
 import Glibc
 
-/// A plugin's shell, run beside the screen or on the user's terminal.
+/// A plugin's shell command, which runs in the background or on the user's terminal.
 struct PluginProcess {
     let call: PluginCall
 
-    /// How often a plugin at work is looked after.
+    /// The interval for polling a running plugin.
     private static let pause = Duration.milliseconds(50)
-    /// How often one that was asked to end is looked after, before it is ended.
+    /// The number of polls between SIGTERM and SIGKILL.
     private static let patience = 20
-    /// Output beyond this is not kept.
+    /// Output beyond this many bytes is discarded.
     private static let outputLimit = 4 << 20
-    /// What a shell says of a command that could not be started.
+    /// The shell's exit code for a command that cannot be started.
     private static let notStarted: Int32 = 127
 
-    /// Runs it on the terminal; blocks until it ends.
+    /// Runs the plugin on the terminal and blocks until it exits.
     func runOnTerminal() -> Int32 {
         guard let process = start(output: nil) else { return Self.notStarted }
         var status: Int32 = 0
@@ -23,7 +23,7 @@ struct PluginProcess {
         return Self.exitCode(status)
     }
 
-    /// Runs it with nothing to read; hands over what it writes as it comes.
+    /// Runs the plugin in the background without stdin, and reports its output as it arrives.
     func runBeside(report: ([String]) -> Void) async -> Int32 {
         var ends: [Int32] = [-1, -1]
         guard pipe(&ends) == 0 else { return Self.notStarted }
@@ -53,24 +53,26 @@ struct PluginProcess {
         }
     }
 
-    /// Asks a plugin and all that it has started to end, and ends them if they do not.
+    /// Sends SIGTERM to the plugin's process group, followed by SIGKILL.
     private static func end(_ process: pid_t) async -> Int32 {
         kill(-process, SIGTERM)
-        // A task of its own, since the one that asks is canceled and cannot wait.
+        // Use a new task, because the calling task is canceled and cannot sleep.
         return await Task {
             var status: Int32 = 0
             for _ in 0..<patience {
                 if waitpid(process, &status, WNOHANG) == process { break }
                 try? await Task.sleep(for: pause)
             }
-            // Those that it has left behind are not asked.
+            // Kill any remaining child processes.
             kill(-process, SIGKILL)
             waitpid(process, &status, 0)
             return exitCode(status)
         }.value
     }
 
-    /// Reads what there is; who writes without end is not read without end.
+    /// Reads the available output.
+    ///
+    /// The number of reads is limited, so that endless output cannot block the caller.
     private static func read(_ end: Int32, into lines: inout LineSplitter) {
         var bytes = [UInt8](repeating: 0, count: 65_536)
         for _ in 0..<64 {
@@ -92,7 +94,7 @@ struct PluginProcess {
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
         defer { posix_spawnattr_destroy(&attributes) }
-        // The console keeps signals to itself that a command must get.
+        // Restore the signals that the console blocks or ignores.
         var signals = sigset_t()
         sigfillset(&signals)
         posix_spawnattr_setsigdefault(&attributes, &signals)
@@ -100,7 +102,8 @@ struct PluginProcess {
         sigemptyset(&none)
         posix_spawnattr_setsigmask(&attributes, &none)
         var flags = Int16(POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK)
-        // Beside the screen it is a group of its own, so that all that it starts ends with it.
+        // A background plugin gets its own process group, so that its children can be terminated
+        // with it.
         if output != nil {
             flags |= Int16(POSIX_SPAWN_SETPGROUP)
             posix_spawnattr_setpgroup(&attributes, 0)
@@ -115,11 +118,11 @@ struct PluginProcess {
         return error == 0 ? process : nil
     }
 
-    /// The program's own environment, with the object's fields over it.
+    /// skep's environment, overridden by the fields of the selected object.
     private var environment: [String] {
         var all = ProcessInfo.processInfo.environment
         for field in call.fields {
-            // An end of text within a value would cut it short.
+            // An environment value cannot contain a NUL character.
             all[field.name] = String(field.value.prefix { $0 != "\0" })
         }
         return all.keys.sorted().map { "\($0)=\(all[$0] ?? "")" }
@@ -131,9 +134,9 @@ struct PluginProcess {
     }
 }
 
-/// Cuts bytes that come in pieces into lines.
+/// Splits a byte stream into lines.
 struct LineSplitter {
-    /// What is longer is cut into several.
+    /// Lines longer than this many bytes are split.
     private static let lineLimit = 4_096
 
     private var pending: [UInt8] = []
@@ -144,7 +147,7 @@ struct LineSplitter {
 
     mutating func add(_ bytes: some Collection<UInt8>) {
         for byte in bytes.prefix(left) {
-            // A character that has begun goes to the next line as a whole.
+            // Never split a UTF-8 sequence.
             let isFull = pending.count >= Self.lineLimit && byte & 0xC0 != 0x80
             if byte == 0x0A || isFull {
                 lines.append(String(decoding: pending, as: UTF8.self))
@@ -154,16 +157,16 @@ struct LineSplitter {
         }
         guard left > 0 else { return }
         left -= min(left, bytes.count)
-        if left == 0 { lines += takeAll() + ["… what comes after that is not kept"] }
+        if left == 0 { lines += takeAll() + ["… output truncated"] }
     }
 
-    /// The lines that are complete.
+    /// Removes and returns the complete lines.
     mutating func take() -> [String] {
         defer { lines = [] }
         return lines
     }
 
-    /// The lines that are complete, and what is left.
+    /// Removes and returns the complete lines and any partial line.
     mutating func takeAll() -> [String] {
         let rest = pending.isEmpty ? [] : [String(decoding: pending, as: UTF8.self)]
         pending = []

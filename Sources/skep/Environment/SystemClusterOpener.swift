@@ -7,7 +7,7 @@ import EngineClient
 import Hosting
 import SwarmModel
 
-/// Opens clusters for tabs while the console runs: engines, docker contexts, and skep's own.
+/// Opens engines, Docker contexts and simulated clusters in new tabs of a running console.
 struct SystemClusterOpener: ClusterOpener {
     let run: ConsoleRun
     let screen: CursesScreen
@@ -24,14 +24,14 @@ struct SystemClusterOpener: ClusterOpener {
             case _ where words.hasPrefix("lesson:"):
                 let parts = words.split(separator: ":").dropFirst().map(String.init)
                 guard let lesson = parts.first.flatMap({ run.library.lesson($0) }) else {
-                    throw EngineError(status: 404, message: "there is no lesson \(words)")
+                    throw EngineError(status: 404, message: "no such lesson: \(words)")
                 }
                 let step =
                     parts.dropFirst().first.flatMap { Int($0) }
                     ?? LessonProgress.nextStep(of: lesson)
                 var next = run
                 if run.door == nil {
-                    // At the addresses that were asked for, the first tab's cluster answers.
+                    // The first tab's cluster already uses the requested listen addresses.
                     next.options.serving.listen = nil
                     next.options.serving.folder = nil
                 }
@@ -47,14 +47,17 @@ struct SystemClusterOpener: ClusterOpener {
         }
     }
 
-    /// The cluster of this user's own, if there is one; `--state` is about the first tab's.
+    /// Opens the user's simulated cluster if it exists.
+    ///
+    /// `--state` applies only to the first tab.
     private func openOwnCluster() async throws -> ConsoleStart {
         let options = try ClusterOptions.parse([])
         let folder = try options.stateFolder(below: nil)
         guard folder.holdsCluster else {
             throw EngineError(
                 status: 404,
-                message: "there is no cluster of your own yet: start skep without arguments once"
+                message:
+                    "you have no simulated cluster yet: run skep without arguments to create one"
             )
         }
         let host = try await options.openHost(in: folder, name: "local")

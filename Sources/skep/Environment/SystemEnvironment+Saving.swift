@@ -5,7 +5,7 @@ import Glibc
 import SwarmModel
 
 extension SystemEnvironment {
-    /// Names that are tried for a file of skep's own naming.
+    /// The maximum number of names to try for a generated file name.
     private static let nameLimit = 10_000
 
     func save(_ text: String, to place: SaveDestination) -> SaveOutcome {
@@ -52,7 +52,7 @@ extension SystemEnvironment {
         var before = ""
         if isAppended, FileManager.default.fileExists(atPath: place) {
             guard let old = FileManager.default.contents(atPath: place) else {
-                return EngineError(status: 400, message: "\(path): it cannot be read")
+                return EngineError(status: 400, message: "cannot read \(path)")
             }
             before = String(decoding: old, as: UTF8.self)
         }
@@ -68,7 +68,7 @@ extension SystemEnvironment {
         return "\(name[..<dot])-\(number)\(name[dot...])"
     }
 
-    /// A path from the root, from home or from here.
+    /// Resolves an absolute, `~/` or relative path to an absolute path.
     private static func path(of typed: String) -> String {
         let name = StackFiles.expanded(typed)
         return name.hasPrefix("/") ? name : FileManager.default.currentDirectoryPath + "/" + name
@@ -79,7 +79,9 @@ extension SystemEnvironment {
         return FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) && isFolder
     }
 
-    /// Writes a file in the place of another, which stays as it is until the new one is whole.
+    /// Replaces a file atomically.
+    ///
+    /// Returns 0 or an `errno` value.
     private static func replace(_ path: String, _ text: String) -> Int32 {
         if isFolder(path) { return EISDIR }
         let draft = "\(path).skep-\(getpid())"
@@ -89,7 +91,9 @@ extension SystemEnvironment {
         return errno
     }
 
-    /// Writes a file that must not be there yet; returns why it could not be, 0 if it was.
+    /// Creates a file that must not exist yet.
+    ///
+    /// Returns 0 or an `errno` value.
     private static func create(_ path: String, _ text: String) -> Int32 {
         let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
         guard file >= 0 else { return errno }

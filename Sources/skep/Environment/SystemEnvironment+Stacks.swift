@@ -6,7 +6,7 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-// Stacks: read, compare, deploy, remove.
+// Planning, deployment and removal of stacks.
 extension SystemEnvironment {
     func planStack(
         _ call: StackCall,
@@ -34,7 +34,7 @@ extension SystemEnvironment {
         guard case .deployment(let operation) = rehearsal,
             let request = planned(by: operation)
         else {
-            throw EngineError(status: 409, message: "the plan is gone: give the command again")
+            throw EngineError(status: 409, message: "the plan has expired: run the command again")
         }
         return StackDryRun(request)
     }
@@ -46,7 +46,7 @@ extension SystemEnvironment {
     ) async -> OperationEnd {
         guard let request = recall(operation) else {
             return .failed(
-                EngineError(status: 409, message: "the plan is gone: give the command again")
+                EngineError(status: 409, message: "the plan has expired: run the command again")
             )
         }
         do throws(StackError) {
@@ -66,7 +66,9 @@ extension SystemEnvironment {
         }
     }
 
-    /// Notes a deployment in the swarm; one that cannot be noted is done all the same.
+    /// Records a deployment in the history.
+    ///
+    /// A failure to record it is ignored.
     private func note(
         _ record: StackRecord,
         of request: StackRequest,
@@ -83,7 +85,7 @@ extension SystemEnvironment {
         report: @Sendable (SafeText) -> Void
     ) async -> OperationEnd {
         guard let (name, steps) = madeSteps(of: operation) else {
-            return .failed(EngineError(status: 409, message: "it is taken back already"))
+            return .failed(EngineError(status: 409, message: "the deployment is already undone"))
         }
         do throws(StackError) {
             let undoing = StackUndoing(session: session)

@@ -9,14 +9,18 @@ import Reach
 import SwarmModel
 import Synchronization
 
-// The terminal, handed to an editor or to a command in a container, and taken back.
+// Hands the terminal to an editor or a container command, and restores it afterward.
 extension SystemEnvironment {
     func edit(_ text: String, named name: String) async -> Result<String, EngineError> {
         guard let screen else {
-            return .failure(EngineError(status: 501, message: "there is no terminal for an editor"))
+            return .failure(
+                EngineError(status: 501, message: "cannot open an editor without a terminal")
+            )
         }
         guard let folder = PrivateFolder.make(for: "edit") else {
-            return .failure(EngineError(status: 500, message: "no folder for the text"))
+            return .failure(
+                EngineError(status: 500, message: "cannot create a temporary directory")
+            )
         }
         let path = folder + "/" + name
         defer { try? FileManager.default.removeItem(atPath: folder) }
@@ -26,27 +30,27 @@ extension SystemEnvironment {
         let environment = ProcessInfo.processInfo.environment
         let editor = environment["VISUAL"] ?? environment["EDITOR"] ?? "vi"
         let code = ExitStatus()
-        // The editor's own words may have options: the shell takes them apart.
+        // The editor variable can include options, so let the shell parse it.
         await screen.runOutside { code.set(Foreground.run(editor + " \"$1\"", path)) }
         guard code.value == 0 else {
             return .failure(
                 EngineError(
                     status: 500,
-                    message: "\(editor) ended with \(code.value): nothing is sent"
+                    message: "\(editor) exited with code \(code.value), so no changes were applied"
                 )
             )
         }
         guard let data = FileManager.default.contents(atPath: path) else {
-            return .failure(EngineError(status: 500, message: "\(path) is gone"))
+            return .failure(EngineError(status: 500, message: "\(path) no longer exists"))
         }
         return .success(String(decoding: data, as: UTF8.self))
     }
 
     func openTerminal(in task: TaskID, command: [String], end: String?) async -> EngineError? {
         guard let screen else {
-            return EngineError(status: 501, message: "there is no terminal here")
+            return EngineError(status: 501, message: "no terminal is available")
         }
-        // A shell that was left there is the one that is meant.
+        // Reattach to a detached shell with the same task and command.
         if end == nil, let left = shells.take(where: { $0.task == task && $0.command == command }) {
             await look(at: left, isReturn: true)
             return nil
@@ -72,23 +76,23 @@ extension SystemEnvironment {
         }
     }
 
-    /// In so little time nobody has typed anything.
+    /// A command that exits within this time has not received any input from the user.
     private static let blink = Duration.milliseconds(700)
 
     private static func noShell(_ name: String) -> EngineError {
         EngineError(
             status: 409,
-            message: "there is no \(name) in this container: :exec TASK COMMAND starts what it has"
+            message: "this container has no \(name): use :exec TASK COMMAND to run another command"
         )
     }
 
-    /// Goes back to a command that was left running.
+    /// Reattaches to a detached command.
     func comeBack(toShell number: Int) async {
         guard let left = shells.take(where: { $0.number == number }) else { return }
         await look(at: left, isReturn: true)
     }
 
-    /// Gives the terminal to a command until it ends, or is left.
+    /// Attaches the terminal to a command until it exits or the user detaches.
     private func look(
         at entry: LeftShells.Entry,
         isReturn: Bool = false,

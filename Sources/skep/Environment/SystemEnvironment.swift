@@ -10,25 +10,25 @@ import SwarmModel
 import Synchronization
 import Theming
 
-/// The machine that the console runs on: its themes, its files, and the stacks in them.
+/// The console's access to the local machine, including themes, files and Compose files.
 final class SystemEnvironment: ConsoleEnvironment {
     let session: any ClusterSession
-    /// `nil` where nobody looks on.
+    /// The screen, or `nil` in a headless run.
     let screen: CursesScreen?
-    /// What is done for a lesson.
+    /// Performs the actions of the open lesson.
     let stage: LessonStage?
-    /// Lessons that are not the program's own.
+    /// Custom lessons, or `nil` for the built-in lessons.
     private let library: LessonLibrary?
-    /// The way to nodes and into containers.
+    /// The connections to the nodes' engines and containers.
     let engines: NodeEngines
-    /// What goes on in containers without a screen.
+    /// The detached shells that are still running in containers.
     let shells = LeftShells()
-    /// Stacks that were read for a plan and wait for the user's word.
+    /// Planned deployments that await the user's confirmation.
     private let planned = Mutex<[OperationID: StackRequest]>([:])
-    /// What deployments had made when they failed.
+    /// The steps that failed deployments had completed.
     private let made = Mutex<[OperationID: (name: String, steps: [StackMade])]>([:])
 
-    /// The theme in place, by the name or the path that it was asked for.
+    /// The active theme, as the name or path that the user specified.
     private let worn: Mutex<String>
 
     init(
@@ -71,12 +71,12 @@ final class SystemEnvironment: ConsoleEnvironment {
         planned.withLock { $0[operation] = request }
     }
 
-    /// The stack of a plan, which stays remembered.
+    /// Returns a planned deployment without removing it.
     func planned(by operation: OperationID) -> StackRequest? {
         planned.withLock { $0[operation] }
     }
 
-    /// Hands a remembered stack out, once.
+    /// Removes and returns a planned deployment.
     func recall(_ operation: OperationID) -> StackRequest? {
         planned.withLock { $0.removeValue(forKey: operation) }
     }
@@ -85,7 +85,7 @@ final class SystemEnvironment: ConsoleEnvironment {
         made.withLock { $0[operation] = (name, steps) }
     }
 
-    /// Hands out what a deployment had made when it failed, once.
+    /// Removes and returns the completed steps of a failed deployment.
     func madeSteps(of operation: OperationID) -> (name: String, steps: [StackMade])? {
         made.withLock { $0.removeValue(forKey: operation) }
     }

@@ -3,28 +3,28 @@ import EngineAPI
 import EngineClient
 import Glibc
 
-/// Joins the user's terminal to one in a container: keys go there, what comes back is written.
+/// Relays input and output between the user's terminal and a container's terminal.
 struct TerminalRelay {
     enum End: Sendable {
-        /// The command has, or the user's terminal is gone.
+        /// The command exited, or the user's terminal was closed.
         case ended
-        /// The user has left it running, by the keys for that.
+        /// The user pressed the detach keys, and the command is still running.
         case left
     }
 
     let shell: KeptTerminal
-    /// The user's terminal, as the command was told of it.
+    /// The terminal size that was sent to the command.
     let size: TerminalExtent
-    /// Whether it is gone back to.
+    /// Whether the user is reattaching.
     var isReturn = false
-    /// The keys that leave it; `nil` for none.
+    /// The detach keys, or `nil` to disable detaching.
     var keys = try? DetachKeys("")
 
-    /// Blocks until there is an end.
+    /// Blocks until the command exits or the user detaches.
     ///
-    /// - Parameter words: what is written when the command has ended, before a key is waited for;
-    ///   `nil` = neither.
-    /// - Returns: how it ended.
+    /// - Parameter words: a prompt to show after the command exits, before waiting for a key. With
+    ///   `nil`, the call does not wait.
+    /// - Returns: the reason that the relay stopped.
     func run(end words: String? = nil) -> End {
         var settings = termios()
         tcgetattr(STDIN_FILENO, &settings)
@@ -43,7 +43,7 @@ struct TerminalRelay {
             }
         }
         if isReturn {
-            // Another size and back: what fills the screen draws itself anew.
+            // Resize and restore the terminal to make full-screen programs redraw.
             typed.yield(.size(TerminalExtent(columns: size.columns, rows: max(1, size.rows - 1))))
             typed.yield(.size(size))
         }
@@ -55,13 +55,13 @@ struct TerminalRelay {
         return end
     }
 
-    /// What was typed for the command is no answer.
+    /// Shows a prompt and waits for a key, discarding input that was typed for the command.
     private static func awaitKey(_ words: String) {
         KeptTerminal.write(Array("\r\n[\(words)] ".utf8))
         tcflush(STDIN_FILENO, TCIFLUSH)
         var key: UInt8 = 0
         while read(STDIN_FILENO, &key, 1) < 0, errno == EINTR {}
-        // Some keys are several bytes.
+        // Discard the rest of a multibyte key sequence.
         tcflush(STDIN_FILENO, TCIFLUSH)
     }
 
@@ -79,7 +79,7 @@ struct TerminalRelay {
                 pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0),
                 pollfd(fd: bell, events: Int16(POLLIN), revents: 0),
             ]
-            // The size is looked at now and then: signals are the console's own.
+            // Poll the terminal size, because the console handles SIGWINCH.
             let found = poll(&watched, 2, 300)
             if let now = Self.extent, now != known {
                 known = now
@@ -97,7 +97,7 @@ struct TerminalRelay {
         }
     }
 
-    /// How large the user's terminal is; `nil` where there is none.
+    /// The size of the user's terminal, or `nil` if there is no terminal.
     static var extent: TerminalExtent? {
         var size = winsize()
         guard ioctl(STDIN_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }

@@ -4,22 +4,22 @@ import ConsoleLoop
 import Glibc
 import Theming
 
-/// Looks whether the user has changed the configuration or the theme that is worn.
+/// Watches the configuration file and the active theme for changes.
 ///
-/// It looks at the files' times once a second, off the screen's thread: an editor may replace
-/// a file, and a folder may be a link, so that there is nothing more dependable to wait for.
+/// It polls the files once a second, off the UI thread. File notifications are less reliable,
+/// because an editor can replace a file and a directory can be a symlink.
 struct ConfigWatch {
     private static let pause = Duration.seconds(1)
-    /// The same while a file is being written.
+    /// The polling interval while a file is being written.
     private static let shortPause = Duration.milliseconds(100)
 
     let environment: SystemEnvironment
-    /// What the console is told of a configuration.
+    /// Converts a configuration to console settings.
     let settings: @Sendable (UserConfig) -> ConsoleSettings
-    /// What else follows a configuration: the mouse.
+    /// Applies the settings that belong to the screen, such as mouse support.
     let apply: @Sendable (UserConfig) -> Void
 
-    /// Watches until the task is cancelled; tells what became different.
+    /// Posts changes until the task is canceled.
     func run(from start: UserConfig, post: @escaping ConsoleLoop.Post) async {
         var before = start
         var configuration = Watched(stamp(ofConfiguration: UserConfig.path))
@@ -41,7 +41,7 @@ struct ConfigWatch {
             let isRewritten = name == worn && theme.hasChanged(to: FileStamp(of: places))
             if name != worn || isRewritten {
                 worn = name
-                // One that was rewritten may have another base now.
+                // A modified theme may have a different base theme.
                 places = ThemeLibrary.ofThisProgram.places(ofThemeNamed: worn)
                 theme = Watched(FileStamp(of: places))
             }
@@ -53,9 +53,9 @@ struct ConfigWatch {
     private func takeOver(_ read: UserConfig, after before: UserConfig, _ post: ConsoleLoop.Post) {
         let new = settings(read)
         apply(read)
-        // First, so that the theme is told in the language that holds now.
+        // Post the settings first, so that the theme notice uses the new language.
         post(.configured(new))
-        // A theme that was chosen by hand stays, unless the configuration names another one now.
+        // Keep a manually selected theme, unless the configured theme has changed.
         if new.themeName != settings(before).themeName {
             post(.themeWanted(new.themeName))
         }
@@ -66,7 +66,7 @@ struct ConfigWatch {
     }
 }
 
-/// A file that is looked at again and again.
+/// The change-detection state of a polled file.
 struct Watched {
     private var known: FileStamp
     private var last: FileStamp
@@ -76,10 +76,11 @@ struct Watched {
         last = stamp
     }
 
-    /// Whether what was seen last has not been told yet: it may still be being written.
+    /// Whether a change has been seen but not reported, because the file may still be being
+    /// written.
     var isMoving: Bool { last != known }
 
-    /// Whether the file is another one than before, and is not being written any more.
+    /// Returns true once the file has changed and then stayed the same for one poll.
     mutating func hasChanged(to now: FileStamp) -> Bool {
         defer { last = now }
         guard now == last, now != known else { return false }
@@ -88,7 +89,7 @@ struct Watched {
     }
 }
 
-/// What tells a file from what it was before: its time, its size, and which file it is.
+/// The modification time, size and inode of files, used to detect changes.
 struct FileStamp: Hashable {
     private struct Mark: Hashable {
         let seconds: Int
@@ -97,7 +98,7 @@ struct FileStamp: Hashable {
         let file: UInt
     }
 
-    /// `nil` for what is not there.
+    /// One entry for each path, `nil` if the file does not exist.
     private let marks: [Mark?]
 
     init(of paths: [String]) {

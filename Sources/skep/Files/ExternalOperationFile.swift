@@ -3,20 +3,22 @@ import FoundationEssentials
 import Glibc
 import Hosting
 
-/// What was asked of a cluster beside the console, in a file of its folder, so that a demo which
-/// was killed and goes on still tells of it.
+/// Stores operations from outside the console in the state directory, so that a resumed demo still
+/// shows them.
 struct ExternalOperationFile: Sendable {
     private let path: String
 
     init(_ folder: StateFolder) { path = folder.path + "/deeds.json" }
 
-    /// What was written down; nothing where the file cannot be read, since it only tells.
+    /// Returns the stored operations.
+    ///
+    /// An unreadable file counts as empty, since the data is only informational.
     func read() -> [ExternalOperation] {
         guard let data = FileManager.default.contents(atPath: path) else { return [] }
         return (try? JSONDecoder().decode([ExternalOperation].self, from: data)) ?? []
     }
 
-    /// Adds one; the file is replaced as a whole, or stays as it is.
+    /// Appends an operation by replacing the file atomically.
     func add(_ action: ExternalOperation) {
         guard let data = try? JSONEncoder().encode(read() + [action]) else { return }
         let draft = path + ".new"

@@ -1,7 +1,7 @@
 import FoundationEssentials
 import Hosting
 
-/// Whether this user has followed all hints for newcomers; a file in the state folder says so.
+/// Records in the state directory whether the user has completed all beginner hints.
 enum HintMemory {
     private static var folder: String? { (try? StateFolder.standard())?.path }
 
@@ -9,7 +9,9 @@ enum HintMemory {
 
     static var isSet: Bool { path.map { FileManager.default.fileExists(atPath: $0) } ?? false }
 
-    /// Remembers it; a disk that cannot keep it only means that the hints come again.
+    /// Records that the hints are complete.
+    ///
+    /// If the write fails, the hints are shown again.
     static func remember() {
         guard let folder, let path else { return }
         let files = FileManager.default

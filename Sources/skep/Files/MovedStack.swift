@@ -3,16 +3,16 @@ import FoundationEssentials
 import SwarmModel
 import SwarmStore
 
-/// The files of a stack that goes from one cluster to another.
+/// Exports the files of a stack that is copied to another cluster.
 enum MovedStack {
-    /// Writes them, over none that says something else.
+    /// Writes the stack's files, without overwriting a file that has different contents.
     ///
     /// - Parameters:
-    ///   - stack: as it runs.
-    ///   - file: the stack file; the others lie beside it.
-    ///   - store: the cluster that it goes to.
-    /// - Returns: what the user should know.
-    /// - Throws: what is in the way, or is missing there.
+    ///   - stack: the specs of the running stack.
+    ///   - file: the path of the Compose file. The other files are written next to it.
+    ///   - store: the state of the destination cluster.
+    /// - Returns: notices for the user.
+    /// - Throws: an error if a file conflicts or the destination lacks a secret.
     static func write(_ stack: StackSpecs, to file: String, for store: Store) throws -> [String] {
         func isOthers(_ labels: [String: String]) -> Bool {
             labels[StackLabel.namespace] != stack.name
@@ -28,12 +28,15 @@ enum MovedStack {
         for (path, data) in files
         where manager.fileExists(atPath: path) && manager.contents(atPath: path) != data {
             throw Failure(
-                "\(path) says something else and was left as it is: name another folder after the tab"
+                """
+                \(path) already exists with different contents: specify another directory after \
+                the tab name
+                """
             )
         }
         for (path, data) in files {
             let place = URL(filePath: path)
-            // Environments hold passwords.
+            // Environment variables can contain passwords, so keep the directory private.
             try manager.createDirectory(
                 at: place.deletingLastPathComponent(),
                 withIntermediateDirectories: true,
@@ -45,10 +48,13 @@ enum MovedStack {
         guard missing.isEmpty else {
             let lines = missing.map { ":docker secret create \($0) FILE" }.joined(separator: ", ")
             let words =
-                "\(file) is written, but secrets go into no file: make them here with \(lines)"
+                """
+                wrote \(file), but secrets cannot be exported. Create them in this cluster with \
+                \(lines)
+                """
             throw Failure(([words] + export.warnings).joined(separator: "; "))
         }
-        return ["written to \(file); the cluster that it comes from keeps it running"]
+        return ["wrote \(file); the stack keeps running in the source cluster"]
             + export.warnings
     }
 }

@@ -1,21 +1,23 @@
 package import Compose
 import FoundationEssentials
 
-/// Stack files on this machine's disk.
+/// Loads Compose files from the local disk.
 enum StackFiles {
-    /// The most that is read of one file.
+    /// The maximum size of a file, in bytes.
     private static let sizeMaximum = 16 * 1_048_576
 
-    /// Reads and merges files, with this process's environment; `-` stands for what comes in.
+    /// Loads and merges Compose files, using this process's environment.
     ///
-    /// By the rules of `docker compose`, a `.env` beside the first file counts.
+    /// The path `-` means stdin.
+    ///
+    /// Under `docker compose` rules, the `.env` file next to the first file is also loaded.
     ///
     /// - Parameters:
-    ///   - paths: the files.
-    ///   - rules: whose rules hold.
-    ///   - text: what comes in; `nil` = what standard input has.
-    /// - Returns: the stack that the files come to.
-    /// - Throws: `ComposeError` for what is in the files, `UnreadableFile` for the files themselves.
+    ///   - paths: the paths of the files.
+    ///   - rules: the rules for parsing and merging.
+    ///   - text: the contents for `-`, or `nil` to read stdin.
+    /// - Returns: the merged stack.
+    /// - Throws: `ComposeError` for invalid contents, or `UnreadableFile` if a file cannot be read.
     static func load(
         _ paths: [String],
         rules: StackRules = .stack,
@@ -26,7 +28,7 @@ enum StackFiles {
         }
     }
 
-    /// What the loader needs of this machine.
+    /// Collects the files, environment and project directory for the loader.
     static func input(
         _ paths: [String],
         _ rules: StackRules,
@@ -63,19 +65,20 @@ enum StackFiles {
         return bytes
     }
 
-    /// What is in a file; `~/` stands for the user's home.
+    /// Reads a file, expanding `~/` to the home directory.
     static func contents(of path: String) throws(UnreadableFile) -> [UInt8] {
         try read(expanded(path))
     }
 
-    /// The folder of a file as seen from anywhere: nodes have no working folder.
+    /// Returns the absolute path of a file's directory, because nodes cannot resolve relative
+    /// paths.
     private static func folder(of path: String) -> String {
         let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
         return folder.hasPrefix("/")
             ? folder : FileManager.default.currentDirectoryPath + "/" + folder
     }
 
-    /// The path with the home that `~/` stands for.
+    /// Expands a leading `~/` to the home directory.
     static func expanded(_ path: String) -> String {
         guard path.hasPrefix("~/"), let home = ProcessInfo.processInfo.environment["HOME"] else {
             return path

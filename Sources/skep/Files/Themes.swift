@@ -2,7 +2,7 @@ import FoundationEssentials
 import Theming
 
 extension ThemeLibrary {
-    /// The themes of this user, and those that came with the program.
+    /// The user's themes and the bundled themes.
     static let ofThisProgram = ThemeLibrary(
         folders: usualFolders(
             executable: folderOfThisProgram,
@@ -10,7 +10,7 @@ extension ThemeLibrary {
         )
     )
 
-    /// Where its file lies, however it was found and through whatever links.
+    /// The directory of the executable, with symlinks resolved.
     private static var folderOfThisProgram: String? {
         let link = "/proc/self/exe"
         guard let path = try? FileManager.default.destinationOfSymbolicLink(atPath: link) else {

@@ -2,12 +2,14 @@ import ConfigFile
 import FoundationEssentials
 import Theming
 
-/// The configuration of this user, as it lies on disk.
+/// The user's configuration file and the errors in it.
 struct UserConfig {
     let configuration: UserConfiguration
     let problems: [ConfigProblem]
 
-    /// `config.yml` in `$XDG_CONFIG_HOME/skep` or `~/.config/skep`, or `config.yaml` if only that is there.
+    /// The path of `config.yml` in `$XDG_CONFIG_HOME/skep` or `~/.config/skep`.
+    ///
+    /// `config.yaml` is used if only that file exists.
     static var path: String? {
         let environment = ProcessInfo.processInfo.environment
         let set = environment["XDG_CONFIG_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil }
@@ -16,7 +18,7 @@ struct UserConfig {
         return paths.first { FileManager.default.fileExists(atPath: $0) } ?? paths[0]
     }
 
-    /// What the user has written; nothing if there is no file.
+    /// Loads the user's configuration, or the defaults if there is no file.
     static func load() -> UserConfig {
         guard let path, FileManager.default.fileExists(atPath: path) else {
             return UserConfig(configuration: UserConfiguration(), problems: [])
@@ -27,7 +29,7 @@ struct UserConfig {
     /// Reads one file.
     static func read(_ path: String) -> UserConfig {
         guard let data = FileManager.default.contents(atPath: path) else {
-            let problem = ConfigProblem(file: path, line: 1, message: "this file cannot be read")
+            let problem = ConfigProblem(file: path, line: 1, message: "cannot read the file")
             return UserConfig(configuration: UserConfiguration(), problems: [problem])
         }
         let (configuration, problems) = ConfigReader.read(
@@ -38,13 +40,13 @@ struct UserConfig {
         return UserConfig(configuration: configuration, problems: problems)
     }
 
-    /// The first thing that is wrong, and how many more there are; `nil` if nothing is.
+    /// The first error and the number of other errors, or `nil` if there are no errors.
     var summary: String? {
         problems.first.map {
             problems.count > 1 ? "\($0) (and \(problems.count - 1) more)" : "\($0)"
         }
     }
 
-    /// What the user should know when the console opens.
-    var notes: [String] { summary.map { ["\($0): skep config check"] } ?? [] }
+    /// The notices to show when the console opens.
+    var notes: [String] { summary.map { ["\($0); run skep config check"] } ?? [] }
 }

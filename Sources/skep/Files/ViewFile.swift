@@ -3,7 +3,7 @@ import FoundationEssentials
 import Hosting
 import SwarmModel
 
-/// How tables are arranged, in a file of the state folder.
+/// Stores table layouts in the state directory.
 enum ViewFile {
     private static var folder: String? { (try? StateFolder.standard())?.path }
 
@@ -11,7 +11,7 @@ enum ViewFile {
 
     /// Reads the file.
     ///
-    /// - Returns: what it says; nothing, and a note for the user, if that cannot be read.
+    /// - Returns: the saved layouts, or the defaults and a notice if the file is unreadable.
     static func read() -> (memory: ViewMemory, note: String?) {
         guard let path, FileManager.default.fileExists(atPath: path) else {
             return (ViewMemory(), nil)
@@ -19,14 +19,14 @@ enum ViewFile {
         guard let data = FileManager.default.contents(atPath: path),
             let text = String(data: data, encoding: .utf8), let memory = ViewMemory(text)
         else {
-            return (ViewMemory(), "\(path) is damaged: tables begin in their usual order")
+            return (ViewMemory(), "\(path) is corrupt: using the default table layouts")
         }
         return (memory, nil)
     }
 
-    /// Writes the file anew, whole or not at all.
+    /// Replaces the file atomically.
     ///
-    /// - Returns: why it could not be; `nil` when it was.
+    /// - Returns: the error, or `nil` on success.
     static func write(_ memory: ViewMemory) -> EngineError? {
         guard let folder, let path else { return nil }
         do {

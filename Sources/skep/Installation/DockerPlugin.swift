@@ -1,14 +1,18 @@
 import Basics
 import SwarmModel
 
-/// skep as a plugin of the docker command: `docker skep` opens the console on docker's current context.
+/// Runs skep as a Docker CLI plugin.
 ///
-/// - Source: docker/cli `cli-plugins/manager/plugin.go`, `manager.go`: a plugin is known by its file's name, is
-///   asked for its metadata first, and then gets docker's own command line with all global options.
+/// `docker skep` opens the console on the current Docker context.
+///
+/// - Source: docker/cli `cli-plugins/manager/plugin.go`, `manager.go`. Docker finds a plugin by its
+///   file name, queries its metadata, and then passes it the full command line, including global
+///   options.
 enum DockerPlugin {
     enum Call: Hashable {
         case metadata
-        /// What skep is to do, and the variables that say what docker's options said.
+        /// skep's arguments, and the environment variables that correspond to Docker's global
+        /// options.
         case run([String], environment: [String: String])
         case refusal(String)
     }
@@ -18,19 +22,21 @@ enum DockerPlugin {
         "ShortDescription":"Watch and run a swarm in the terminal"}
         """
 
-    /// Docker's global options that take a value, with the variable that says the same.
+    /// Docker's global options that take a value, and their equivalent environment variables.
     private static let variables = [
         "--config": "DOCKER_CONFIG", "--context": "DOCKER_CONTEXT", "-c": "DOCKER_CONTEXT",
         "--host": "DOCKER_HOST", "-H": "DOCKER_HOST", "--log-level": nil, "-l": nil,
     ]
     private static let switches = ["--tls": "DOCKER_TLS", "--tlsverify": "DOCKER_TLS_VERIFY"]
 
-    /// What docker wants of its plugin; `nil` for a program that docker has not started.
+    /// Parses a plugin invocation.
+    ///
+    /// Returns `nil` if skep was not started as a Docker plugin.
     ///
     /// - Parameters:
     ///   - line: the program's name and its arguments.
-    ///   - commands: skep's own subcommands; anything else is for the console.
-    /// - Returns: what is to be done.
+    ///   - commands: the names of skep's subcommands. Other arguments are passed to `attach`.
+    /// - Returns: the action to perform.
     static func call(_ line: [String], commands: [String]) -> Call? {
         guard let program = line.first, program.split(separator: "/").last == "docker-skep" else {
             return nil
@@ -48,7 +54,9 @@ enum DockerPlugin {
             } else if let variable = switches[name], parts.last != "false" {
                 environment[variable] = "1"
             } else if name.hasPrefix("--tls"), switches[name] == nil {
-                return .refusal("\(name) cannot be passed on: set DOCKER_CERT_PATH instead")
+                return .refusal(
+                    "\(name) is not supported by this plugin: set DOCKER_CERT_PATH instead"
+                )
             }
             if word == "help" { wantsHelp = true }
         }

@@ -1,18 +1,30 @@
 import ArgumentParser
 import FoundationEssentials
 
-/// `skep man [COMMAND…]`: a manual page, where none is installed.
+/// `skep man [COMMAND…]`: prints a manual page without requiring it to be installed.
 struct ManCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "man",
         abstract: "Print a manual page.",
-        discussion: "`skep man attach | man -l -` shows the page of `skep attach`."
+        discussion: """
+            Prints the page in roff format. Pipe it to `man -l -` to read it.
+
+            Examples:
+              skep man attach | man -l -
+              skep man rollout undo | man -l -
+              skep man --write-to /usr/local/share/man/man1
+            """
     )
 
-    @Argument(help: "The command that the page is about; none for skep itself.")
+    @Argument(help: "Command to print the page for. (default: skep itself)")
     var command: [String] = []
 
-    @Option(help: ArgumentHelp("Write all pages into this folder.", valueName: "dir"))
+    @Option(
+        help: ArgumentHelp(
+            "Write all pages to this directory instead of printing one.",
+            valueName: "dir"
+        )
+    )
     var writeTo: String?
 
     func run() async throws {
@@ -24,29 +36,40 @@ struct ManCommand: AsyncParsableCommand {
             }
             return
         }
-        let name = (["skep"] + command).joined(separator: "-")
+        let aliased = Skep.configuration.subcommands.first { subcommand in
+            subcommand.configuration.aliases.contains(command.joined(separator: " "))
+        }
+        var names = command
+        if let current = aliased?.configuration.commandName { names = [current] }
+        let name = (["skep"] + names).joined(separator: "-")
         guard let page = pages.first(where: { $0.name == name }) else {
-            throw ValidationError("there is no command \(command.joined(separator: " "))")
+            throw ValidationError("no such command: \(command.joined(separator: " "))")
         }
         print(page.text, terminator: "")
     }
 }
 
-/// `skep completions SHELL`: what makes a shell complete skep's words.
+/// `skep completion SHELL`: prints a shell completion script.
 struct CompletionsCommand: AsyncParsableCommand {
     enum Shell: String, CaseIterable, ExpressibleByArgument { case bash, zsh, fish }
 
     static let configuration = CommandConfiguration(
-        commandName: "completions",
-        abstract: "Print the completion script of a shell.",
+        commandName: "completion",
+        abstract: "Print a shell completion script.",
         discussion: """
-            bash: `source <(skep completions bash)` in ~/.bashrc.
-            zsh: `skep completions zsh > _skep` in a folder of $fpath.
-            fish: `skep completions fish > ~/.config/fish/completions/skep.fish`.
-            """
+            For bash, add `source <(skep completion bash)` to ~/.bashrc. For zsh, save the \
+            script as _skep in a directory on $fpath. For fish, save it in \
+            ~/.config/fish/completions.
+
+            Examples:
+              skep completion bash > ~/.local/share/bash-completion/completions/skep
+              skep completion zsh > ~/.zfunc/_skep
+              skep completion fish > ~/.config/fish/completions/skep.fish
+            """,
+        aliases: ["completions"]
     )
 
-    @Argument(help: "bash, zsh or fish.")
+    @Argument(help: "Shell to generate the script for.")
     var shell: Shell
 
     func run() async throws {

@@ -1,9 +1,9 @@
 import ArgumentParser
 import FoundationEssentials
 
-/// The manual pages, made of the definitions that `--help` shows.
+/// Generates the manual pages from the same definitions as `--help`.
 struct Manual {
-    /// As the argument parser describes itself.
+    /// ArgumentParser's JSON help dump.
     private struct Description: Decodable { let command: Command }
 
     private struct Command: Decodable {
@@ -42,7 +42,7 @@ struct Manual {
         root = try JSONDecoder().decode(Description.self, from: text).command
     }
 
-    /// Every page by the name of its file without the section.
+    /// All pages, each with its file name without the section suffix.
     var pages: [(name: String, text: String)] { pages(of: root) }
 
     private func pages(of command: Command) -> [(name: String, text: String)] {
@@ -51,7 +51,7 @@ struct Manual {
         return [own] + others.flatMap { pages(of: $0) }
     }
 
-    // MARK: - One page, in the language of man(7)
+    // MARK: - Page rendering in man(7) format
 
     private func text(of command: Command) -> String {
         let title = command.path.joined(separator: "-")
@@ -62,8 +62,10 @@ struct Manual {
             ".SH NAME", "\(plain(title)) \\- \(plain(summary(of: command)))",
             ".SH SYNOPSIS", synopsis(of: command, shown),
         ]
-        if let discussion = command.discussion, !discussion.isEmpty {
-            lines += [".SH DESCRIPTION"] + paragraphs(discussion)
+        let rows: [String] = (command.discussion ?? "").split(separator: "\n").map { String($0) }
+        let heading = rows.firstIndex(of: "Examples:") ?? rows.count
+        if heading > 0 {
+            lines += [".SH DESCRIPTION"] + paragraphs(rows[..<heading].joined(separator: "\n"))
         }
         let values = shown.filter { $0.kind == "positional" }
         if !values.isEmpty { lines += [".SH ARGUMENTS"] + values.flatMap { entry(for: $0) } }
@@ -77,11 +79,16 @@ struct Manual {
                 lines += [".TP", "\\fB\(plain(name))\\fR(1)", plain(subcommand.abstract ?? "")]
             }
         }
+        if heading < rows.count {
+            lines += [".SH EXAMPLES", ".nf"]
+            for example in rows[(heading + 1)...] { lines.append(option(example)) }
+            lines.append(".fi")
+        }
         if command.superCommands == nil { lines += Self.files }
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// The abstract as man pages have it: without its full stop.
+    /// Returns the abstract without its trailing period, as is usual in man pages.
     private func summary(of command: Command) -> String {
         let words = command.abstract ?? ""
         return words.hasSuffix(".") ? String(words.dropLast()) : words
@@ -118,15 +125,15 @@ struct Manual {
         text.split(separator: "\n").flatMap { [".PP", plain(String($0))] }
     }
 
-    // MARK: - Text that roff takes as it is
+    // MARK: - Escaping for roff
 
     private func plain(_ text: String) -> String {
         let safe = text.replacing("\\", with: "\\e").replacing("\n", with: " ")
-        // What begins a line so would be a request.
+        // roff treats a line that starts with these characters as a request.
         return safe.hasPrefix(".") || safe.hasPrefix("'") ? "\\&" + safe : safe
     }
 
-    /// Hyphens that can be copied into a shell.
+    /// Escapes hyphens, so that the rendered text can be pasted into a shell.
     private func option(_ text: String) -> String { plain(text).replacing("-", with: "\\-") }
 
     private func quoted(_ text: String) -> String { "\"\(plain(text))\"" }
@@ -135,13 +142,13 @@ struct Manual {
         .SH FILES
         .TP
         .I ~/.config/skep/config.yml
-        What skep does for you; \\fBskep config template\\fR prints one.
+        The configuration file. Run \\fBskep config template\\fR to print a template.
         .TP
         .I ~/.config/skep/themes
-        Themes of your own.
+        Custom themes.
         .TP
         .I ~/.local/state/skep
-        The cluster that is kept, and how its tables are arranged.
+        The state directory, which holds the saved cluster and table layouts.
         .SH SEE ALSO
         .BR docker (1)
         """.split(separator: "\n").map(String.init)

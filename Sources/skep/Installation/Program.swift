@@ -1,13 +1,15 @@
 import ArgumentParser
 import Glibc
 
-/// Where the program begins, whether a shell has started it or the docker command.
+/// The entry point, both for direct invocation and as a Docker CLI plugin.
 @main
 enum Program {
     static func main() async {
         MemoryRelease.begin()
         OpenFiles.raiseLimit()
-        let commands = Skep.configuration.subcommands.compactMap { $0.configuration.commandName }
+        let commands = Skep.configuration.subcommands.flatMap { command -> [String] in
+            [command._commandName] + command.configuration.aliases
+        }
         switch DockerPlugin.call(CommandLine.arguments, commands: commands + ["help"]) {
         case nil:
             await Skep.main(ExecCommand.separated(Array(CommandLine.arguments.dropFirst())))

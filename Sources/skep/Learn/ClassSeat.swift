@@ -5,28 +5,30 @@ import ConsoleLoop
 import EngineServer
 import Lessons
 
-/// A learner's part in a class, with one lesson.
+/// A learner's membership in a class, for one lesson.
 struct ClassSeat: Sendable {
     let folder: ClassFolder
     let name: String
-    /// The socket's name: each lesson that is opened has its own.
+    /// The socket's file name, which is unique to each open lesson.
     let socket: String
-    /// The way to a trainer on another machine, who sees the folder's content through it.
+    /// The connection that shares the directory's contents with a remote trainer.
     let link: ClassLink?
 
     init(folder: ClassFolder, name: String, link: ClassLink? = nil) {
         self.folder = folder
         self.name = name
         self.link = link
-        // A folder of one's own is no place for names, and a socket's path must be short.
+        // A private directory does not need the learner's name, and socket paths must be short.
         let owner = link == nil ? name : "lesson"
         socket = "\(owner)-\(WallTime.current.nanoseconds / 1_000_000 % 1_000_000).sock"
     }
 
-    /// Another seat for the next lesson.
+    /// A new seat for the next lesson.
     var next: ClassSeat { ClassSeat(folder: folder, name: name, link: link) }
 
-    /// Where the trainer looks on; who comes from another machine may do no more than that.
+    /// Returns the listener that the trainer connects to.
+    ///
+    /// It is read-only for a remote trainer.
     func listener() throws -> EngineServer.Listener {
         let address = try ServeAddress.parse("unix://\(folder.path)/\(socket)")
         return EngineServer.Listener(address, isReadOnly: link != nil)
@@ -41,26 +43,26 @@ struct ClassSeat: Sendable {
             since: .current,
             socket: socket
         )
-        // Who cannot be seen by the trainer learns all the same.
+        // The lesson continues even if the progress cannot be reported.
         try? folder.tell(learner)
     }
 
-    /// Whether this is the lesson that the learner was at last, of several that are open.
+    /// Whether this is the learner's most recently active lesson.
     private var isLast: Bool { folder.lastSocket(of: name).map { $0 == socket } ?? true }
 
-    /// Tells no more how far the learner is, unless that is about another lesson by now.
+    /// Removes the learner's progress entry, unless it now belongs to another lesson.
     func leave() {
         if isLast { folder.leave(name) }
     }
 
-    /// Waits for the trainer, who may send everybody to a step.
+    /// Polls for the trainer's requests to send all learners to a step.
     func follow(_ post: @escaping ConsoleLoop.Post) async {
         var last = folder.summons()?.call
         while (try? await Task.sleep(for: .seconds(1))) != nil {
             if isLast, let news = link?.news() { post(notice(of: news)) }
             guard let next = folder.summons(), next.call != last else { continue }
             last = next.call
-            // Each lesson that is open follows, but one new tab is enough.
+            // Every open lesson polls, but only one of them should open a tab.
             guard isLast else { continue }
             post(.lesson(.sent(lesson: next.lesson, step: next.step)))
         }
@@ -69,20 +71,20 @@ struct ClassSeat: Sendable {
     private func notice(of state: ClassLink.State) -> ConsoleMessage {
         let (words, severity): (LocalizedText, Severity) =
             switch state {
-            case .joined: ("your trainer sees how far you are", .success)
+            case .joined: ("your trainer can see your progress", .success)
             case .unreachable:
-                ("your trainer cannot be reached: go on, skep keeps trying", .warning)
+                ("your trainer is unreachable: you can continue while skep retries", .warning)
             case .stranger:
-                ("this is not the trainer whose code you have: ask for the line again", .failure)
+                ("this trainer does not match your code: ask for the join command again", .failure)
             case .refused(.nameTaken):
                 (
-                    "somebody else is called \(name) in this class: take another name with --as",
+                    "the name \(name) is already used in this class: choose another with --as",
                     .failure
                 )
             case .refused(.uninvited):
-                ("the class does not know your code: ask for the line again", .failure)
+                ("the class rejected your code: ask for the join command again", .failure)
             case .refused(.otherVersion):
-                ("your trainer has another version of skep: you are not seen", .failure)
+                ("your trainer uses another version of skep and cannot see your progress", .failure)
             }
         return .notice(words.safe, severity)
     }

@@ -10,12 +10,12 @@ import Localization
 
 // The trainer's side of a class.
 extension ConsoleRun {
-    /// Shows how far the learners are, until the trainer leaves.
+    /// Shows the learners' progress until the trainer quits.
     func watch(_ folder: ClassFolder) async throws {
         do {
             try folder.open()
         } catch {
-            throw Failure("\(folder.path) cannot be made: \(error)")
+            throw Failure("cannot create \(folder.path): \(error)")
         }
         var board = ClassBoard()
         let gate = ClassGate(folder: folder)
@@ -45,14 +45,16 @@ extension ConsoleRun {
         await gate.stop()
     }
 
-    /// Shows the board until a learner's cluster is wanted; `nil` = the trainer leaves.
+    /// Shows the class board until the trainer selects a learner.
+    ///
+    /// Returns `nil` if the trainer quits.
     private func choice(
         on board: inout ClassBoard,
         of folder: ClassFolder
     ) async throws -> ClassBoard.Learner? {
         let screen = try openScreen(theme: try loadTheme(for: "class"))
         defer { screen.close() }
-        // Learners come and go as files do.
+        // Learners are represented by files, so refresh the board on a timer.
         let (events, sink) = AsyncStream.makeStream(of: InputEvent?.self)
         let keys = Task { for await event in screen.events { sink.yield(event) } }
         let clock = Task {
@@ -74,7 +76,7 @@ extension ConsoleRun {
                     do {
                         try folder.send(everybodyTo: learner)
                         board.notice =
-                            "everybody goes to step \(learner.step + 1) of \(learner.lesson)"
+                            "sent all learners to step \(learner.step + 1) of \(learner.lesson)"
                     } catch {
                         board.notice = "\(error)"
                     }

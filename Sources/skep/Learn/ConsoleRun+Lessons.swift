@@ -7,8 +7,9 @@ import Hosting
 import Lessons
 import Localization
 
-/// Lets docker's commands in at the addresses that were asked for: to the lesson that was opened
-/// last, since nobody who goes on wants to name another engine.
+/// Serves the most recently opened lesson at the requested addresses.
+///
+/// Learners can then move to the next lesson without changing `DOCKER_HOST`.
 actor LessonDoor {
     private var server: EngineServer?
 
@@ -22,7 +23,7 @@ actor LessonDoor {
 }
 
 extension ConsoleRun {
-    /// What texts are said in.
+    /// The user's display language.
     var language: Language { language(of: user) }
 
     /// Opens the console on a lesson's cluster.
@@ -39,7 +40,7 @@ extension ConsoleRun {
         }
     }
 
-    /// What a tab with a lesson begins with.
+    /// Prepares a tab for a lesson.
     func start(
         _ lesson: Lesson,
         step: Int,
@@ -47,7 +48,7 @@ extension ConsoleRun {
     ) async throws -> ConsoleStart {
         let folder = try StateFolder.standard().path + "/lessons/" + lesson.name
         let seat = seat?.next
-        // Whoever names a step may name one that is not there.
+        // The requested step may be out of range.
         let step = max(0, min(step, lesson.steps.count - 1))
         let stage = try await LessonStage.open(lesson, step: step, folder: folder, seat: seat)
         let serving: Serving?
@@ -75,9 +76,11 @@ extension ConsoleRun {
             seat?.leave()
         }
         if !FileManager.default.changeCurrentDirectoryPath(folder) {
-            start.notes.append("\(folder) cannot be gone to: paths begin elsewhere")
+            start.notes.append(
+                "cannot change to \(folder): relative paths use the previous directory"
+            )
         }
-        // A lesson has hints of its own, and always begins on the deck.
+        // A lesson has its own hints and always starts on the dashboard.
         start.settings.showsHints = false
         start.settings.startScreen = "deck"
         start.settings.lessons = LessonProgress.entries(of: library.lessons)

@@ -10,31 +10,41 @@ import LessonFile
 import Lessons
 import Localization
 
-/// `skep learn`: lessons on clusters that are prepared for them.
+/// `skep learn`: runs interactive lessons on prepared clusters.
 struct LearnCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "learn",
-        abstract: "Learn Swarm on a simulated cluster, step by step.",
+        abstract: "Learn Swarm with interactive lessons.",
         discussion: """
-            Without a lesson it lists them, with what you have reached. A lesson is opened by its number or \
-            name, or by its file; the manual's page about lessons says how one is written.
+            Each lesson runs on its own simulated cluster. Without an argument, this command \
+            lists the lessons and your progress. Open a lesson by number, name or file. To \
+            write your own, see docs/lessons.md.
+
+            Examples:
+              skep learn
+              skep learn 2
+              skep learn --check my-lesson.yml
+              skep learn 8 --join /srv/class --as mina
             """
     )
 
-    @Flag(help: "Go through lessons' files as learners would, and say what is wrong with them.")
+    @Flag(help: "Validate lesson files by running their steps.")
     var check = false
 
-    @Flag(help: "Print a lesson as a page for a handout, with the screens as text.")
+    @Flag(help: "Print the lesson as a Markdown handout, with its screens as text.")
     var page = false
 
-    @Flag(name: .customLong("from-start"), help: "Begin at the first step, whatever was reached.")
+    @Flag(
+        name: .customLong("from-start"),
+        help: "Start at the first step, regardless of your progress."
+    )
     var fromStart = false
 
     @Option(
         name: .customLong("class"),
         help: ArgumentHelp(
-            "Show how far the learners are who join a class through this folder.",
-            discussion: "With --listen tcp://HOST:PORT those of other machines can come, too.",
+            "Host a class in this directory and show the learners' progress.",
+            discussion: "Add --listen tcp://HOST:PORT to let learners join from other machines.",
             valueName: "dir"
         ),
         completion: .directory
@@ -43,43 +53,59 @@ struct LearnCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Take part in a class: its trainer sees your progress and your lesson's cluster.",
-            discussion: "A class on another machine is tcp://HOST:PORT, and needs its --code.",
-            valueName: "dir"
+            "Join a class. The trainer can see your progress and your lesson's cluster.",
+            discussion: "To join a class on another machine, use tcp://HOST:PORT with --code.",
+            valueName: "dir|address"
         ),
         completion: .directory
     )
     var join: String?
 
-    @Option(help: "What lets you into a class on another machine; its trainer's board shows it.")
+    @Option(
+        help: ArgumentHelp(
+            "Access code of a class on another machine, shown on the trainer's board.",
+            valueName: "access-code"
+        )
+    )
     var code: String?
 
-    @Option(name: .customLong("as"), help: "What you are called in the class.")
+    @Option(
+        name: .customLong("as"),
+        help: ArgumentHelp("Your name in the class.", valueName: "name")
+    )
     var name: String?
 
-    @Argument(help: "A lesson's number or name, a lesson's file, or a folder of them.")
+    @Argument(help: ArgumentHelp("Lesson number, name, file or directory.", valueName: "lesson"))
     var lessons: [String] = []
 
     @OptionGroup var options: ConsoleOptions
 
     func validate() throws {
         if options.cluster.stateFolder != nil {
-            throw ValidationError("--state is for clusters that are kept: a lesson begins anew")
+            throw ValidationError(
+                "--state cannot be used with lessons, because each lesson creates a new cluster"
+            )
         }
         if (join == nil) != (name == nil) {
-            throw ValidationError("--join DIR and --as NAME go together")
+            throw ValidationError("--join DIR and --as NAME must be used together")
         }
         _ = try invitation()
         if classFolder != nil, options.serving.listen != nil, options.serving.tlsverify {
-            throw ValidationError("a class makes a certificate of its own: leave --tlsverify out")
+            throw ValidationError(
+                "--tlsverify cannot be used with --class, which generates its own certificate"
+            )
         }
         if let name, !ClassFolder.isName(name) {
             throw ValidationError(
-                "--as takes letters, digits, - and _, at most 30; not \"\(name)\""
+                "invalid name \"\(name)\": --as accepts up to 30 letters, digits, - and _"
             )
         }
-        if page, lessons.isEmpty { throw ValidationError("which lesson? skep learn --page LESSON") }
-        if !check, lessons.count > 1 { throw ValidationError("one lesson after the other, please") }
+        if page, lessons.isEmpty {
+            throw ValidationError("--page requires a lesson: skep learn --page LESSON")
+        }
+        if !check, lessons.count > 1 {
+            throw ValidationError("only one lesson can be opened at a time")
+        }
     }
 
     func run() async throws {
@@ -105,9 +131,9 @@ struct LearnCommand: AsyncParsableCommand {
             return try await run.open(lesson, step: step, of: library)
         }
         if let invitation = try invitation() {
-            // The trainer sees this folder's content over the network.
+            // This directory's contents are shared with the trainer over the network.
             guard let path = PrivateFolder.make(for: "class") else {
-                throw Failure("there is no place for the class's files in /tmp")
+                throw Failure("cannot create a temporary directory for the class")
             }
             defer { try? FileManager.default.removeItem(atPath: path) }
             let folder = ClassFolder(path: path)
@@ -119,40 +145,44 @@ struct LearnCommand: AsyncParsableCommand {
         }
         let folder = Self.folder(join)
         guard FileManager.default.fileExists(atPath: folder.path) else {
-            throw Failure("there is no class at \(join): its trainer begins it with --class")
+            throw Failure("no class found at \(join): the trainer must start it with --class")
         }
         guard !folder.isTaken(name) else {
             throw Failure(
-                "somebody else is called \(name) in this class: take another name with --as"
+                "the name \(name) is already used in this class: choose another with --as"
             )
         }
         run.seat = ClassSeat(folder: folder, name: name)
         try await run.open(lesson, step: step, of: library)
     }
 
-    /// The class on another machine that is meant; `nil` = one on this machine, or none.
+    /// Returns the invitation to a remote class, or `nil` for a local class or no class.
     private func invitation() throws -> ClassInvitation? {
         guard let join, join.contains("://") else {
             if code == nil { return nil }
-            throw ValidationError("--code goes with --join tcp://HOST:PORT")
+            throw ValidationError("--code requires --join tcp://HOST:PORT")
         }
         guard let address = try? ListenAddress(join, isSecured: true), join.hasPrefix("tcp://")
         else {
-            throw ValidationError("\(join) is no class: use its folder, or tcp://HOST:PORT")
+            throw ValidationError(
+                "invalid class address \(join): use a directory or tcp://HOST:PORT"
+            )
         }
         guard let code else {
-            throw ValidationError("--join \(join) needs --code: the trainer's board shows it")
+            throw ValidationError(
+                "--join \(join) requires --code, which is shown on the trainer's board"
+            )
         }
         guard let code = ClassCode(code) else {
             throw ValidationError(
-                "--code has a letter too few, too many or wrong: type it as the trainer's board shows it"
+                "invalid --code: type it exactly as shown on the trainer's board"
             )
         }
         return ClassInvitation(address, code: code)
     }
 
     private static func folder(_ path: String) -> ClassFolder {
-        // The console goes to the lesson's own folder.
+        // Use an absolute path, because the console changes to the lesson's directory.
         let here = FileManager.default.currentDirectoryPath
         return ClassFolder(path: path.hasPrefix("/") ? path : "\(here)/\(path)")
     }
@@ -169,10 +199,10 @@ struct LearnCommand: AsyncParsableCommand {
 
     private func checkFiles() async throws {
         guard !lessons.isEmpty else {
-            throw ValidationError("which files? skep learn --check FILE …")
+            throw ValidationError("--check requires at least one file: skep learn --check FILE …")
         }
         var count = 0
-        // Who goes through a lesson is in its folder afterwards, where other paths lead nowhere.
+        // Read all files first, because running a lesson changes the working directory.
         let files = lessons.map { LessonLibrary.read(file: $0) }
         for (file, (lesson, problems)) in zip(lessons, files) {
             var words = problems.map(\.description)
@@ -185,13 +215,13 @@ struct LearnCommand: AsyncParsableCommand {
             count += words.count
             if words.isEmpty {
                 let steps = lesson.steps.count
-                print("\(file): \(steps) \(steps == 1 ? "step" : "steps"), nothing wrong")
+                print("\(file): \(steps) \(steps == 1 ? "step" : "steps"), no problems found")
             }
         }
         if count > 0 { throw ExitCode.failure }
     }
 
-    /// What comes to light when somebody goes through a lesson.
+    /// Runs a lesson and returns the problems that it finds.
     private func complaints(about lesson: Lesson) async -> [(line: Int, words: String)] {
         let earlier = LessonLibrary.own.lessons(before: lesson)
         let untaught = lesson.untaughtWords(after: earlier)

@@ -4,12 +4,12 @@ import FoundationEssentials
 import LessonFile
 import Lessons
 
-/// Where lessons are found: in the program, in a file, or in a folder.
+/// A set of lessons, either built in or loaded from a file or directory.
 struct LessonLibrary {
-    /// The lessons in their order.
+    /// The lessons, in order.
     let lessons: [Lesson]
 
-    /// Those that come with the program.
+    /// The built-in lessons.
     static let own: LessonLibrary = {
         let files = LessonTexts.all
         return LessonLibrary(files.keys.sorted().map { read($0, files[$0] ?? "").lesson })
@@ -21,13 +21,13 @@ struct LessonLibrary {
         }
     }
 
-    /// The lessons of a file or a folder.
+    /// Loads the lessons in a file or directory.
     ///
-    /// - Throws: all that is wrong with them.
+    /// - Throws: an error that lists every problem in the files.
     init(path: String) throws {
         var isFolder = false
         guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
-            // A lesson of a folder may be named without its number and ending.
+            // A lesson in a directory can be named without its number and extension.
             let parts = path.split(separator: "/", omittingEmptySubsequences: false)
             if parts.count > 1, let name = parts.last,
                 let folder = try? LessonLibrary(path: parts.dropLast().joined(separator: "/")),
@@ -37,7 +37,7 @@ struct LessonLibrary {
                 return
             }
             throw Failure(
-                "there is no lesson, file or folder called \(path); skep learn lists them"
+                "no such lesson, file or directory: \(path). Run `skep learn` to list the lessons."
             )
         }
         var files = [path]
@@ -45,7 +45,9 @@ struct LessonLibrary {
             let names = try FileManager.default.contentsOfDirectory(atPath: path).sorted()
             files = names.filter { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") }
                 .map { path + "/" + $0 }
-            if files.isEmpty { throw Failure("\(path) holds no lesson: lessons end in .yml") }
+            if files.isEmpty {
+                throw Failure("no lessons found in \(path): lesson files must end in .yml")
+            }
         }
         var lessons: [Lesson] = []
         var problems: [LessonProblem] = []
@@ -60,7 +62,7 @@ struct LessonLibrary {
         self.init(lessons)
     }
 
-    /// The lesson of a number or a name, also one that is cut short.
+    /// Finds a lesson by number, name or unique name prefix.
     func lesson(_ word: String) -> Lesson? {
         if let number = Int(word) { return lessons.first { $0.number == number } }
         if let exact = lessons.first(where: { $0.name == word }) { return exact }
@@ -68,7 +70,7 @@ struct LessonLibrary {
         return begun.count == 1 ? begun[0] : nil
     }
 
-    /// What learners have been through when they come to a lesson.
+    /// Returns the course lessons that precede `lesson`.
     func lessons(before lesson: Lesson) -> [Lesson] {
         guard let number = lesson.number else { return [] }
         return lessons.filter { $0.kind == .course && ($0.number ?? .max) < number }
@@ -76,7 +78,7 @@ struct LessonLibrary {
 
     // MARK: - Files
 
-    /// A lesson's file, and all that is wrong with it.
+    /// Reads a lesson file and returns the lesson with its problems.
     static func read(file: String) -> (lesson: Lesson, problems: [LessonProblem]) {
         do throws(UnreadableLessonFile) {
             return read(file, try contents(of: file))
@@ -99,7 +101,7 @@ struct LessonLibrary {
         }
     }
 
-    /// `lessons/../stacks/a.yml` is `stacks/a.yml`.
+    /// Normalizes a path, such as `lessons/../stacks/a.yml` to `stacks/a.yml`.
     private static func short(_ path: String) -> String {
         var parts: [Substring] = []
         for part in path.split(separator: "/") {

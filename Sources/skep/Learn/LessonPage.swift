@@ -7,7 +7,7 @@ import Hosting
 import Lessons
 import Localization
 
-/// A lesson as a page for a handout: its texts, and the screens as text.
+/// Renders a lesson as a handout, with its screens as text.
 struct LessonPage {
     private let lesson: Lesson
     private let language: Language
@@ -18,9 +18,9 @@ struct LessonPage {
         self.language = language
     }
 
-    /// The whole page, in Markdown.
+    /// Returns the page as Markdown.
     ///
-    /// - Throws: why the lesson's cluster cannot be made.
+    /// - Throws: an error if the lesson's cluster cannot be created.
     func text() async throws -> String {
         let folder =
             FileManager.default.temporaryDirectory.path + "/skep-lesson-\(UUID().uuidString)"
@@ -49,14 +49,14 @@ struct LessonPage {
 
     private func words(_ text: LessonText) -> String {
         let words = text.text(in: language.rawValue)
-        // Lessons come from other people, and the page is printed on a terminal.
+        // Sanitize the text, because lessons are untrusted and the page is printed to a terminal.
         return words.reversed().drop { $0.isWhitespace }.reversed().split(
             omittingEmptySubsequences: false,
             whereSeparator: \.isNewline
         ).map { SafeText(sanitizing: String($0)).string }.joined(separator: "\n")
     }
 
-    /// The deck as it is now, indented as a block of text.
+    /// Renders the current dashboard as an indented code block.
     private func screen(of stage: LessonStage) async -> String {
         let environment = SystemEnvironment(session: stage.session, screen: nil, theme: "")
         var settings = ConsoleSettings()

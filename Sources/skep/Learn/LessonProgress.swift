@@ -3,20 +3,23 @@ import FoundationEssentials
 import Hosting
 import Lessons
 
-/// What this user has reached of the lessons: a file in the state folder, a line for each lesson.
+/// Stores the user's lesson progress in the state directory, one line per lesson.
 enum LessonProgress {
-    /// What stands behind the steps of a lesson that was gone through to its end.
+    /// The token that follows the steps of a finished lesson.
     private static let end = "."
-    /// What stands before the seconds of the fastest learner here.
+    /// The prefix of the best completion time, in seconds.
     private static let best = "best="
 
     private static var path: String? {
         (try? StateFolder.standard()).map { $0.path + "/lessons-reached" }
     }
 
-    /// What a lesson's line begins with: its name, and its title where a trainer has written it.
+    /// Returns the key of a lesson's line.
     ///
-    /// Two courses may both have a lesson `configs`; the title stays when a folder moves.
+    /// It is the lesson's name, plus the title for a custom lesson.
+    ///
+    /// Two courses can both have a lesson named `configs`. Unlike a path, the title does not change
+    /// when a directory is moved.
     private static func key(of lesson: Lesson) -> String {
         let isOwn = LessonLibrary.own.lessons.contains {
             $0.name == lesson.name && $0.title == lesson.title
@@ -27,7 +30,7 @@ enum LessonProgress {
             + title.split(whereSeparator: \.isWhitespace).joined(separator: "-")
     }
 
-    /// The steps that were reached, by lesson.
+    /// Returns the completed steps of each lesson.
     private static func read() -> [String: [String]] {
         guard let path, let data = FileManager.default.contents(atPath: path) else { return [:] }
         var reached: [String: [String]] = [:]
@@ -38,7 +41,9 @@ enum LessonProgress {
         return reached
     }
 
-    /// Adds a step, or the end of the whole lesson; a disk that cannot keep it is no matter.
+    /// Records a completed step, or a finished lesson if `step` is `nil`.
+    ///
+    /// Write errors are ignored.
     static func note(_ step: String?, of lesson: Lesson, took: Duration? = nil) {
         guard let path, let folder = (try? StateFolder.standard())?.path else { return }
         var all = read()
@@ -65,7 +70,7 @@ enum LessonProgress {
         words.first { $0.hasPrefix(best) }.flatMap { Int64($0.dropFirst(best.count)) }
     }
 
-    /// The lessons as the list has them.
+    /// Returns the lessons with their progress, for the lesson list.
     static func entries(of lessons: [Lesson]) -> [LessonEntry] {
         let reached = read()
         return lessons.map { lesson in
@@ -79,7 +84,7 @@ enum LessonProgress {
         }
     }
 
-    /// Where a learner goes on: at the first step that was not reached, or from the start again.
+    /// Returns the first incomplete step, or the first step of a finished lesson.
     static func nextStep(of lesson: Lesson) -> Int {
         let words = read()[key(of: lesson)] ?? []
         if words.contains(end) { return 0 }

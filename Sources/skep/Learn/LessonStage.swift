@@ -10,19 +10,19 @@ import Lessons
 import StackDeployment
 import SwarmModel
 
-/// The cluster of a lesson and its folder, and what is done to them beside the console.
+/// A lesson's cluster and directory, and the actions that run on them outside the console.
 final class LessonStage: Sendable {
     let lesson: Lesson
     let host: ClusterHost
-    /// Where the learner's files lie.
+    /// The directory of the learner's files.
     let folder: String
-    /// Whether nobody looks on: then time leaps.
+    /// Whether the lesson runs headless, in which case waits are skipped.
     let isUnseen: Bool
-    /// The class that is told how far the learner is.
+    /// The class that receives the learner's progress.
     let seat: ClassSeat?
     var session: HostSession { HostSession(host) }
 
-    /// How long a new cluster settles, and one that somebody else has just changed.
+    /// The time that a cluster gets to converge after it is created or changed by a script.
     private static let settling = Duration.seconds(10)
 
     private init(
@@ -39,16 +39,16 @@ final class LessonStage: Sendable {
         self.isUnseen = isUnseen
     }
 
-    /// Prepares a lesson up to one of its steps.
+    /// Prepares a lesson at one of its steps.
     ///
     /// - Parameters:
     ///   - lesson: the lesson.
-    ///   - step: the step that the learner comes to; those before it are done.
-    ///   - folder: where its files go.
-    ///   - isUnseen: whether nobody looks on.
-    ///   - seat: the learner's place in a class.
-    /// - Returns: the lesson's cluster, running.
-    /// - Throws: what could not be done, in words for the user.
+    ///   - step: the step to start at. The solutions of earlier steps are applied.
+    ///   - folder: the directory for the lesson's files.
+    ///   - isUnseen: whether the lesson runs headless.
+    ///   - seat: the learner's membership in a class.
+    /// - Returns: the stage, with its cluster running.
+    /// - Throws: an error with a user-facing message.
     static func open(
         _ lesson: Lesson,
         step: Int = 0,
@@ -115,11 +115,11 @@ final class LessonStage: Sendable {
         }
     }
 
-    // MARK: - Lines
+    // MARK: - Script lines
 
-    /// Does line after line.
+    /// Runs the lines in order.
     ///
-    /// - Throws: which one failed, and why.
+    /// - Throws: an error with the line that failed and the reason.
     func run(_ lines: [LessonLine]) async throws {
         for line in lines {
             guard let (text, trouble) = await trouble(with: line) else { continue }
@@ -143,11 +143,11 @@ final class LessonStage: Sendable {
             let trouble = await console.run(line: text)
             await console.end()
             return trouble.map { (":" + text, $0) }
-        case .keys(let keys): return (keys, "keys are for a console")
+        case .keys(let keys): return (keys, "key presses require a console")
         }
     }
 
-    // MARK: - Wishes
+    // MARK: - Requests
 
     func carryOut(_ wish: LessonWish) async -> EngineError? {
         do {
@@ -159,7 +159,10 @@ final class LessonStage: Sendable {
             case .back(let moment): try await goBack(to: moment)
             case .undo(let start):
                 guard let moment = await host.beforeLastDeed(since: start) else {
-                    return EngineError(status: 409, message: "nothing was done in this step yet")
+                    return EngineError(
+                        status: 409,
+                        message: "there is nothing to undo in this step"
+                    )
                 }
                 try await goBack(to: moment)
             case .skip(let step, let moment):
@@ -179,7 +182,7 @@ final class LessonStage: Sendable {
         }
     }
 
-    /// As `run`, but at the pace of the cluster's clock where somebody looks on.
+    /// Runs the lines like `run`, but waits at the cluster's speed unless the lesson is headless.
     private func happen(_ lines: [LessonLine]) async throws {
         for line in lines {
             if case .wait(let time) = line, !isUnseen {
@@ -202,7 +205,7 @@ extension SystemEnvironment {
     func carryOut(_ wish: LessonWish) async -> EngineError? {
         if let stage { return await stage.carryOut(wish) }
         guard case .write(let path) = wish else {
-            return EngineError(status: 501, message: "lessons are learned with skep learn")
+            return EngineError(status: 501, message: "no lesson is open: start one with skep learn")
         }
         do {
             try LessonWriter(await session.snapshot()).write(to: path)

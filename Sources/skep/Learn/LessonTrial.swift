@@ -8,19 +8,20 @@ import Hosting
 import LessonFile
 import Lessons
 
-/// Goes through a lesson as learners would: each solution by docker lines and by keys, and each wrong turn.
+/// Tests a lesson by running each step's wrong turns and its solution, both as docker commands and
+/// as key presses.
 struct LessonTrial {
-    /// How long, in time of the cluster, a goal may take to be reached.
+    /// The time limit for reaching a goal, in cluster time.
     private static let patience = Duration.seconds(600)
 
     let lesson: Lesson
-    /// What learners have been told before.
+    /// The preceding lessons, whose keys and commands the learner already knows.
     let earlier: [Lesson]
     private let stage: LessonStage
     private var console: UnseenConsole
     private(set) var problems: [(line: Int, words: String)] = []
 
-    /// - Throws: why the cluster that it begins with cannot be made.
+    /// - Throws: an error if the lesson's initial cluster cannot be created.
     init(_ lesson: Lesson, after earlier: [Lesson]) async throws {
         self.lesson = lesson
         self.earlier = earlier
@@ -63,45 +64,48 @@ struct LessonTrial {
         }
         let (docker, keys) = (step.solution.dockerLineInFile, step.solution.keysLineInFile)
         if console.model.lessonStanding == .reached {
-            complain(step.goalLineInFile, "the goal holds before anything is done")
+            complain(step.goalLineInFile, "the goal is already met at the start of the step")
             return
         }
         for (number, turn) in step.wrongTurns.enumerated() {
             await take(turn, number: number, of: step)
             await startAgain()
         }
-        // By docker's lines.
+        // Run the solution's docker commands.
         do {
             try await stage.run(step.solution.docker)
         } catch {
-            complain(docker, "the docker lines of the solution fail: \(error)")
+            complain(docker, "the solution's docker commands fail: \(error)")
         }
         await passUntil { $0.lessonStanding == .reached }
         if console.model.lessonStanding != .reached {
-            complain(docker, "the docker lines of the solution do not reach the goal: \(missing)")
+            complain(docker, "the solution's docker commands do not reach the goal: \(missing)")
         }
         await startAgain()
-        // By keys, as the console shows them.
+        // Run the solution's keys through the console's own demonstration.
         let known = console.model.lessonWords.count
         await console.press(.function(2), .character("s"))
         await passUntil { !$0.isLessonAtWork }
         await passUntil { $0.lessonStanding == .reached }
         if console.model.lessonStanding != .reached {
-            complain(keys, "the keys of the solution do not reach the goal: \(missing)")
+            complain(keys, "the solution's keys do not reach the goal: \(missing)")
         }
         for word in untaught(console.model.lessonWords.dropFirst(known), until: step) {
-            complain(keys, "the keys use `\(word)`, which no text has told in backquotes before")
+            complain(
+                keys,
+                "the solution's keys use `\(word)`, which no earlier text introduces in backquotes"
+            )
         }
     }
 
     private mutating func take(_ turn: WrongTurn, number: Int, of step: LessonStep) async {
         let name = "\(step.name): wrong turn \(number + 1)"
-        // A wrong turn may well end in a refusal.
+        // A wrong turn is allowed to end in an error.
         var trouble = ""
         do {
             try await stage.run(turn.lines)
         } catch {
-            trouble = ", which ends with: \(error)"
+            trouble = ", which failed with: \(error)"
             await console.send(.lesson(.refused("\(error)")))
         }
         await passUntil(.seconds(60)) {
@@ -110,7 +114,7 @@ struct LessonTrial {
         if console.model.lessonStanding == .reached {
             problems.append((turn.lineInFile, "\(name) reaches the goal"))
         } else if console.model.lessonWrongTurn != number {
-            let words = "\(name) is not recognized after what `try` does\(trouble)"
+            let words = "\(name) is not detected after running its `try` lines\(trouble)"
             problems.append((turn.lineInFile, words))
         }
     }
@@ -118,13 +122,13 @@ struct LessonTrial {
     private mutating func answerQuestion() async {
         guard let question = lesson.question else { return }
         guard console.model.lessonStanding == .question else {
-            return problems.append((question.lineInFile, "the closing question does not come"))
+            return problems.append((question.lineInFile, "the closing question does not appear"))
         }
         let right = question.answers.firstIndex(where: \.isRight) ?? 0
         await console.press(.character(Character("\(right + 1)")))
         await passUntil { !$0.isLessonAtWork && $0.lessonVerdict.holds }
         if !console.model.lessonVerdict.holds {
-            let words = "the outcome of the closing question does not come about: \(missing)"
+            let words = "the expected outcome of the closing question does not occur: \(missing)"
             problems.append((question.lineInFile, words))
         }
     }
@@ -134,7 +138,7 @@ struct LessonTrial {
             .joined(separator: ", ")
     }
 
-    /// Keys and commands that the learner was not told of, in some language.
+    /// Returns the keys and commands that have not been introduced in every language of the lesson.
     private func untaught(_ words: ArraySlice<String>, until last: LessonStep) -> [String] {
         guard lesson.kind == .course else { return [] }
         var missing: [String] = []
@@ -163,14 +167,14 @@ struct LessonTrial {
         await passUntil { !$0.isLessonAtWork }
     }
 
-    /// Lets time pass here and in the cluster, until something holds.
+    /// Advances the console and the cluster until the condition holds or the limit is reached.
     private mutating func passUntil(
         _ limit: Duration = patience,
         _ holds: (ConsoleModel) -> Bool
     ) async {
         var passed = Duration.zero
         while !holds(console.model), passed < limit {
-            // What was asked for is answered in time of this machine.
+            // Pending requests complete in real time.
             if console.model.isLessonAtWork { try? await Task.sleep(for: .milliseconds(1)) }
             let step: Duration = console.model.isLessonAtWork ? .milliseconds(100) : .seconds(1)
             await stage.host.skip(step)

@@ -5,7 +5,7 @@ import FoundationEssentials
 import SwarmModel
 import SwarmStore
 
-/// Writes the cluster that is open as the start of a lesson.
+/// Exports the open cluster as the starting state of a new lesson.
 struct LessonWriter {
     private let snapshot: ClusterSnapshot
     private var store: Store { snapshot.store }
@@ -14,15 +14,20 @@ struct LessonWriter {
 
     func write(to path: String) throws {
         guard !FileManager.default.fileExists(atPath: path) else {
-            throw Failure("\(path) exists and was left as it is: say lesson from here OTHER.yml")
+            throw Failure(
+                "\(path) already exists: choose another name with :lesson from here OTHER.yml"
+            )
         }
         try text.write(toFile: path, atomically: true, encoding: .utf8)
     }
 
-    /// The whole file, with a first step to be written.
+    /// The lesson file, with a placeholder for the first step.
     var text: String {
         var lines = [
-            "# The cluster \(snapshot.source.name) as the start of a lesson; docs/lessons.md has the rest.",
+            """
+            # A lesson that starts from the cluster \(snapshot.source.name). See \
+            docs/lessons.md for the format.
+            """,
             "title: {en: A title}", "about: {en: One sentence about it.}", "start:", "  nodes:",
         ]
         lines += store.nodes.map { "    - {\(fields(of: $0).joined(separator: ", "))}" }
@@ -31,15 +36,17 @@ struct LessonWriter {
         let deeds = networks + data + store.services.map { ServiceLine($0.spec, in: snapshot).text }
         lines += deeds.isEmpty ? ["    - wait 10s"] : deeds.map { "    - \(Self.quoted($0))" }
         lines += [
-            "steps:", "  - name: first", "    text: {en: What is to be reached}",
+            "steps:", "  - name: first", "    text: {en: Describe the goal}",
             "    goal: [{nodes: \(store.nodeCount + 1)}]",
             "    hints: [{en: One}, {en: Two}, {en: Three}]",
-            "    solution: {docker: [], keys: []}", "    explanation: {en: What has happened}", "",
+            "    solution: {docker: [], keys: []}", "    explanation: {en: Explain the result}", "",
         ]
         return lines.joined(separator: "\n")
     }
 
-    /// In single quotes, the end of a line would become a space.
+    /// Quotes a YAML string.
+    ///
+    /// Multiline text is written as JSON, because single quotes fold newlines into spaces.
     private static func quoted(_ text: String) -> String {
         if text.contains(where: \.isNewline), let json = try? OrderedJSON.compact(text) {
             return json
@@ -70,7 +77,9 @@ struct LessonWriter {
         }
     }
 
-    /// Secrets cannot be read back: they get a value that says so.
+    /// The commands that create the configs and secrets.
+    ///
+    /// Secrets cannot be read back, so they get a placeholder value.
     private var data: [String] {
         store.configs.map { config in
             let text = ShellQuoting.quoted(String(decoding: config.spec.data, as: UTF8.self))

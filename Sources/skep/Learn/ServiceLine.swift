@@ -4,7 +4,8 @@ import DockerCommands
 import SwarmModel
 import SwarmStore
 
-/// The docker line that creates a service, with all of it that a simulated cluster acts on.
+/// Builds the `docker service create` command for a service, with every option that the simulation
+/// supports.
 struct ServiceLine {
     private var words = ["docker service create --detach"]
 
@@ -16,7 +17,8 @@ struct ServiceLine {
         add(spec.mode)
         add("label", pairs: spec.labels)
         for variable in container.environment {
-            // What services of a real swarm are told may be passwords: a lesson goes to other people.
+            // Redact values from a real swarm, because they can contain passwords and lessons are
+            // shared.
             let sign = snapshot.source.isSimulated ? nil : variable.firstIndex(of: "=")
             add("env", sign.map { variable[...$0] + "changed" } ?? variable)
         }
@@ -135,7 +137,7 @@ struct ServiceLine {
         }
     }
 
-    // MARK: - Flags, where they say something
+    // MARK: - Flags, omitted when empty
 
     private mutating func add(_ flag: String, _ value: String) {
         if !value.isEmpty { words += ["--" + flag, ShellQuoting.quoted(value)] }

@@ -7,18 +7,21 @@ import EngineServer
 import Hosting
 
 extension ConsoleRun {
-    /// Opens the console on a cluster whose replicas run for real.
+    /// Opens the console on a local cluster, whose replicas are real processes or containers.
     func open(_ local: LocalCluster, nodes: Int) async throws {
         if !options.serving.tlsverify, let address = options.serving.listen,
             case .tcp = try ServeAddress.parse(address)
         {
             throw Failure(
-                "whoever reaches \(address) could run programs as you: use --listen unix:///PATH, or --tlsverify"
+                """
+                any client of \(address) could run programs as your user: use --listen \
+                unix:///PATH or --tlsverify
+                """
             )
         }
         if options.view.isPlain { return try await tell(local, nodes: nodes) }
         let theme = try loadTheme(for: LocalCluster.name)
-        // First, so that nothing is started for a terminal that cannot show it.
+        // Open the screen first, so that no replicas start if the terminal is unusable.
         let screen = try openScreen(theme: theme)
         do {
             let opened = try await local.open(options.cluster, nodes: nodes)

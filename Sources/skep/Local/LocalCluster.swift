@@ -7,9 +7,9 @@ import PortBalancing
 import Replicas
 import SwarmModel
 
-/// A cluster of this machine whose replicas run for real, and all that belongs to it.
+/// A local cluster, whose replicas are real processes or containers, and its resources.
 struct LocalCluster: Sendable {
-    /// Its folder below the one of the user's own cluster.
+    /// The name of the cluster's subdirectory in the state directory.
     static let name = "local"
     static let usualNodes = 5
     private static let settlingTime = Duration.seconds(5)
@@ -24,11 +24,11 @@ struct LocalCluster: Sendable {
         runtime = try RuntimeChoice(in: folder, kind: kind, engine: engine)
     }
 
-    /// A cluster at work.
+    /// A running local cluster.
     struct Opened: Sendable {
         let host: ClusterHost
         let ports: PortBalancer
-        /// Ports that cannot be opened and an engine that is silent, in words for the user.
+        /// User-facing warnings, such as a port that cannot be opened or an unreachable engine.
         let troubles: AsyncStream<String>
 
         func close() async {
@@ -37,7 +37,8 @@ struct LocalCluster: Sendable {
         }
     }
 
-    /// Opens the cluster, or makes one of so many nodes, and takes over what still runs of it.
+    /// Opens the cluster, or creates it with `nodes` nodes, and adopts the replicas that are still
+    /// running.
     func open(_ options: ClusterOptions, nodes: Int) async throws -> Opened {
         let host = try await options.openHost(
             in: folder,
@@ -67,10 +68,15 @@ struct LocalCluster: Sendable {
         return Opened(host: host, ports: ports, troubles: troubles)
     }
 
-    /// Ends and removes all that the cluster ever made, and nothing else.
+    /// Stops and removes only the resources that this cluster created.
     func remove() async throws {
         guard FileManager.default.fileExists(atPath: RuntimeChoice.file(in: folder)) else {
-            throw Failure("\(folder.path) holds no cluster of skep local, and was left as it is")
+            throw Failure(
+                """
+                \(folder.path) was not removed, because it does not contain a `skep local` \
+                cluster
+                """
+            )
         }
         do {
             try await folder.remove {

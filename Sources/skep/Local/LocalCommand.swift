@@ -2,21 +2,29 @@ import ArgumentParser
 import ClusterSession
 import Hosting
 
-/// `skep local`: the console on a cluster of this machine whose replicas run for real.
+/// `skep local`: opens the console on a local cluster whose replicas are real processes or
+/// containers.
 struct LocalCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "local",
         abstract:
-            "Open the console on a cluster whose replicas are processes or containers of this machine.",
+            "Run a cluster of local processes or containers.",
         discussion: """
-            Its nodes are simulated, so that one can be drained or lost; what services ask for runs. \
-            Replicas run on when skep ends, and it takes them over when it starts again. \
-            skep local down ends them and removes the cluster.
+            Opens the console on a cluster whose replicas run on this machine. The nodes are \
+            simulated, so you can drain them or make them fail.
+
+            Replicas keep running after skep exits, and skep adopts them on the next start. Run \
+            `skep local down` to stop them and remove the cluster.
+
+            Examples:
+              skep local
+              skep local --runtime docker --nodes 3
+              skep local down
             """,
         subcommands: [LocalDownCommand.self]
     )
 
-    @Option(help: "How many nodes a cluster has that is created now.")
+    @Option(help: ArgumentHelp("Number of nodes in a new cluster.", valueName: "count"))
     var nodes = LocalCluster.usualNodes
 
     @OptionGroup var replicas: RuntimeOptions
@@ -28,7 +36,10 @@ struct LocalCommand: AsyncParsableCommand {
         }
         guard options.cluster.speed == 1 else {
             throw ValidationError(
-                "--speed is for simulated clusters: real replicas have the wall's"
+                """
+                --speed applies only to simulated clusters, because local replicas run in real \
+                time
+                """
             )
         }
     }
@@ -43,16 +54,22 @@ struct LocalCommand: AsyncParsableCommand {
     }
 }
 
-/// What runs the replicas of a cluster of this machine.
+/// The options that select the runtime of a local cluster.
 struct RuntimeOptions: ParsableArguments {
     @Option(
-        help: "What runs the replicas of a cluster that is created now; process if none is named."
+        help: ArgumentHelp(
+            """
+            Runtime for the replicas of a new cluster. The default is process, or docker with \
+            --engine.
+            """,
+            valueName: "name"
+        )
     )
     var runtime: RuntimeChoice.Kind?
 
     @Option(
         help: ArgumentHelp(
-            "The socket of Docker or Podman, if not where their commands look.",
+            "Socket of the Docker or Podman engine. (default: the socket that its CLI uses)",
             valueName: "address"
         )
     )
@@ -60,16 +77,23 @@ struct RuntimeOptions: ParsableArguments {
 
     func validate() throws {
         guard runtime != .process || engine == nil else {
-            throw ValidationError("--engine is for --runtime docker or podman: processes need none")
+            throw ValidationError("--engine requires --runtime docker or --runtime podman")
         }
     }
 }
 
-/// `skep local down`: ends all replicas and removes the cluster.
+/// `skep local down`: stops all replicas and removes the cluster.
 struct LocalDownCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "down",
-        abstract: "End all replicas and remove the cluster with all that it made, volumes included."
+        abstract: "Stop all replicas and remove the local cluster.",
+        discussion: """
+            Removes every resource that the cluster created, including its volumes.
+
+            Examples:
+              skep local down
+              skep local down --state ./cluster
+            """
     )
 
     @OptionGroup var replicas: RuntimeOptions
@@ -81,7 +105,7 @@ struct LocalDownCommand: AsyncParsableCommand {
             runtime: replicas.runtime,
             engine: replicas.engine
         )
-        guard local.folder.holdsCluster else { return print("there is no such cluster") }
+        guard local.folder.holdsCluster else { return print("no local cluster found") }
         try options.view.readOnly.gate(for: LocalCluster.name).check()
         try await local.remove()
         print("removed the cluster, its replicas and their volumes")

@@ -7,19 +7,22 @@ import ProcessReplicas
 import Replicas
 import SwarmModel
 
-/// What runs the replicas of a cluster of this machine; kept with the cluster, as they outlive skep.
+/// The runtime of a local cluster.
+///
+/// It is stored with the cluster, because the replicas outlive skep.
 struct RuntimeChoice: Codable, Hashable, Sendable {
     enum Kind: String, CaseIterable, Codable, ExpressibleByArgument {
         case process, docker, podman
     }
 
     var kind: Kind
-    /// The path of the engine's socket; `nil` for processes.
+    /// The path of the engine's socket, or `nil` for the process runtime.
     var socket: String?
 
-    /// What the cluster has; for a new one, what is asked for.
+    /// Loads the runtime of an existing cluster, or uses the requested runtime for a new cluster.
     ///
-    /// - Throws: that the two do not agree, or the address is none of this machine.
+    /// - Throws: an error if the requested runtime conflicts with the stored one, or the address is
+    ///   not a local socket.
     init(in folder: StateFolder, kind: Kind?, engine: String?) throws {
         let named = try engine.map {
             try Self.socket(of: EngineAddress($0.hasPrefix("/") ? "unix://\($0)" : $0))
@@ -33,13 +36,13 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
         }
         guard let kept = try? JSONDecoder().decode(Self.self, from: data) else {
             throw Failure(
-                "\(Self.file(in: folder)) cannot be read: remove it, and name --runtime again"
+                "cannot read \(Self.file(in: folder)): remove it and specify --runtime again"
             )
         }
         guard kind ?? kept.kind == kept.kind, named == nil || kept.kind != .process else {
             throw Failure(
-                "the cluster in \(folder.path) has the runtime \(kept.kind.rawValue): end it with "
-                    + "skep local down, or use another folder with --state"
+                "the cluster in \(folder.path) uses the \(kept.kind.rawValue) runtime: "
+                    + "remove it with `skep local down`, or choose another directory with --state"
             )
         }
         self.kind = kept.kind
@@ -55,12 +58,13 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
         )
     }
 
-    /// The runtime, with what an earlier run has left in it.
+    /// Opens the runtime, including the replicas from an earlier run.
     func open(in folder: StateFolder, say: @escaping @Sendable (String) -> Void = { _ in })
         async throws -> any ReplicaRuntime
     {
         guard let socket else {
-            // Processes begin in an empty folder of the cluster's own unless their service names one.
+            // Processes start in an empty directory of the cluster, unless their service sets a
+            // working directory.
             let place = folder.path + "/processes"
             try FileManager.default.createDirectory(
                 atPath: place + "/work",
@@ -76,7 +80,7 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
             let start = kind == .podman ? "podman system service --time 0" : "dockerd"
             let words = (error as? EngineError)?.message ?? "\(error)"
             throw Failure(
-                "\(words)\nReplicas need their engine: start \(start), or name its socket with --engine."
+                "\(words)\nStart the engine with `\(start)`, or specify its socket with --engine."
             )
         }
     }
@@ -84,13 +88,16 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
     private static func socket(of address: EngineAddress) throws -> String {
         guard case .socket(let path) = address else {
             throw Failure(
-                "\(address) is no socket of this machine, where replicas run: use --engine unix:///PATH"
+                """
+                \(address) is not a local socket, but replicas must run on this machine: use \
+                --engine unix:///PATH
+                """
             )
         }
         return path
     }
 
-    /// Where the engine's own command would look.
+    /// Returns the socket that the engine's CLI uses by default.
     ///
     /// - Source: podman-system-service(1).
     private static func usualSocket(of kind: Kind) throws -> String? {

@@ -7,32 +7,43 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// `skep prune`: frees the disks of all nodes.
+/// `skep prune`: frees disk space on all nodes.
 struct PruneCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "prune",
-        abstract: "Remove from all nodes what nobody needs.",
+        abstract: "Remove unused images and containers from all nodes.",
         discussion: """
-            Shows first what would go and how much it frees: images, stopped containers, the build \
-            cache. What runs stays, and the images that a rollback goes back to. Volumes go only if \
-            they are named, and nothing mounts them.
+            Lists the unused images, stopped containers and build cache with their sizes, and \
+            asks for confirmation. Running containers, their images and the images that a \
+            rollback needs are kept. A volume is removed only if you name it with --volume and \
+            it is not mounted.
+
+            Examples:
+              skep prune --dry-run
+              skep prune --force
+              skep prune --volume old-data
             """
     )
 
-    @Flag(name: .customLong("dry-run"), help: "Say what would go, and remove nothing.")
+    @Flag(name: .customLong("dry-run"), help: "List the items without removing them.")
     var isDryRun = false
 
     @Option(
         name: .customLong("volume"),
         parsing: .singleValue,
-        help: ArgumentHelp("Remove this volume, too; may be repeated.", valueName: "name")
+        help: ArgumentHelp("Also remove this volume. Can be repeated.", valueName: "name")
     )
     var volumes: [String] = []
 
-    @Flag(help: "Do not ask.")
+    @Flag(help: "Do not prompt for confirmation.")
     var force = false
 
-    @Option(help: ArgumentHelp("So many nodes are pruned at the same time (4).", valueName: "n"))
+    @Option(
+        help: ArgumentHelp(
+            "Number of nodes to prune at the same time. (default: 4)",
+            valueName: "count"
+        )
+    )
     var parallel: Int?
 
     @OptionGroup var output: OutputOptions
@@ -53,8 +64,12 @@ struct PruneCommand: AsyncParsableCommand {
             if let parallel { plan.parallelism = parallel }
             let store = await session.snapshot().store
             try output.print(PruneAnswer(plan: plan, store: store).answer, after: progress)
-            for (node, reason) in silent { progress.warn("skep: \(node) did not tell: \(reason)") }
-            for name in plan.missing { progress.warn("skep: no node has a volume \(name)") }
+            for (node, reason) in silent {
+                progress.warn("skep: cannot load the disk usage of \(node): \(reason)")
+            }
+            for name in plan.missing {
+                progress.warn("skep: volume \(name) was not found on any node")
+            }
             let end: CommandEnd = silent.isEmpty && plan.missing.isEmpty ? .done : .failed
             if isDryRun || plan.isEmpty { return end }
             guard try force || agrees(to: plan) else {
@@ -65,20 +80,25 @@ struct PruneCommand: AsyncParsableCommand {
         }
     }
 
-    /// Asks once; the names of volumes have to be typed, as their data is lost for good.
+    /// Prompts for confirmation.
+    ///
+    /// The user must type the volume names, because their data cannot be recovered.
     private func agrees(to plan: PrunePlan) throws -> Bool {
         guard OutputTerminal.standardInput.isTerminal else {
-            throw Failure("nobody is there to be asked: --force removes it without a question")
+            throw Failure(
+                "cannot prompt for confirmation because stdin is not a terminal: use --force"
+            )
         }
         let names = plan.volumeNames.joined(separator: " ")
-        let question = names.isEmpty ? "Remove it? [y/N]" : "Type \(names) to remove it:"
+        let question =
+            names.isEmpty ? "Remove these items? [y/N]" : "Type \(names) to confirm the removal:"
         try StandardOutput.write(SafeText(sanitizing: question).string + " ")
         let answer = readLine() ?? ""
         return names.isEmpty ? ["y", "yes"].contains(answer.lowercased()) : answer == names
     }
 }
 
-/// What goes, as a table and as data.
+/// The items to remove, as a table or as JSON.
 struct PruneAnswer {
     let plan: PrunePlan
     let store: Store
@@ -109,12 +129,12 @@ struct PruneAnswer {
                 )
             }
             answer.remarks += share.spared.map {
-                .init("\($0.name) stays on \(node): \($0.reason.english)", .dim)
+                .init("keeping \($0.name) on \(node): \($0.reason.english)", .dim)
             }
         }
         answer.remarks.append(
             plan.isEmpty
-                ? .init("nothing is there that nobody needs", .good)
+                ? .init("no unused data found", .good)
                 : .init(
                     "\(PrunePlan.words(forSize: plan.size)) can be freed on "
                         + Self.words(of: plan.nodes.count),
@@ -125,15 +145,15 @@ struct PruneAnswer {
     }
 }
 
-/// Finds out what may go, and removes it.
+/// Finds and removes unused data on the nodes.
 struct PruneWork: Sendable {
     let session: any ClusterSession
     let progress: ProgressLine
 
-    /// Asks all nodes.
+    /// Loads the disk usage of all ready nodes.
     ///
-    /// - Returns: what may go, and the nodes that did not tell, with their reasons.
-    /// - Throws: that the work was called off.
+    /// - Returns: the plan, and the nodes that failed to respond, with their errors.
+    /// - Throws: `CancellationError` if the task is canceled.
     func plan(
         volumes: [String]
     ) async throws -> (plan: PrunePlan, silent: [(node: String, reason: String)]) {
@@ -152,12 +172,13 @@ struct PruneWork: Sendable {
                 told[node] = result
                 return told.count
             }
-            progress.show("\(count) of \(nodes.count) nodes have told what they have")
+            progress.show("loaded the disk usage of \(count) of \(nodes.count) nodes")
         }
         await engines.close()
         try Task.checkCancellation()
         let answers = told.withLock { $0 }
-        // The nodes have taken their time, and tell of tasks that were not there before.
+        // Take a new snapshot, because the responses can include tasks that started in the
+        // meantime.
         let present = await session.snapshot().store
         let plan = PrunePlan(
             answers.compactMapValues { try? $0.get() },
@@ -171,8 +192,8 @@ struct PruneWork: Sendable {
         return (plan, silent)
     }
 
-    /// - Returns: whether all of it is gone.
-    /// - Throws: that the work was called off.
+    /// - Returns: whether every item was removed.
+    /// - Throws: `CancellationError` if the task is canceled.
     func carryOut(_ plan: PrunePlan, in store: Store) async throws -> Bool {
         let outcomes = Mutex<[NodeID: PruneOutcome]>([:])
         let engines = NodeEngines.ofUser(session)
@@ -183,7 +204,7 @@ struct PruneWork: Sendable {
                 outcomes[node] = outcome
                 return outcomes.count
             }
-            progress.show("\(count) of \(total) nodes are pruned")
+            progress.show("pruned \(count) of \(total) nodes")
         }
         await engines.close()
         try Task.checkCancellation()

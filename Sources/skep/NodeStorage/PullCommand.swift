@@ -5,28 +5,53 @@ import Console
 import SwarmModel
 import SwarmStore
 
-/// `skep pull IMAGE`: nodes have an image before an update needs it.
+/// `skep pull IMAGE`: pulls an image on the nodes ahead of an update.
 struct PullCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pull",
-        abstract: "Have the nodes pull an image before an update needs it.",
+        abstract: "Pull an image on the nodes before an update.",
         discussion: """
-            Nodes are asked that may run a task of the service, or of the services that run another \
-            image of the same repository; all nodes if there is none. Your credentials for the registry \
-            go along. Where an engine is out of reach, a task has the node pull, and runs nothing.
+            Pulls on the nodes that can run the service given with --service. Without that \
+            option, it pulls for the services that use the same repository, or on all nodes if \
+            there are none. Your registry credentials are sent with the request.
+
+            If a node's engine is unreachable, skep pulls the image through a temporary task \
+            that runs no command.
+
+            Examples:
+              skep pull nginx:1.27
+              skep pull web:2.1 --service shop_web --parallel 2
             """
     )
 
-    @Argument(help: "The image.")
+    @Argument(help: "Image to pull.")
     var image: String
 
-    @Option(help: "The service that it is for.")
+    @Option(
+        help: ArgumentHelp(
+            """
+            Pull only on nodes that can run this service. (default: the services that use the \
+            image's repository)
+            """,
+            valueName: "name"
+        )
+    )
     var service: String?
 
-    @Option(help: ArgumentHelp("So many nodes pull at the same time (4).", valueName: "n"))
+    @Option(
+        help: ArgumentHelp(
+            "Number of nodes that pull at the same time. (default: 4)",
+            valueName: "count"
+        )
+    )
     var parallel: Int?
 
-    @Option(help: ArgumentHelp("Give up after so long.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "Time out after this long, such as 90s or 5m. (default: no limit)",
+            valueName: "duration"
+        )
+    )
     var timeout: TimeLimit?
 
     @OptionGroup var output: OutputOptions
@@ -48,7 +73,7 @@ struct PullCommand: AsyncParsableCommand {
                 in: store
             )
             guard !order.nodes.isEmpty else {
-                throw Failure("no node takes tasks that could need \(order.image)")
+                throw Failure("no available node can run a task that uses \(order.image)")
             }
             let run = try await PullWork(session: session, progress: progress).pull(order)
             try output.print(Self.answer(run, in: store), after: progress)
@@ -71,7 +96,7 @@ struct PullCommand: AsyncParsableCommand {
                 case .there(isNew: false)?: ("present", "", .good)
                 case .passedOver(let reason)?: ("skipped", reason, .dim)
                 case .failed(let reason)?: ("failed", reason, .bad)
-                case nil, .pulling?, .byTask?: ("failed", "not done", .bad)
+                case nil, .pulling?, .byTask?: ("failed", "the pull did not finish", .bad)
                 }
             return Answer.Row(
                 name: name,

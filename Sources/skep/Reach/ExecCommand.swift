@@ -13,62 +13,86 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// `skep exec`: a command in a task's container, on whatever node that runs.
+/// `skep exec`: runs a command in a task's container on any node.
 struct ExecCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "exec",
-        abstract: "Run a command in a task's container, on whatever node it runs.",
+        abstract: "Run a command in a task's container on any node.",
         discussion: """
-            Takes what docker exec takes, and ends with the command's own exit code. The node's engine is \
-            reached as skep reach says. Of a service, the first running task is meant.
+            Accepts the same options as `docker exec` and exits with the command's exit code. \
+            For a service, it uses the first running task. Run `skep access` to see how skep \
+            connects to each node's engine.
+
+            Examples:
+              skep exec -it web.3 sh
+              skep exec shop_web df -h /data
+              skep exec -u root -e DEBUG=1 web.1 env
             """
     )
 
-    @Flag(name: .shortAndLong, help: "Keep standard input open.")
+    @Flag(name: .shortAndLong, help: "Keep stdin open.")
     var interactive = false
 
-    @Flag(name: .shortAndLong, help: "Give the command a terminal.")
+    @Flag(name: .shortAndLong, help: "Allocate a pseudo-TTY.")
     var tty = false
 
-    @Flag(name: .shortAndLong, help: "Run it in the background.")
+    @Flag(name: .shortAndLong, help: "Run the command in the background.")
     var detach = false
 
     @Option(
         name: .shortAndLong,
-        help: ArgumentHelp("Name or id of the user.", valueName: "name|uid[:group|gid]")
+        help: ArgumentHelp(
+            "Username or UID. (default: the container's user)",
+            valueName: "name|uid[:group|gid]"
+        )
     )
     var user = ""
 
-    @Option(name: .shortAndLong, help: ArgumentHelp("Where it runs.", valueName: "dir"))
+    @Option(
+        name: .shortAndLong,
+        help: ArgumentHelp(
+            "Working directory inside the container. (default: the container's)",
+            valueName: "dir"
+        )
+    )
     var workdir = ""
 
     @Option(
         name: .shortAndLong,
         parsing: .unconditionalSingleValue,
-        help: ArgumentHelp("An environment variable.", valueName: "name[=value]")
+        help: ArgumentHelp(
+            "Set an environment variable. Can be repeated.",
+            valueName: "name[=value]"
+        )
     )
     var env: [String] = []
 
     @Option(
         name: .customLong("env-file"),
-        help: ArgumentHelp("Environment variables, one a line.", valueName: "file"),
+        help: ArgumentHelp(
+            "Read environment variables from a file. Can be repeated.",
+            valueName: "file"
+        ),
         completion: .file()
     )
     var envFiles: [String] = []
 
-    @Flag(help: "Give it extended privileges.")
+    @Flag(help: "Give extended privileges to the command.")
     var privileged = false
 
     @Option(
         name: .customLong("detach-keys"),
-        help: ArgumentHelp("The keys that leave it running.", valueName: "keys")
+        help: ArgumentHelp(
+            "Key sequence for detaching from the command. (default: ctrl-p,ctrl-q)",
+            valueName: "keys"
+        )
     )
     var detachKeys = ""
 
-    @Argument(help: ArgumentHelp("A task such as web.3, or a service.", valueName: "task|service"))
+    @Argument(help: ArgumentHelp("Task, such as web.3, or service.", valueName: "task|service"))
     var name: String
 
-    @Argument(help: ArgumentHelp("The command with its arguments.", valueName: "command"))
+    @Argument(help: ArgumentHelp("Command to run, with its arguments.", valueName: "command"))
     var command: [String]
 
     @OptionGroup var target: TargetOptions
@@ -130,16 +154,16 @@ struct ExecCommand: AsyncParsableCommand {
 }
 
 extension ExecCommand {
-    /// Flags whose value is the next word.
+    /// Options whose value is the next argument.
     private static let valued: Set<String> = [
         "--user", "--workdir", "--env", "--env-file", "--detach-keys", "--host", "--context",
         "--state", "--speed", "--seed",
     ]
     private static let valuedLetters: Set<Character> = ["u", "w", "e", "H"]
 
-    /// The program's arguments, in which what follows the task is the command's alone.
+    /// Inserts `--` before the task name, so that all later arguments are passed to the command.
     ///
-    /// Else skep would take flags that are meant for the command, as docker does not.
+    /// Otherwise skep, unlike Docker, would parse flags that are meant for the command.
     static func separated(_ arguments: [String]) -> [String] {
         guard arguments.first == configuration.commandName else { return arguments }
         var index = 1
@@ -156,7 +180,7 @@ extension ExecCommand {
         }
         guard index < arguments.count else { return arguments }
         var rest = Array(arguments[index...])
-        // Other tools want it there.
+        // Accept `--` after the task name, because other tools require it there.
         if rest.count > 1, rest[1] == "--" { rest.remove(at: 1) }
         return arguments[..<index] + ["--"] + rest
     }

@@ -6,14 +6,14 @@ import Glibc
 import SwarmModel
 import Synchronization
 
-/// A command in a container, joined to what skep itself reads from and writes to.
+/// Runs a command in a container, connected to skep's standard streams.
 struct ExecRun: Sendable {
     let wish: ExecWish
-    /// Those that leave it running.
+    /// The detach keys.
     let keys: DetachKeys
 
     /// - Returns: the command's exit code.
-    /// - Throws: why it could not be started; that its user has left it.
+    /// - Throws: an error if the command cannot be started or the user detaches.
     func run(_ container: (engine: EngineConnection, id: String)) async throws -> Int32 {
         if wish.isDetached {
             try await container.engine.startDetached(wish, in: container.id)
@@ -46,7 +46,7 @@ struct ExecRun: Sendable {
         }
     }
 
-    /// Hands on what skep can read, as fast as the command takes it.
+    /// Forwards stdin to the command, with backpressure.
     private static func type(to process: EngineTerminal) async {
         while true {
             let bytes = await blocking {
@@ -62,7 +62,7 @@ struct ExecRun: Sendable {
         }
     }
 
-    /// Whether there is a reader still.
+    /// Writes the bytes, and returns false if the output is closed.
     private static func write(_ bytes: [UInt8], to output: Int32) async -> Bool {
         await blocking {
             var start = 0
@@ -78,7 +78,7 @@ struct ExecRun: Sendable {
         }
     }
 
-    /// Does something that may take for ever, where nobody else has to wait for it.
+    /// Runs a blocking call on a dispatch queue, so that it does not stall other tasks.
     private static func blocking<Value: Sendable>(
         _ body: @escaping @Sendable () -> Value
     ) async -> Value {

@@ -7,18 +7,24 @@ import Reach
 import SwarmModel
 import SwarmStore
 
-/// `skep reach`: tests the ways to nodes' own engines.
+/// `skep access`: tests the connection to each node's engine.
 struct ReachCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "reach",
-        abstract: "Say how each node's own engine is reached, or why not and what helps.",
+        commandName: "access",
+        abstract: "Test the connection to each node's engine.",
         discussion: """
-            Tried are this machine's socket, ssh, and the way by which the manager is reached, unless \
-            nodes: in config.yml says otherwise. Exits with 1 if a node cannot be reached.
-            """
+            Shows how skep connects to each node, or why it cannot and how to fix that. Unless \
+            `nodes:` in config.yml overrides it, skep tries the local socket, ssh, and the \
+            transport that it uses for the manager. Exits with 1 if a node is unreachable.
+
+            Examples:
+              skep access
+              skep access node2 node3
+            """,
+        aliases: ["reach"]
     )
 
-    @Argument(help: "The nodes; all of them when none is named.")
+    @Argument(help: ArgumentHelp("Nodes to test. (default: all nodes)", valueName: "node"))
     var names: [String] = []
 
     @OptionGroup var output: OutputOptions
@@ -34,7 +40,7 @@ struct ReachCommand: AsyncParsableCommand {
                 var answers: [NodeID: ReachReport.Answer] = [:]
                 for await (node, answer) in group {
                     answers[node] = answer
-                    progress.show("asked \(answers.count)/\(nodes.count) nodes", changes: [])
+                    progress.show("tested \(answers.count)/\(nodes.count) nodes", changes: [])
                 }
                 return answers
             }
@@ -100,7 +106,7 @@ extension JSONValue {
 }
 
 extension NodeEngines {
-    /// The engines of a cluster's nodes, reached as this user's configuration has it.
+    /// Returns connections to the nodes' engines that follow the user's configuration.
     static func ofUser(_ session: any ClusterSession) -> NodeEngines {
         NodeEngines(session: session, version: Skep.version) {
             UserConfig.load().configuration.settings(for: $0).nodes

@@ -1,44 +1,57 @@
 import ArgumentParser
 import FoundationEssentials
 
-/// `skep record`: any console, written down as it goes.
+/// `skep record`: runs any console command and records the session.
 struct RecordCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "record",
-        abstract: "Open a console and record what its cluster does and what is typed.",
+        abstract: "Record a console session.",
         discussion: """
-            What follows -- is what skep would be started with: `skep record night.skep -- attach \
-            production`. The recording holds what the first tab's cluster told, and the keys that \
-            were typed at it, but no secret's value, join token or unlock key. Each further tab has \
-            a recording of its own beside it: night-2.skep. `skep replay FILE ...` shows them. An \
-            asciicast holds the pictures instead, for asciinema and its like. Both can be made at once.
+            Runs skep with the arguments after -- and records the cluster's changes and your \
+            keystrokes. Secret values, join tokens and unlock keys are not recorded. Each \
+            additional tab gets its own file, such as night-2.skep. Use `skep replay` to play a \
+            recording.
+
+            With --cast, skep records the screen as an asciicast for players such as asciinema. \
+            You can write both formats at once.
+
+            Examples:
+              skep record night.skep -- attach production
+              skep record --cast demo.cast --idle 2 -- demo
             """
     )
 
-    @Argument(help: "The file to be made; there must be none of that name.", completion: .file())
+    @Argument(help: "Recording to create. The file must not exist.", completion: .file())
     var file: String?
 
     @Option(
-        help: ArgumentHelp("Record the pictures, too, as an asciicast.", valueName: "file"),
+        help: ArgumentHelp("Record the screen to this asciicast file.", valueName: "file"),
         completion: .file()
     )
     var cast: String?
 
-    @Option(help: "The longest pause that a player of the asciicast shows, in seconds.")
+    @Option(
+        help: ArgumentHelp(
+            "Longest pause during asciicast playback, in seconds. (default: no limit)",
+            valueName: "seconds"
+        )
+    )
     var idle: Double?
 
-    @Argument(parsing: .postTerminator, help: "What skep is started with.")
+    @Argument(parsing: .postTerminator, help: "Arguments to run skep with.")
     var arguments: [String] = []
 
     func validate() throws {
-        if file == nil, cast == nil { throw ValidationError("say which file: skep record FILE") }
-        if idle != nil, cast == nil { throw ValidationError("--idle is about a --cast FILE") }
+        if file == nil, cast == nil {
+            throw ValidationError("a file name is required: skep record FILE")
+        }
+        if idle != nil, cast == nil { throw ValidationError("--idle requires --cast FILE") }
         if let idle, !(idle > 0) {
-            throw ValidationError("--idle must be more than 0, not \(idle)")
+            throw ValidationError("--idle must be greater than 0, not \(idle)")
         }
         if arguments.contains("--plain") {
             throw ValidationError(
-                "with --plain there is nothing to record: its lines are the record"
+                "--plain cannot be recorded: redirect its output to a file instead"
             )
         }
     }

@@ -7,9 +7,9 @@ import Recording
 import RecordingFiles
 import Theming
 
-/// Draws a recording picture by picture, with nobody who looks.
+/// Renders a recording frame by frame, without a terminal.
 struct RecordingDrawing {
-    /// Pictures are at least so far apart.
+    /// The minimum time between frames.
     private static let interval = Duration.milliseconds(100)
 
     let source: any RecordedBytes
@@ -18,13 +18,13 @@ struct RecordingDrawing {
     let screen: String
     let size: Size
 
-    /// The pictures as an asciicast.
+    /// Renders the recording as an asciicast.
     ///
     /// - Parameters:
-    ///   - idle: the longest pause that a player shows, in seconds.
+    ///   - idle: the longest pause during playback, in seconds.
     ///   - speed: recorded seconds per second of the asciicast.
-    /// - Returns: the whole file.
-    /// - Throws: what is wrong with the recording.
+    /// - Returns: the contents of the asciicast file.
+    /// - Throws: an error if the recording is invalid.
     func cast(idle: Double?, speed: Double) throws -> String {
         var playback = try RecordingPlayback(source)
         let start = playback.index.header.startedAt
@@ -42,7 +42,7 @@ struct RecordingDrawing {
         var last: Duration?
         let times = playback.index.times
         for (index, time) in times.enumerated() {
-            // The last picture of a burst is the one that counts.
+            // Render only the last frame of a burst.
             if let last, time - last < Self.interval, index + 1 < times.count,
                 times[index + 1] - last < Self.interval
             {

@@ -11,56 +11,82 @@ import RecordingFiles
 import SwarmModel
 import Theming
 
-/// `skep replay`: the console on a recording.
+/// `skep replay`: opens the console on a recording.
 struct ReplayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
         abstract:
-            "Open the console on a recording that skep record has made; nothing can be changed.",
+            "Play back a recorded session.",
         discussion: """
-            F8 plays and stops, < and > go to the change before and after, { and } to the event, F9 \
-            sets the pace, which --speed N begins with, :seek goes to a time. A recording whose end is missing or damaged is \
-            shown as far as it is whole.
+            Opens a read-only console on a file from `skep record`. A truncated or corrupt \
+            recording plays up to the damaged part.
+
+            Press F8 to play or pause, < and > for the previous or next change, and { and } for \
+            the previous or next event. F9 changes the speed, and --speed sets the initial \
+            speed. Use :seek to jump to a time.
+
+            Examples:
+              skep replay night.skep
+              skep replay night.skep night-2.skep --paused
+              skep replay night.skep --cast night.cast --screen services
             """
     )
 
-    @Argument(help: "Recordings: a tab for each.", completion: .file())
+    @Argument(
+        help: ArgumentHelp("Recordings to open, each in its own tab.", valueName: "file"),
+        completion: .file()
+    )
     var files: [String]
 
-    @Flag(help: "Begin at the first picture and wait.")
+    @Flag(help: "Start paused at the first frame.")
     var paused = false
 
     @Option(
         help: ArgumentHelp(
-            "No screen: write an asciicast of it; there must be none of that name.",
+            """
+            Convert the recording to this asciicast file instead of opening the console. The \
+            file must not exist.
+            """,
             valueName: "file"
         ),
         completion: .file()
     )
     var cast: String?
 
-    @Option(help: "What the asciicast shows, as it is typed after the colon.")
+    @Option(
+        help: ArgumentHelp(
+            "View to show in the asciicast, such as services or nodes.",
+            valueName: "view"
+        )
+    )
     var screen = "deck"
 
-    @Option(help: "The asciicast's size.")
+    @Option(help: ArgumentHelp("Terminal size of the asciicast.", valueName: "COLSxROWS"))
     var size = "120x40"
 
     @OptionGroup var options: AttachCommand.Options
 
-    @Option(help: "The longest pause that a player of the asciicast shows, in seconds.")
+    @Option(
+        help: ArgumentHelp(
+            "Longest pause during asciicast playback, in seconds. (default: no limit)",
+            valueName: "seconds"
+        )
+    )
     var idle: Double?
 
     private var file: String { files.first ?? "" }
 
     func validate() throws {
-        if files.isEmpty { throw ValidationError("say which recording: skep replay FILE") }
+        if files.isEmpty { throw ValidationError("a recording is required: skep replay FILE") }
         if files.count > 1, cast != nil || options.view.isPlain {
-            throw ValidationError("--cast and --plain take one recording at a time")
+            throw ValidationError("--cast and --plain support only one recording at a time")
         }
         try options.console.refuseClusterOptions()
-        guard Self.size(size) != nil else { throw ValidationError("--size is written 120x40") }
+        guard Self.size(size) != nil else {
+            throw ValidationError("--size must be COLUMNSxROWS, such as 120x40")
+        }
         if let idle, !(idle > 0) {
-            throw ValidationError("--idle must be more than 0, not \(idle)")
+            throw ValidationError("--idle must be greater than 0, not \(idle)")
         }
     }
 
@@ -93,7 +119,7 @@ struct ReplayCommand: AsyncParsableCommand {
         }
     }
 
-    /// A session on a recording.
+    /// Opens a session on a recording.
     static func session(at path: String) throws -> ReplaySession {
         let name = path.split(separator: "/").last.map(String.init) ?? path
         let bytes = try FileBytes(path: path)
@@ -106,7 +132,7 @@ struct ReplayCommand: AsyncParsableCommand {
         }
     }
 
-    /// Whether there is a recording, or what was one, under that path.
+    /// Whether the path can be opened as a recording, even a corrupt one.
     static func isRecording(_ path: String) -> Bool {
         (try? FileBytes(path: path)) != nil
     }
@@ -123,10 +149,10 @@ struct ReplayCommand: AsyncParsableCommand {
         if let flaw = index.flaw { StandardOutput.complain("\(file): \(flaw)") }
     }
 
-    /// Shows the recording to nobody, and writes the pictures down.
+    /// Renders the recording to an asciicast file.
     private func writeCast() async throws {
         guard let cast, let size = Self.size(size) else { return }
-        // It may be the recording itself, by a slip of the hand.
+        // Never overwrite a file, since a typo could name the recording itself.
         guard !FileManager.default.fileExists(atPath: cast) else {
             throw Failure("\(cast): File exists")
         }

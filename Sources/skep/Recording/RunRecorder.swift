@@ -11,12 +11,12 @@ import RecordingFiles
 import Synchronization
 import Theming
 
-/// Writes down what a console is told, shows and is typed: a recording for each tab's cluster, and
-/// the pictures of all of them.
+/// Records a console session: one recording for each tab's cluster, and one asciicast of the
+/// screen.
 ///
-/// It looks on at the first tab; further ones get a ``TabRecorder`` of their own.
+/// It observes the first tab. Each additional tab gets its own ``TabRecorder``.
 final class RunRecorder: ConsoleWatcher {
-    /// The recorder of the run that is under way; `nil` when nothing is recorded.
+    /// The recorder of the current run, or `nil` if the run is not recorded.
     @TaskLocal static var current: RunRecorder?
 
     private let first: TabRecorder?
@@ -44,16 +44,16 @@ final class RunRecorder: ConsoleWatcher {
 
     // MARK: Tabs
 
-    /// What records the first tab's cluster; `nil` when the pictures alone are recorded.
+    /// The recorder of the first tab, or `nil` if only an asciicast is recorded.
     var firstTab: TabRecorder? { first }
 
-    /// What records a further tab's cluster, in a file of its own beside the first.
+    /// Creates a recorder for an additional tab, with its file next to the first.
     ///
-    /// - Returns: `nil` when the pictures alone are recorded.
-    /// - Throws: why the file cannot be made.
+    /// - Returns: `nil` if only an asciicast is recorded.
+    /// - Throws: an error if the file cannot be created.
     func furtherTab() throws(FileWriteError) -> TabRecorder? {
         guard let first else { return nil }
-        // What another recording has left there is not written over.
+        // Do not overwrite the files of another recording.
         var number = 2
         while access(Self.path(first.path, tab: number), F_OK) == 0 { number += 1 }
         let recorder = try TabRecorder(path: Self.path(first.path, tab: number))
@@ -61,7 +61,7 @@ final class RunRecorder: ConsoleWatcher {
         return recorder
     }
 
-    /// `night-2.skep` beside `night.skep`.
+    /// Returns the path for an additional tab, such as `night-2.skep` for `night.skep`.
     static func path(_ path: String, tab number: Int) -> String {
         let name = path.split(separator: "/", omittingEmptySubsequences: false).last ?? ""
         guard let dot = name.lastIndex(of: "."), dot != name.startIndex else {
@@ -70,7 +70,7 @@ final class RunRecorder: ConsoleWatcher {
         return "\(path[..<dot])-\(number)\(path[dot...])"
     }
 
-    // MARK: The first tab and the pictures
+    // MARK: The first tab and the asciicast
 
     func saw(_ snapshot: ClusterSnapshot) {
         hasSeen.withLock { $0 = true }
@@ -95,16 +95,16 @@ final class RunRecorder: ConsoleWatcher {
         }
     }
 
-    /// Writes what is left, and says what has gone wrong on standard error.
+    /// Flushes the files and prints any errors to stderr.
     ///
-    /// A console that never opened leaves no file.
+    /// If the console never opened, the files are removed.
     ///
-    /// - Returns: whether all files are whole.
+    /// - Returns: whether all files are complete.
     func close() async -> Bool {
         var troubles = [await first?.close(), await cast?.close()]
         for recorder in further.withLock({ $0 }) { troubles.append(await recorder.close()) }
         for trouble in troubles.compactMap(\.self) {
-            StandardOutput.complain("the recording is not whole: \(trouble)")
+            StandardOutput.complain("the recording is incomplete: \(trouble)")
         }
         if !hasSeen.withLock({ $0 }), let castPath { unlink(castPath) }
         return troubles.allSatisfy { $0 == nil }

@@ -8,17 +8,17 @@ import Recording
 import RecordingFiles
 import Synchronization
 
-/// Writes down what the cluster of one tab does, and what is typed at it.
+/// Records the cluster changes and keystrokes of one tab.
 final class TabRecorder: ConsoleWatcher {
-    /// The file that is written.
+    /// The path of the recording.
     let path: String
     private let clerk: BackgroundWriter<RecordingEncoder>
     private let keys = Mutex(KeystrokeRecorder())
     private let hasSeen = Mutex(false)
 
-    /// Makes the file.
+    /// Creates the file.
     ///
-    /// - Throws: why it cannot be made, also when there is one already.
+    /// - Throws: an error if the file already exists or cannot be created.
     init(path: String) throws(FileWriteError) {
         self.path = path
         let header = RecordingHeader(program: Skep.version, startedAt: .current)
@@ -42,12 +42,12 @@ final class TabRecorder: ConsoleWatcher {
 
     func showed(_ grid: Grid, theme: String) {}
 
-    /// Why nothing is written any more, as soon as that is so; `nil` when all was written.
+    /// Waits until writing stops, and returns the error, or `nil` if all data was written.
     var trouble: String? { get async { await clerk.end } }
 
-    /// Writes what is left; what has never seen a cluster leaves no file.
+    /// Flushes the file, or removes it if no snapshot was recorded.
     ///
-    /// - Returns: why the file is not whole; `nil` if it is.
+    /// - Returns: the reason that the file is incomplete, or `nil` on success.
     func close() async -> String? {
         let trouble = await clerk.close()
         if !hasSeen.withLock({ $0 }) { unlink(path) }
@@ -55,7 +55,7 @@ final class TabRecorder: ConsoleWatcher {
     }
 }
 
-/// Tells events in the words that `--plain` has.
+/// Describes events with the same text as `--plain`.
 private struct LineDescriber: EventDescriber {
     private var lines = EventLines()
 

@@ -18,24 +18,26 @@ import Reach
 import SwarmModel
 import Theming
 
-/// One run of the console: a theme, a terminal, a cluster, and the loop that ties them together.
+/// One run of the console, which connects a theme, a terminal and a cluster to the event loop.
 struct ConsoleRun {
     var options: ConsoleOptions
     let user = UserConfig.load()
-    /// Lessons that are not the program's own, which are read when somebody asks for them.
+    /// Custom lessons, which are loaded only on request.
     var otherLibrary: LessonLibrary?
-    /// The lessons that can be gone on to.
+    /// The lessons that the user can continue with.
     var library: LessonLibrary { otherLibrary ?? .own }
-    /// Where docker's commands find the lesson that is open; `nil` in a console without one.
+    /// Serves the open lesson to the docker CLI.
+    ///
+    /// It is `nil` if the console has no lesson.
     var door: LessonDoor?
-    /// The class that this learner takes part in.
+    /// The class that the learner has joined.
     var seat: ClassSeat?
 
     init(options: ConsoleOptions) { self.options = options }
 
-    // MARK: - Which cluster
+    // MARK: - Opening clusters
 
-    /// Opens the user's own cluster; asks what to begin with when there is none.
+    /// Opens the user's simulated cluster, or shows the welcome screen if there is none.
     func openOwnCluster() async throws {
         if options.view.isPlain { return try await tellOwnCluster() }
         let theme = try loadTheme(for: "local")
@@ -78,14 +80,14 @@ struct ConsoleRun {
         }
     }
 
-    /// Opens the demo: a new one, or one that was killed and goes on where it stopped.
+    /// Opens a new demo, or resumes a demo that was killed.
     func openDemo() async throws {
         if options.view.isPlain { return try await tellDemo() }
         let theme = try loadTheme(for: "demo")
         let folder = try options.cluster.stateFolder(below: "demo")
         let isDiscarded = options.cluster.stateFolder == nil
         let actions = ExternalOperationFile(folder).read()
-        // First, so that nothing is made on disk for a terminal that cannot show it.
+        // Open the screen first, so that no state is written if the terminal is unusable.
         let screen = try openScreen(theme: theme)
         do {
             let host = try await options.cluster.openHost(
@@ -106,11 +108,11 @@ struct ConsoleRun {
             screen.close()
             throw Failure(error)
         }
-        // A demo that was left in good order begins anew the next time.
+        // After a clean exit, the next demo starts from scratch.
         if isDiscarded { folder.discard() }
     }
 
-    /// Opens the console on sessions that are somebody else's clusters, a tab for each.
+    /// Opens the console on external clusters or recordings, one tab for each session.
     func open(_ sessions: [any ClusterSession], notes: [String] = []) async throws {
         guard let first = sessions.first else { return }
         if options.view.isPlain {
@@ -139,8 +141,8 @@ struct ConsoleRun {
     }
 
     func openScreen(theme: Theme) throws -> CursesScreen {
-        // SwiftNIO does this once, at its first socket; a screen that is open by then would undo it
-        // when it closes, while connections still write.
+        // SwiftNIO ignores SIGPIPE once, when it creates its first socket. A screen opened before
+        // that would restore the default action on closing, while connections are still writing.
         signal(SIGPIPE, SIG_IGN)
         do throws(ScreenError) {
             let screen = try CursesScreen.open(theme: theme)
@@ -152,7 +154,7 @@ struct ConsoleRun {
         }
     }
 
-    /// What the console is told of a configuration.
+    /// Builds the console settings from the configuration and the options.
     private func settings(_ user: UserConfig, context: String) -> ConsoleSettings {
         let own = user.configuration
         let here = own.settings(for: context)
@@ -174,13 +176,13 @@ struct ConsoleRun {
         return settings
     }
 
-    /// As the configuration says, else as the environment does.
+    /// Returns the configured language, or else the language of the environment.
     func language(of user: UserConfig) -> Language {
         user.configuration.language.flatMap { Language(rawValue: $0) }
             ?? .preferred(in: ProcessInfo.processInfo.environment)
     }
 
-    /// A text of our own for the user, in the language that the console begins with.
+    /// Localizes a message in the console's initial language.
     func inUsersLanguage(_ words: LocalizedText) -> String {
         Wording.$language.withValue(language(of: user)) { localized(words) }
     }
@@ -189,7 +191,7 @@ struct ConsoleRun {
         Wording.$language.withValue(language(of: user)) { welcome.view(size: screen.size) }
     }
 
-    /// The first start's question.
+    /// Shows the welcome screen and returns the user's choice.
     private func ask(on screen: CursesScreen) async -> Welcome.Answer? {
         var welcome = Welcome()
         screen.show(picture(of: welcome, on: screen))
@@ -228,14 +230,14 @@ struct ConsoleRun {
             await serving?.server.stop()
         }
         if !host.isNew {
-            // What a demo's clock shows began before the demo did.
+            // The demo's clock is backdated, so add its age to get the real start time.
             let age = isForgotten ? DemoScript.age : .zero
             start.settings.resumedSince = host.identity.epoch + age
         }
         await run([start], on: screen)
     }
 
-    /// Runs the console until the user leaves.
+    /// Runs the console until the user quits.
     func run(_ starts: [ConsoleStart], on screen: CursesScreen) async {
         var starts = starts
         if !starts.isEmpty {
@@ -251,7 +253,7 @@ struct ConsoleRun {
             .run(starts)
     }
 
-    /// A further tab that is recorded as well, if anything is: in a file of its own.
+    /// Attaches a separate recorder to an additional tab if the run is being recorded.
     func recorded(_ start: ConsoleStart, by recorder: RunRecorder?) -> ConsoleStart {
         var start = start
         do throws(FileWriteError) {
@@ -259,15 +261,17 @@ struct ConsoleRun {
             start.watcher = own
             start.announce(of: own)
             let path = own.path
-            start.notes.append(inUsersLanguage("this tab's cluster is recorded in \(path)"))
+            start.notes.append(inUsersLanguage("recording this tab's cluster to \(path)"))
         } catch {
             let reason = error.description
-            start.notes.append(inUsersLanguage("this tab's cluster is not recorded: \(reason)"))
+            start.notes.append(inUsersLanguage("cannot record this tab's cluster: \(reason)"))
         }
         return start
     }
 
-    /// What a tab on a session begins with; `end` comes before the session is closed.
+    /// Prepares a tab for a session.
+    ///
+    /// `end` runs before the session is closed.
     func start(
         _ session: any ClusterSession,
         on screen: CursesScreen,
@@ -280,7 +284,7 @@ struct ConsoleRun {
     ) async -> ConsoleStart {
         let session = await options.view.readOnly.restrict(session)
         let context = (await session.snapshot()).source.name
-        // What was changed since the program began holds for what is opened now.
+        // Reload the configuration, so that a new tab picks up changes made since startup.
         let newest = UserConfig.load()
         let user = newest.summary == nil ? newest : self.user
         let (memory, note) = ViewFile.read()
@@ -346,14 +350,14 @@ struct ConsoleRun {
 }
 
 extension ConsoleStart {
-    /// Tells on the screen when a recorder cannot write any more.
+    /// Shows an error in the console when the recorder can no longer write.
     fileprivate mutating func announce(of recorder: TabRecorder) {
         watch = { [watch] post in
             let telling = Task {
                 guard let trouble = await recorder.trouble else { return }
                 post(
                     .notice(
-                        SafeText(sanitizing: localized("recorded no longer: \(trouble)")),
+                        SafeText(sanitizing: localized("recording stopped: \(trouble)")),
                         .failure
                     )
                 )
@@ -365,11 +369,15 @@ extension ConsoleStart {
 }
 
 extension ConsoleRun {
-    /// Tells what happens in the user's own cluster; there is nobody to ask how to begin one.
+    /// Prints the events of the user's simulated cluster.
+    ///
+    /// The cluster must exist, because plain mode has no welcome screen.
     private func tellOwnCluster() async throws {
         let folder = try options.cluster.stateFolder(below: nil)
         guard folder.holdsCluster else {
-            throw ValidationError("there is no cluster yet: start skep, or skep demo --plain")
+            throw ValidationError(
+                "no cluster exists yet: run `skep` to create one, or try `skep demo --plain`"
+            )
         }
         try await announce(try await options.cluster.openHost(in: folder, name: "local"))
     }
@@ -402,7 +410,7 @@ extension ConsoleRun {
         if let failure { throw failure }
     }
 
-    /// Serves the Engine API beside the console, if that was asked for or somebody looks on.
+    /// Serves the Engine API alongside the console if the options request it or a trainer needs it.
     func serve(
         _ session: HostSession,
         fresh: [String] = [],
@@ -423,7 +431,9 @@ extension ConsoleRun {
     }
 }
 
-/// An error in words for the user; the program ends with exit code 1.
+/// An error with a user-facing message.
+///
+/// The program exits with code 1.
 struct Failure: Error, CustomStringConvertible {
     let description: String
 
@@ -431,8 +441,9 @@ struct Failure: Error, CustomStringConvertible {
     init(_ description: String) { self.description = description }
 }
 
-/// A clock on which a new cluster was begun some time ago, so that its first minutes can be
-/// skipped and its time is still the wall's.
+/// A clock that backdates a new cluster.
+///
+/// After its first minutes are skipped, the cluster's time matches real time.
 struct ShiftedClock: HostClock {
     var system: any HostClock = SystemHostClock()
     let age: Duration

@@ -1,21 +1,25 @@
 import CMemory
 
-/// Gives memory back that the program has done with, whenever it rests after it has grown.
+/// Returns freed memory to the system when the process is idle after growing.
 ///
-/// What is freed stays with the process else: after a cluster of 100,000 tasks was made, that is more
-/// than what is in use. And of the program's code, which the system brings into memory in large
-/// pieces, the start needs most.
+/// The allocator otherwise keeps freed memory, which exceeds the memory in use after creating a
+/// cluster of 100,000 tasks. Code pages are also released, because the system maps them in large
+/// chunks and most are needed only at startup.
 enum MemoryRelease {
-    /// How long after the start the first look is taken.
+    /// The delay from startup to the first release.
     private static let start = Duration.milliseconds(700)
     private static let interval = Duration.seconds(5)
-    /// By how much it must have grown since the last time, and what share of a processor it may use:
-    /// nobody is to wait for it, but what never rests must not keep everything either.
+    /// The minimum growth and maximum CPU share that trigger a release.
+    ///
+    /// Waiting for idle time avoids latency, and the second threshold covers a process that is
+    /// never idle.
     private static let occasions: [(growth: Int64, share: Double)] = [
         (6 << 20, 0.02), (64 << 20, 0.5),
     ]
 
-    /// To be called before anything else: looks after memory as long as the program runs.
+    /// Starts releasing memory for the lifetime of the process.
+    ///
+    /// Call it first at startup.
     static func begin() {
         cmem_use_few_pools()
         Task.detached(priority: .background) {
@@ -35,7 +39,7 @@ enum MemoryRelease {
         }
     }
 
-    /// Returns what is left.
+    /// Releases memory and returns the remaining resident size.
     private static func release() -> Int64 {
         cmem_release()
         return cmem_resident()

@@ -1,8 +1,8 @@
 import Glibc
 
-/// How many files and connections this program may have open at once.
+/// Raises the limit on open files and connections.
 ///
-/// Shells begin programs with 1,024, and the engines of some hundred nodes need more.
+/// The usual limit of 1,024 is too low for connections to several hundred nodes.
 enum OpenFiles {
     private static let wanted: rlim_t = 16_384
 

@@ -4,13 +4,13 @@ import Console
 import ConsoleLoop
 import Glibc
 
-/// A run without a screen: what happens, line by line on standard output.
+/// A `--plain` run, which prints events to stdout line by line.
 struct PlainRun {
     let session: any ClusterSession
 
-    /// Writes until nobody reads any more, the cluster ends, or somebody wants it to stop.
+    /// Prints events until stdout is closed, the session ends or a termination signal arrives.
     ///
-    /// - Returns: why nothing can be written; `nil` after any other end.
+    /// - Returns: the write error, or `nil` if the run ended for another reason.
     func run() async -> Failure? {
         await withTaskGroup(of: Failure?.self) { group in
             group.addTask { await announce() }
@@ -29,7 +29,7 @@ struct PlainRun {
     }
 
     private func announce() async -> Failure? {
-        // Whoever reads may go at any time; that is an end like any other.
+        // A closed pipe is a normal way to end.
         signal(SIGPIPE, SIG_IGN)
         var lines = EventLines()
         var error = Self.write(lines.read(await session.snapshot(), at: .current))
@@ -41,7 +41,7 @@ struct PlainRun {
         return nil
     }
 
-    /// Why nobody takes it; 0 when it was taken.
+    /// Writes the lines, and returns 0 or an `errno` value.
     private static func write(_ lines: [SafeText]) -> Int32 {
         guard !lines.isEmpty else { return 0 }
         return StandardOutput.write(Array(lines.map { $0.string + "\n" }.joined().utf8))

@@ -1,12 +1,13 @@
 import ClusterSession
 import Reach
 
-/// Published ports of a simulated cluster without a screen: each is told where it opens.
+/// Opens the published ports of a simulated cluster without the console, and prints their
+/// addresses.
 struct PublishedPorts {
     private let sites: PublishedSites
     private let work: Task<Void, Never>
 
-    /// Opens them, and all that services publish from now on.
+    /// Opens the current published ports and any that are published later.
     init(of session: any ClusterSession) {
         let sites = PublishedSites(session: session)
         self.sites = sites

@@ -2,9 +2,9 @@ import Dispatch
 import FoundationEssentials
 import Glibc
 
-/// The wish of a user or a system that the program end.
+/// Handles the signals that ask the process to terminate.
 enum Termination {
-    /// Waits for an interrupt or a request to terminate.
+    /// Waits for an interrupt or a termination signal.
     static func wait() async {
         let signals = outlivesTerminal ? [SIGINT, SIGTERM] : [SIGINT, SIGTERM, SIGHUP]
         for signal in signals { ignore(signal) }
@@ -19,26 +19,26 @@ enum Termination {
         for source in sources { source.cancel() }
     }
 
-    /// Whether the program was started with `nohup`: it ignores the signal already.
+    /// Whether SIGHUP was already ignored at startup, as with `nohup`.
     private static let outlivesTerminal: Bool = {
         var action = sigaction()
         sigaction(SIGHUP, nil, &action)
         return unsafeBitCast(action.__sigaction_handler.sa_handler, to: Int.self) == 1
     }()
 
-    /// Takes the system's own reaction away: the process ends in its own time.
+    /// Disables the signal's default action, so that the process can shut down cleanly.
     private static func ignore(_ number: Int32) { _ = signal(number, SIG_IGN) }
 }
 
-/// What is printed without a screen.
+/// Output helpers for non-interactive commands.
 enum StandardOutput {
-    /// Sends what was printed on its way, also where a program reads it and no terminal.
+    /// Flushes buffered output, which matters when stdout is not a terminal.
     static func flush() { fflush(nil) }
 
-    /// Writes text to the end, past what `print` keeps back.
+    /// Writes all of the text, bypassing the buffer of `print`.
     ///
-    /// - Returns: whether there is a reader still.
-    /// - Throws: why nobody takes it, a full disk say; a reader who has gone is no matter.
+    /// - Returns: false if the reader has closed the pipe.
+    /// - Throws: a write error, such as a full disk. A closed pipe is not an error.
     @discardableResult
     static func write(_ text: String) throws(Failure) -> Bool {
         let bytes = Array(text.utf8)
@@ -49,7 +49,7 @@ enum StandardOutput {
 
     /// Writes bytes.
     ///
-    /// - Returns: why nobody takes them; 0 when they were taken.
+    /// - Returns: 0 on success, or an `errno` value.
     static func write(_ bytes: [UInt8]) -> Int32 {
         flush()
         var sent = 0
@@ -64,7 +64,9 @@ enum StandardOutput {
         return 0
     }
 
-    /// Waits until nobody reads any more, which who writes rarely would not learn for long.
+    /// Waits until the reader closes stdout.
+    ///
+    /// A command that rarely writes would otherwise notice this late.
     static func untilUnread() async {
         while !isUnread {
             guard (try? await Task.sleep(for: .milliseconds(500))) != nil else { return }
@@ -76,7 +78,7 @@ enum StandardOutput {
         return poll(&output, 1, 0) > 0 && Int32(output.revents) & (POLLERR | POLLHUP) != 0
     }
 
-    /// Says on the other output what has gone wrong.
+    /// Prints an error message to stderr.
     static func complain(_ words: String) {
         let line = Array("skep: \(words)\n".utf8)
         _ = line.withUnsafeBytes { Glibc.write(STDERR_FILENO, $0.baseAddress, $0.count) }
@@ -86,7 +88,9 @@ enum StandardOutput {
 }
 
 extension Failure {
-    /// A full disk, say; `nil` for a reader who has gone, and when nothing has failed.
+    /// Creates a failure for a write error, such as a full disk.
+    ///
+    /// Returns `nil` for 0 and `EPIPE`.
     init?(writing error: Int32) {
         guard error != 0, error != EPIPE else { return nil }
         self.init("cannot write: \(String(cString: strerror(error)))")

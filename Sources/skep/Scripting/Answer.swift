@@ -4,29 +4,29 @@ import DockerCommands
 import GoTemplate
 import SwarmModel
 
-/// What a command without a screen has found: objects, and how a table shows them.
+/// The output of a non-interactive command, as JSON objects and as a table.
 ///
-/// Keys are spelled as in docker's own JSON: `Name`, `ID`.
+/// Keys follow Docker's JSON style, such as `Name` and `ID`.
 struct Answer {
     /// A cell of the table.
     struct Cell {
         var text: SafeText
         var color: Ink.Color?
 
-        /// Makes a cell of any text; what is not fit to be shown is replaced.
+        /// Creates a cell, replacing characters that are unsafe to display.
         init(_ text: String, _ color: Ink.Color? = nil) {
             self.text = SafeText(sanitizing: text)
             self.color = color
         }
     }
 
-    /// An object with its line in the table.
+    /// An object and its table row.
     struct Row {
-        /// What `--quiet` prints of it.
+        /// The text that `--quiet` prints for the row.
         var name: String
         var json: [JSONValue.Member]
         var cells: [Cell]
-        /// Lines below its own, which belong to no column.
+        /// Extra lines below the row, outside the columns.
         var below: [Cell]
 
         init(
@@ -42,18 +42,19 @@ struct Answer {
         }
     }
 
-    /// The name of the JSON form with its version, which goes up when a key goes or changes its
-    /// meaning: `skep.plan/1`.
+    /// The name and version of the JSON schema, such as `skep.plan/1`.
+    ///
+    /// The version increases when a key is removed or changes its meaning.
     let schema: String
-    /// The key of the list of objects; `nil` for an answer that is a single object.
+    /// The JSON key of the object list, or `nil` if the output is a single object.
     let list: String?
-    /// What holds for the whole, in `json` only.
+    /// Top-level fields, which appear only in the `json` format.
     var facts: [JSONValue.Member] = []
     let titles: [String]
     var rows: [Row] = []
     /// Lines below the table.
     var remarks: [Cell] = []
-    /// What `--quiet` prints instead of the rows' names.
+    /// The lines that `--quiet` prints instead of the row names.
     var quietLines: [String]?
 
     init(schema: String, list: String?, titles: [String]) {
@@ -62,14 +63,14 @@ struct Answer {
         self.titles = titles
     }
 
-    /// The whole answer, with the end of its last line.
+    /// Renders the output, including the trailing newline.
     ///
     /// - Parameters:
-    ///   - form: which of its forms.
+    ///   - form: the output format.
     ///   - ink: colors for the table.
-    ///   - isShown: whether a terminal shows it, where text from outside must stay text.
-    /// - Returns: the text that standard output gets.
-    /// - Throws: what is wrong with a template.
+    ///   - isShown: whether the output goes to a terminal, where untrusted text must be sanitized.
+    /// - Returns: the text for stdout.
+    /// - Throws: an error if the template fails.
     func text(_ form: AnswerForm, ink: Ink, isShown: Bool) throws -> String {
         var lines: [String]
         switch form {
@@ -97,7 +98,8 @@ struct Answer {
         return .object(head + [.init(key: list, value: .array(rows.map { .object($0.json) }))])
     }
 
-    /// Columns as wide as their widest cell, three spaces apart, as docker's tables are.
+    /// Renders a table in Docker's style, with columns sized to their widest cell and three spaces
+    /// apart.
     private func table(_ ink: Ink) -> String {
         let head = titles.isEmpty ? [] : [Row(name: "", json: [:], cells: titles.map { Cell($0) })]
         let lines = (head + rows).map(\.cells)

@@ -1,19 +1,19 @@
 import ArgumentParser
 
-/// How a command without a screen ends, as its exit code says it to scripts.
+/// The exit codes of non-interactive commands.
 ///
-/// The numbers are a promise: `docs/scripts.md` lists them.
+/// The values are a stable interface, documented in `docs/scripts.md`.
 enum CommandEnd: Int32 {
     case done = 0
-    /// It failed or was refused.
+    /// The operation failed or was rejected.
     case failed = 1
-    /// `plan` found something to do.
+    /// `plan` found changes.
     case changes = 2
     case usage = 64
     case timedOut = 124
     case interrupted = 130
 
-    /// Ends the command so; `done` needs nothing.
+    /// Throws the exit code, unless it is `done`.
     func finish() throws {
         if self != .done { throw ExitCode(rawValue) }
     }

@@ -2,7 +2,7 @@ import Basics
 import FoundationEssentials
 import Glibc
 
-/// Colors of a terminal for text without a screen: the terminal's own sixteen, whatever its theme.
+/// Colors non-interactive output with the 16 ANSI colors, which work with any terminal theme.
 struct Ink {
     enum Color: String { case good = "32", warning = "33", bad = "31", accent = "36", dim = "2" }
 
@@ -14,16 +14,16 @@ struct Ink {
     }
 }
 
-/// What an output leads to.
+/// The terminal capabilities of a standard stream.
 struct OutputTerminal {
     static var standardInput: OutputTerminal { OutputTerminal(STDIN_FILENO) }
     static var standardOutput: OutputTerminal { OutputTerminal(STDOUT_FILENO) }
     static var standardError: OutputTerminal { OutputTerminal(STDERR_FILENO) }
 
     let isTerminal: Bool
-    /// Whether it takes control sequences.
+    /// Whether the terminal supports control sequences.
     let isCapable: Bool
-    /// Whether colors are wanted there.
+    /// Whether colors are enabled.
     let isColored: Bool
     let columns: Int
 

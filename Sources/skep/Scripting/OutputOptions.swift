@@ -2,26 +2,29 @@ import ArgumentParser
 import DockerCommands
 import GoTemplate
 
-/// How a command without a screen prints what it found.
+/// The output options of non-interactive commands.
 struct OutputOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "table, json, jsonl (an object a line), or a template in Go's language.",
-            discussion: "A template is used for each object: '{{.Name}} {{.State}}'.",
+            "Output format: table, json, jsonl (one object per line) or a Go template.",
+            discussion: "A template, such as '{{.Name}} {{.State}}', is applied to each object.",
             valueName: "format"
         )
     )
     var format = "table"
 
-    @Flag(name: .shortAndLong, help: "Print names only, and no progress.")
+    @Flag(name: .shortAndLong, help: "Print only names, and hide progress.")
     var quiet = false
 
-    @Flag(name: .customLong("no-color"), help: "Use no colors; NO_COLOR says the same.")
+    @Flag(
+        name: .customLong("no-color"),
+        help: "Disable colors. Setting NO_COLOR has the same effect."
+    )
     var noColor = false
 
     func validate() throws { _ = try form }
 
-    /// The format that was asked for.
+    /// The parsed `--format` value.
     var form: AnswerForm {
         get throws {
             switch format {
@@ -32,7 +35,10 @@ struct OutputOptions: ParsableArguments {
             }
             guard format.contains("{{") else {
                 throw ValidationError(
-                    "--format takes table, json, jsonl or a template like '{{.Name}}', not \(format)"
+                    """
+                    invalid format \(format): use table, json, jsonl or a template such as \
+                    '{{.Name}}'
+                    """
                 )
             }
             do throws(TemplateError) {
@@ -43,13 +49,13 @@ struct OutputOptions: ParsableArguments {
         }
     }
 
-    /// Where messages and progress go.
+    /// The destination for messages and progress.
     var progress: ProgressLine { ProgressLine(isQuiet: quiet) }
 
-    /// Prints an answer on standard output, in the place of the progress so far.
+    /// Clears the progress line and prints the output to stdout.
     ///
-    /// - Returns: whether there is a reader still.
-    /// - Throws: that it cannot be written; a reader who has gone is no matter.
+    /// - Returns: false if the reader has closed the pipe.
+    /// - Throws: a write error. A closed pipe is not an error.
     @discardableResult
     func print(_ answer: Answer, after progress: ProgressLine) throws -> Bool {
         progress.end()
@@ -64,7 +70,7 @@ struct OutputOptions: ParsableArguments {
     }
 }
 
-/// The forms that an answer has.
+/// The supported output formats.
 enum AnswerForm {
     case table, json, lines, names
     case template(AnswerTemplate)

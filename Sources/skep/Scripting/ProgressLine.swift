@@ -3,12 +3,12 @@ import Cells
 import Glibc
 import Synchronization
 
-/// Messages and progress on standard error.
+/// Prints messages and progress to stderr.
 ///
-/// A terminal has one line at the bottom that is drawn anew; a log gets a line for each change.
+/// On a terminal, the last line is redrawn in place. Otherwise each change gets its own line.
 final class ProgressLine: Sendable {
     private struct State {
-        /// What was said last of how far it is.
+        /// The latest progress text.
         var status = SafeText()
         var isDrawn = false
     }
@@ -22,10 +22,10 @@ final class ProgressLine: Sendable {
         self.terminal = terminal
     }
 
-    /// How far it was when that was last said.
+    /// The latest progress text.
     var last: SafeText { state.withLock { $0.status } }
 
-    /// Says how far it is.
+    /// Updates the progress text.
     func show(_ text: String) {
         state.withLock { state in
             let text = SafeText(sanitizing: text)
@@ -36,7 +36,7 @@ final class ProgressLine: Sendable {
         }
     }
 
-    /// Says how far it is on a terminal, and on a log what has changed since the last time.
+    /// Shows `text` on a terminal, and otherwise prints the `changes` since the last call.
     func show(_ text: String, changes: [String]) {
         if terminal.isCapable { return show(text) }
         state.withLock { state in
@@ -46,7 +46,7 @@ final class ProgressLine: Sendable {
         }
     }
 
-    /// Says something that stays.
+    /// Prints a permanent line, unless in quiet mode.
     func note(_ text: String) {
         if isQuiet { return }
         state.withLock { state in
@@ -57,7 +57,7 @@ final class ProgressLine: Sendable {
         }
     }
 
-    /// Says what has to be known also by who wants no progress.
+    /// Prints a permanent line, even in quiet mode.
     func warn(_ text: String) {
         state.withLock { state in
             clear(&state)
@@ -65,12 +65,12 @@ final class ProgressLine: Sendable {
         }
     }
 
-    /// Takes the line away that is drawn anew.
+    /// Clears the progress line.
     func end() { state.withLock { clear(&$0) } }
 
     private func draw(_ state: inout State) {
         var text = state.status
-        // A line that wraps could not be taken back.
+        // Truncate the line, because a wrapped line cannot be erased.
         while text.width >= terminal.columns { text = text.prefix(text.count - 1) }
         write("\r\u{1B}[K" + text.string)
         state.isDrawn = true

@@ -3,17 +3,17 @@ import Basics
 import ClusterSession
 import Glibc
 
-/// A run of a command without a screen: the cluster is opened, worked with, and closed.
+/// Runs a non-interactive command: opens the cluster, performs the work and closes the cluster.
 ///
-/// Ctrl-C and the end of the time stop the work where it stands: its task is canceled.
+/// Ctrl-C or a timeout cancels the work's task.
 struct ScriptRun {
     let target: TargetOptions
     let progress: ProgressLine
-    /// How long it may take; `nil` = as long as it takes.
+    /// The time limit, or `nil` for no limit.
     var timeout: TimeLimit?
-    /// What work gets on top that minds the time by itself and has more to say then.
+    /// Extra time for work that enforces the timeout itself and then prints a report.
     var grace = Duration.zero
-    /// Whether the work tells the cluster nothing.
+    /// Whether the work leaves the cluster unchanged.
     var onlyReads = false
 
     private enum Outcome {
@@ -22,17 +22,17 @@ struct ScriptRun {
         case timedOut(TimeLimit)
     }
 
-    /// What a canceled work may still take to close the cluster.
+    /// The time that canceled work gets to close the cluster.
     private static let patience = Duration.seconds(5)
 
-    /// Does the work, and ends the command with what came of it.
+    /// Performs the work and ends the command with its exit code.
     ///
-    /// - Parameter work: gets the cluster; says how the command ends.
-    /// - Throws: the exit code if it is not 0, or what went wrong in words for the user.
+    /// - Parameter work: receives the session and returns the exit code.
+    /// - Throws: a nonzero exit code, or an error with a user-facing message.
     func run(
         _ work: @escaping @Sendable (any ClusterSession) async throws -> CommandEnd
     ) async throws {
-        // Whoever reads the output may go at any time.
+        // The reader can close the pipe at any time.
         signal(SIGPIPE, SIG_IGN)
         let outcome = try await withThrowingTaskGroup(of: Outcome?.self) { group in
             group.addTask { .ended(try await open(work)) }
@@ -78,19 +78,21 @@ struct ScriptRun {
         }
     }
 
-    /// Says why the work stops; the cluster goes on with what it was told.
+    /// Prints why the work is stopping.
+    ///
+    /// The cluster continues to apply the changes already sent.
     private func end(_ outcome: Outcome) {
         let words: String
         switch outcome {
         case .ended: return
         case .interrupted: words = "interrupted"
-        case .timedOut(let timeout): words = "not done after \(timeout)"
+        case .timedOut(let timeout): words = "timed out after \(timeout)"
         }
         let last = progress.last.isEmpty ? "" : " (\(progress.last))"
-        let rest = onlyReads ? "" : ": the cluster goes on as it was told last"
+        let rest = onlyReads ? "" : ". The cluster continues to apply any changes already sent."
         progress.warn("skep: \(words)\(last)\(rest)")
         let code = Self.end(of: outcome).rawValue
-        // An engine that does not answer must not keep anybody.
+        // Force an exit, so that an unresponsive engine cannot block the shutdown.
         Task.detached {
             try? await Task.sleep(for: Self.patience)
             _exit(code)

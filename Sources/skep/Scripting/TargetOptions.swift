@@ -3,19 +3,19 @@ import ClusterSession
 import EngineClient
 import Hosting
 
-/// Which cluster a command without a screen is about.
+/// The options that select the cluster of a non-interactive command.
 ///
-/// An option that the program itself has is taken by it wherever it stands (``ClusterOptions``,
-/// ``ViewOptions``, ``ServeOptions``): a command gets at it by the same group only, and none of its
-/// own may have such a name.
+/// The root command consumes its own options wherever they appear (``ClusterOptions``,
+/// ``ViewOptions``, ``ServeOptions``). A subcommand receives them only through the same group, and
+/// must not reuse their names.
 struct TargetOptions: ParsableArguments {
     @Option(
         name: [.customShort("H"), .customLong("host")],
         help: ArgumentHelp(
-            "The engine to ask, as the docker command takes it.",
+            "Docker engine to connect to, as in `docker --host`.",
             discussion: """
-                Without it the engine is found as the docker command finds it: DOCKER_HOST, \
-                DOCKER_CONTEXT, the context in use, the standard socket.
+                By default, skep finds the engine as the docker CLI does: DOCKER_HOST, \
+                DOCKER_CONTEXT, the current context, then the default socket.
                 """,
             valueName: "address"
         )
@@ -23,7 +23,10 @@ struct TargetOptions: ParsableArguments {
     var host: String?
 
     @Option(
-        help: ArgumentHelp("A docker context.", valueName: "name"),
+        help: ArgumentHelp(
+            "Docker context to use. (default: the current context)",
+            valueName: "name"
+        ),
         completion: .dockerContexts
     )
     var context: String?
@@ -33,22 +36,24 @@ struct TargetOptions: ParsableArguments {
 
     func validate() throws {
         if host != nil, context != nil {
-            throw ValidationError("--host and --context both name an engine: give one of them")
+            throw ValidationError("--host and --context cannot be used together")
         }
         if cluster.stateFolder != nil, host != nil || context != nil {
-            throw ValidationError("--state opens a cluster of skep's own, which needs no engine")
+            throw ValidationError("--state cannot be used with --host or --context")
         }
         if cluster.seed != nil {
-            throw ValidationError("--seed is about clusters that are created now")
+            throw ValidationError("--seed applies only to commands that create a cluster")
         }
         if cluster.stateFolder == nil, cluster.speed != 1 {
-            throw ValidationError("--speed is about clusters of skep's own: --state names one")
+            throw ValidationError(
+                "--speed applies only to simulated clusters: select one with --state"
+            )
         }
     }
 
-    /// Opens the cluster: an engine's, or the one of a folder, which lives in this process meanwhile.
+    /// Connects to an engine, or runs the cluster from `--state` in this process.
     ///
-    /// - Throws: why it cannot be had, in words for the user.
+    /// - Throws: an error with a user-facing message if the cluster cannot be opened.
     func open() async throws -> any ClusterSession {
         guard cluster.stateFolder == nil else {
             return await readOnly.restrict(try await openFolder())
@@ -66,7 +71,10 @@ struct TargetOptions: ParsableArguments {
         let folder = try cluster.stateFolder(below: nil)
         guard folder.holdsCluster else {
             throw Failure(
-                "there is no cluster in \(folder.path): `skep serve --state \(folder.path)` makes one"
+                """
+                no cluster found in \(folder.path): create one with `skep serve --state \
+                \(folder.path)`
+                """
             )
         }
         return HostSession(try await cluster.openHost(in: folder, name: "local"))

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Basics
 
-/// A time as the arguments give it: `90s`, `5m`, or `90` for seconds.
+/// A duration argument, such as `90s`, `5m` or `90` (seconds).
 struct TimeLimit: ExpressibleByArgument, CustomStringConvertible {
     let duration: Duration
 

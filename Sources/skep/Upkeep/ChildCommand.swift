@@ -2,31 +2,33 @@ import Basics
 import FoundationEssentials
 import Glibc
 
-/// A program that is run for the user, and waited for.
+/// A child process that skep runs for the user and waits for.
 struct ChildCommand: Sendable {
-    /// The program and its arguments; found on `$PATH`.
+    /// The program, which is looked up in `$PATH`, and its arguments.
     let words: [String]
-    /// Variables beside the program's own.
+    /// Environment variables to add to skep's environment.
     var variables: [String: String] = [:]
-    /// What it can read; `nil` = what skep itself reads from.
+    /// The contents of stdin, or `nil` to inherit skep's stdin.
     var input: [UInt8]?
-    /// How long it may take; `nil` = as long as it takes.
+    /// The time limit, or `nil` for no limit.
     var limit: Duration?
 
-    /// Why there was no program to wait for.
+    /// The error for a program that cannot be started.
     struct Unstarted: Error, CustomStringConvertible {
         let description: String
     }
 
     private static let pause = Duration.milliseconds(50)
-    /// How long one that was asked to end may take.
+    /// The number of polls to wait for the process to exit after SIGTERM.
     private static let patience = 60
 
-    /// Runs it; if the task is canceled, the program is asked to end first.
+    /// Runs the program.
+    ///
+    /// If the task is canceled, the program receives SIGTERM.
     ///
     /// - Parameter whileWaiting: called repeatedly until the program ends.
-    /// - Returns: its exit code; 128 and the signal's number if a signal ended it.
-    /// - Throws: ``Unstarted``; that it took too long.
+    /// - Returns: the exit code, or 128 plus the signal number if a signal terminated the program.
+    /// - Throws: ``Unstarted``, or an error if the time limit is exceeded.
     func run(whileWaiting: () async -> Void = {}) async throws -> Int32 {
         let process = try start()
         let start = ContinuousClock.now
@@ -39,7 +41,7 @@ struct ChildCommand: Sendable {
             await whileWaiting()
             if let limit, ContinuousClock.now - start > limit {
                 await Self.end(process)
-                throw Failure("\(words[0]) has not ended after \(GoDuration.format(limit))")
+                throw Failure("\(words[0]) timed out after \(GoDuration.format(limit))")
             }
         }
         let signal = status & 0x7F
@@ -48,7 +50,7 @@ struct ChildCommand: Sendable {
 
     private static func end(_ process: pid_t) async {
         kill(process, SIGTERM)
-        // The task that asks is canceled and cannot wait.
+        // Use a detached task, because the calling task is canceled and cannot sleep.
         await Task.detached {
             var status: Int32 = 0
             for _ in 0..<patience where waitpid(process, &status, WNOHANG) == 0 {
@@ -58,7 +60,7 @@ struct ChildCommand: Sendable {
     }
 
     private func start() throws -> pid_t {
-        // Where the parent has left it ignored, nobody would learn how a program ends.
+        // If skep inherited an ignored SIGCHLD, `waitpid` could not return the exit status.
         signal(SIGCHLD, SIG_DFL)
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
@@ -69,7 +71,7 @@ struct ChildCommand: Sendable {
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
         defer { posix_spawnattr_destroy(&attributes) }
-        // skep keeps signals to itself that the program must get.
+        // Restore the signals that skep blocks or ignores.
         var signals = sigset_t()
         sigfillset(&signals)
         posix_spawnattr_setsigdefault(&attributes, &signals)
@@ -81,7 +83,7 @@ struct ChildCommand: Sendable {
             Int16(POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK)
         )
         var all = ProcessInfo.processInfo.environment
-        // An end of text within a value would cut it short.
+        // An environment value cannot contain a NUL character.
         for (name, value) in variables { all[name] = String(value.prefix { $0 != "\0" }) }
         let arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) } + [nil]
         let pairs: [UnsafeMutablePointer<CChar>?] =
@@ -91,12 +93,12 @@ struct ChildCommand: Sendable {
         let error = posix_spawnp(&process, words[0], &actions, &attributes, arguments, pairs)
         guard error == 0 else {
             let reason = String(cString: strerror(error))
-            throw Unstarted(description: "\(words[0]) cannot be started: \(reason)")
+            throw Unstarted(description: "cannot start \(words[0]): \(reason)")
         }
         return process
     }
 
-    /// A file without a name, to be read from its beginning.
+    /// Returns an anonymous temporary file with these bytes, positioned at its start.
     private static func file(holding bytes: [UInt8]) throws -> UnsafeMutablePointer<FILE> {
         guard let file = tmpfile(), fwrite(bytes, 1, bytes.count, file) == bytes.count,
             fflush(file) == 0, lseek(fileno(file), 0, SEEK_SET) == 0

@@ -5,24 +5,32 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// `skep cleanup`: removes what interrupted operations have left in the cluster.
+/// `skep cleanup`: removes the temporary changes that interrupted operations left in the cluster.
 struct CleanupCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cleanup",
-        abstract: "Remove leftover temporary changes from services and nodes.",
+        abstract: "Remove leftovers of interrupted operations.",
         discussion: """
-            An interrupted operation can leave a constraint and an update config in a service, and \
-            docker service rollback can bring them back. This command restores the original spec, \
-            cancels any rebalance, and deletes the release history of removed services.
+            An interrupted operation can leave temporary changes on nodes and services, such as \
+            a constraint or an update config, and `docker service rollback` can bring them \
+            back. This command restores the original specs, cancels any rebalance, and deletes \
+            the release history of removed services.
 
-                skep cleanup --dry-run
+            Examples:
+              skep cleanup --dry-run
+              skep cleanup
             """
     )
 
     @Flag(name: .customLong("dry-run"), help: "List the changes without making them.")
     var isDryRun = false
 
-    @Option(help: ArgumentHelp("Time out after this long (default: never).", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "Time out after this long, such as 90s or 5m. (default: no limit)",
+            valueName: "duration"
+        )
+    )
     var timeout: TimeLimit?
 
     @Flag(name: .shortAndLong, help: "Print errors only.")

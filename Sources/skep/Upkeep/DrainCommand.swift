@@ -7,36 +7,44 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// `skep drain`: takes a node's tasks away, safely if wanted.
+/// `skep drain`: moves all tasks off a node, optionally with a safe drain.
 struct DrainCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "drain",
-        abstract: "Take the tasks away from a node.",
+        abstract: "Move all tasks off a node.",
         discussion: """
-            Docker's own drain stops tasks before their replacements run. With --safe, each replacement \
-            starts first, except for services that write data. A safe drain does not start if it \
-            would harm a service, its data or the quorum, unless you accept that risk.
+            Docker's own drain stops tasks before their replacements run. With --safe, each \
+            replacement starts first, except for services that write data. A safe drain does \
+            not start if it would harm a service, its data or the quorum, unless you accept \
+            that risk.
 
-                skep drain node3 --safe --dry-run
-                skep drain node3 --safe --accept data:cache
+            Examples:
+              skep drain node3 --wait
+              skep drain node3 --safe --dry-run
+              skep drain node3 --safe --accept data:cache
             """
     )
 
-    @Argument(help: "The node.")
+    @Argument(help: ArgumentHelp("Node to drain.", valueName: "node"))
     var name: String
 
-    @Flag(help: "Let each replacement run before its task stops; always waits.")
+    @Flag(help: "Start each replacement task before stopping the old task. Implies --wait.")
     var safe = false
 
-    @Flag(help: "Return once nothing runs on the node any more.")
+    @Flag(help: "Wait until no tasks run on the node.")
     var wait = false
 
     @OptionGroup var manner: DrainOptions
 
-    @Flag(name: .customLong("dry-run"), help: "Say what would come of it, and do nothing.")
+    @Flag(name: .customLong("dry-run"), help: "Show the expected result without making changes.")
     var isDryRun = false
 
-    @Option(help: ArgumentHelp("Give up after so long.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "Time out after this long, such as 90s or 5m. (default: no limit)",
+            valueName: "duration"
+        )
+    )
     var timeout: TimeLimit?
 
     @OptionGroup var output: OutputOptions
@@ -44,7 +52,7 @@ struct DrainCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard safe || isDryRun || manner.accept.isEmpty && manner.parallel == nil else {
-            throw ValidationError("--accept and --parallel are about --safe")
+            throw ValidationError("--accept and --parallel require --safe")
         }
     }
 
@@ -58,13 +66,13 @@ struct DrainCommand: AsyncParsableCommand {
             try await session.writeGate.check()
             guard node.spec.availability != .drain || node.marker != nil else {
                 if safe || wait { try await work.waitUntilEmpty(node) }
-                progress.note("\(node.displayName) is drained already")
+                progress.note("\(node.displayName) is already drained")
                 return .done
             }
             guard safe else {
                 try await work.drainPlainly(node, waits: wait)
                 progress.note(
-                    wait ? "\(node.displayName) is drained" : "\(node.displayName) drains"
+                    wait ? "\(node.displayName) is drained" : "\(node.displayName) is draining"
                 )
                 return .done
             }
@@ -72,16 +80,16 @@ struct DrainCommand: AsyncParsableCommand {
         }
     }
 
-    /// Drains a node safely, unless something would suffer.
+    /// Drains a node safely, unless there is a risk that the user has not accepted.
     static func drain(_ node: Node, _ work: DrainWork) async throws -> CommandEnd {
         let progress = work.nodes.progress
         let risks = try await work.risks(of: node).risks
         let refused = work.refused(risks, on: node)
         guard refused.isEmpty else {
-            progress.warn("skep: \(node.displayName) is not drained:")
+            progress.warn("skep: cannot drain \(node.displayName) safely:")
             for risk in refused { progress.warn("  \(risk.words)") }
             let flags = DrainRisk.acceptFlags(for: refused, node: node.displayName)
-            progress.warn("\(flags) drains it all the same")
+            progress.warn("To drain it anyway, add \(flags)")
             return .failed
         }
         for risk in risks where risk.kind == .downtime { progress.warn(risk.words) }
@@ -89,14 +97,16 @@ struct DrainCommand: AsyncParsableCommand {
         for warning in drain.warnings { progress.warn(warning) }
         switch drain.phase {
         case .done:
-            for obstacle in drain.obstacles { progress.warn("stopped without a move: \(obstacle)") }
+            for obstacle in drain.obstacles {
+                progress.warn("stopped without a replacement: \(obstacle)")
+            }
             if drain.isLost { progress.warn("\(drain.name): \(drain.summary)") }
             progress.note("\(drain.name) is drained\(drain.blocked.isEmpty ? ", safely" : "")")
             return .done
         case .canceled where drain.blocked.isEmpty:
             progress.warn("skep: another client canceled the drain of \(drain.name)")
         case .canceled:
-            progress.warn("skep: \(drain.name) is not drained, and all specs are restored:")
+            progress.warn("skep: could not drain \(drain.name), so all specs were restored:")
             for obstacle in drain.obstacles { progress.warn("  \(obstacle)") }
         default: progress.warn("skep: \(drain.name): \(drain.summary)")
         }
@@ -112,7 +122,7 @@ struct DrainCommand: AsyncParsableCommand {
         var answer = Answer(
             schema: "skep.drain/1",
             list: "Risks",
-            titles: risks.isEmpty ? [] : ["", "RISK", "WHAT WOULD SUFFER"]
+            titles: risks.isEmpty ? [] : ["", "RISK", "IMPACT"]
         )
         let refused = work.refused(risks, on: node)
         answer.facts = [
@@ -136,19 +146,25 @@ struct DrainCommand: AsyncParsableCommand {
         if let forecast {
             let verdict = WhatIfQuestion.verdict(on: forecast)
             let services = forecast.services.map { outlook in
-                "\(outlook.name): \(outlook.before) running, at least \(outlook.lowest) meanwhile, "
-                    + "\(outlook.after) in the end"
+                "\(outlook.name): \(outlook.before) running now, at least "
+                    + "\(outlook.lowest) during the drain, \(outlook.after) afterward"
             }
-            answer.remarks = (["a safe drain: \(verdict.words)"] + services).map { .init($0, .dim) }
+            answer.remarks = (["expected result of a safe drain: \(verdict.words)"] + services).map
+            { .init($0, .dim) }
         }
         try output.print(answer, after: progress)
         return refused.isEmpty ? .done : .failed
     }
 }
 
-/// How nodes are drained safely.
+/// The options of a safe drain.
 struct DrainOptions: ParsableArguments {
-    @Option(help: ArgumentHelp("Move so many tasks of a service at once (1).", valueName: "n"))
+    @Option(
+        help: ArgumentHelp(
+            "Number of tasks per service to move at the same time. (default: 1)",
+            valueName: "count"
+        )
+    )
     var parallel: UInt64?
 
     @Option(
@@ -164,7 +180,7 @@ struct DrainOptions: ParsableArguments {
         guard parallel != 0 else { throw ValidationError("--parallel must be at least 1") }
     }
 
-    /// - Throws: if `--accept` names no service and no node, which is probably a typo.
+    /// - Throws: an error if `--accept` names an unknown service or node, which is probably a typo.
     func work(_ nodes: NodeWork) async throws -> DrainWork {
         let store = await nodes.session.snapshot().store
         let names = store.services.map(\.name) + store.nodes.map(\.displayName)

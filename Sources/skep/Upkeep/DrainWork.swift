@@ -6,24 +6,24 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// Empties nodes, as docker does or as the console does safely.
+/// Drains nodes, either with Docker's drain or with a safe drain.
 struct DrainWork: Sendable {
     let nodes: NodeWork
-    /// Tasks of a service that are moved at once.
+    /// The number of tasks per service to move at the same time.
     var parallelism: UInt64 = 1
-    /// What may suffer.
+    /// The risks that the user has accepted.
     var accepted: [RiskAcceptance] = []
 
-    // MARK: - Beforehand
+    // MARK: - Risk checks
 
-    /// What would suffer, also by a look ahead.
+    /// Returns the risks of draining a node, including those found by a forecast.
     func risks(of node: Node) async throws -> (risks: [DrainRisk], forecast: Forecast?) {
         let snapshot = await nodes.session.snapshot()
         let known = DrainRisk.all(of: node, in: snapshot, at: .current)
         guard let script = DryRun.safeDrain(node.id, parallelism: parallelism).script else {
             return (known, nil)
         }
-        nodes.progress.show("looking ahead: \(node.displayName)")
+        nodes.progress.show("computing the forecast for \(node.displayName)")
         let forecast = try await nodes.session.rehearse(script)
         return (known + DrainRisk.found(by: forecast, beside: known), forecast)
     }
@@ -32,9 +32,9 @@ struct DrainWork: Sendable {
         risks.filter { !accepted.accepts($0.kind, service: $0.service, node: node.displayName) }
     }
 
-    // MARK: - Safely
+    // MARK: - Safe drain
 
-    /// Runs a safe drain to its end.
+    /// Runs a safe drain to completion.
     ///
     /// It is canceled if a service cannot move.
     func drainSafely(_ node: Node) async throws -> SafeDrain {
@@ -47,26 +47,28 @@ struct DrainWork: Sendable {
         return drain
     }
 
-    // MARK: - As docker does
+    // MARK: - Docker's drain
 
-    /// Tells the cluster to drain a node: its tasks stop before their replacements run.
+    /// Sets the node's availability to drain.
+    ///
+    /// Its tasks stop before their replacements run.
     func drainPlainly(_ node: Node, waits: Bool) async throws {
         try await nodes.update(node.id) { $0.availability = .drain }
         if waits { try await waitUntilEmpty(node) }
     }
 
-    /// Waits until nothing runs any more on a node that was told to drain.
+    /// Waits until a draining node has no running tasks.
     func waitUntilEmpty(_ node: Node) async throws {
         var isDraining = false
         try await nodes.wait { snapshot in
             guard snapshot.lostContact == nil else { return false }
             guard let now = snapshot.store.node(node.id) else {
-                throw Failure("\(node.displayName) is gone")
+                throw Failure("\(node.displayName) no longer exists")
             }
             guard now.spec.availability == .drain else {
-                // Before that, an engine's lists are late.
+                // Until the drain has been observed, the engine's node list may be stale.
                 if isDraining {
-                    throw Failure("somebody lets \(node.displayName) take tasks again")
+                    throw Failure("another client canceled the drain of \(node.displayName)")
                 }
                 return false
             }
@@ -77,9 +79,9 @@ struct DrainWork: Sendable {
             }
             nodes.progress.show(
                 "\(node.displayName): \(left) \(left == 1 ? "task" : "tasks") left to stop"
-                    + (jobs > 0 ? ", \(jobs) of jobs, which run to their end" : "")
+                    + (jobs > 0 ? " (job tasks that run to completion: \(jobs))" : "")
             )
-            // Nobody can stop what a lost node runs.
+            // Tasks on a down node cannot be stopped.
             return left == 0 || now.status.state == .down
         }
     }

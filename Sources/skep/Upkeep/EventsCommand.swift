@@ -5,21 +5,34 @@ import Console
 import ConsoleLoop
 import SwarmModel
 
-/// `skep events`: what happens, line by line.
+/// `skep events`: streams cluster events, one per line.
 struct EventsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "events",
-        abstract: "Tell what happens in a cluster, line by line, until Ctrl-C.",
+        abstract: "Stream cluster events.",
         discussion: """
-            Tells of tasks, too, of which `docker events` says nothing, and why they failed. Times are in \
-            UTC. As JSON the events have the shape of docker's own, and the sentence as Message.
+            Prints events until you press Ctrl-C. Unlike `docker events`, it includes task \
+            events and the reasons for failures. Times are in UTC. JSON output uses Docker's \
+            event format, with the text in an additional Message field.
+
+            Examples:
+              skep events
+              skep events --format json --timeout 10m
             """
     )
 
-    @Flag(name: .shortAndLong, help: "Go on until Ctrl-C; it always does, as docker events.")
+    @Flag(
+        name: .shortAndLong,
+        help: "Has no effect. Events are always streamed, as with `docker events`."
+    )
     var follow = false
 
-    @Option(help: ArgumentHelp("End after so long.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "Stop after this long, such as 90s or 5m. (default: no limit)",
+            valueName: "duration"
+        )
+    )
     var timeout: TimeLimit?
 
     @OptionGroup var output: OutputOptions
@@ -41,7 +54,7 @@ struct EventsCommand: AsyncParsableCommand {
         }
     }
 
-    /// Tells until nobody reads any more, or the cluster ends.
+    /// Prints events until stdout is closed or the session ends.
     private func tell(
         _ session: any ClusterSession,
         _ form: AnswerForm,
@@ -56,7 +69,7 @@ struct EventsCommand: AsyncParsableCommand {
         }
     }
 
-    /// Says whether anybody reads on.
+    /// Prints an event, and returns false if the reader has closed the pipe.
     private func print(
         _ event: ClusterEventFeed.Event,
         _ form: AnswerForm,
@@ -71,7 +84,7 @@ struct EventsCommand: AsyncParsableCommand {
         if case .object(let members) = event.json { row.json = members }
         answer.rows = [row]
         var output = output
-        // A stream has no end that would close a list.
+        // A stream never closes a JSON array, so use JSON Lines.
         if case .json = form { output.format = "jsonl" }
         return try output.print(answer, after: progress)
     }

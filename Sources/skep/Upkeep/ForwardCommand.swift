@@ -6,23 +6,29 @@ import ConsoleLoop
 import Reach
 import SwarmModel
 
-/// `skep forward`: ports of a task's container on this machine.
+/// `skep port-forward`: forwards local ports to a task's container.
 struct ForwardCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "forward",
-        abstract: "Open ports of a task's container on this machine, until Ctrl-C.",
+        commandName: "port-forward",
+        abstract: "Forward local ports to a task's container.",
         discussion: """
-            Only this machine gets there, at localhost. The port need not be published, on whatever node the \
-            task runs. Once the task is replaced, connections go to the one that came after it.
-            """
+            Listens on localhost only, until you press Ctrl-C. The task can run on any node, \
+            and its port does not need to be published. If the task is replaced, new \
+            connections go to the replacement task.
+
+            Examples:
+              skep port-forward web 80
+              skep port-forward db.1 15432:5432
+            """,
+        aliases: ["forward"]
     )
 
-    @Argument(help: ArgumentHelp("A task such as web.3, or a service.", valueName: "task|service"))
+    @Argument(help: ArgumentHelp("Task, such as web.3, or service.", valueName: "task|service"))
     var name: String
 
     @Argument(
         help: ArgumentHelp(
-            "Ports of the container, each as PORT or LOCALPORT:PORT.",
+            "Container ports, each as PORT or LOCALPORT:PORT.",
             valueName: "port"
         )
     )
@@ -32,7 +38,7 @@ struct ForwardCommand: AsyncParsableCommand {
     @OptionGroup var target: TargetOptions
 
     func validate() throws {
-        if ports.isEmpty { throw ValidationError("a port is missing") }
+        if ports.isEmpty { throw ValidationError("at least one port is required") }
         for port in ports {
             do throws(CommandRefusal) {
                 _ = try PortPair(port)
@@ -55,7 +61,7 @@ struct ForwardCommand: AsyncParsableCommand {
                 for pair in pairs {
                     group.addTask { await follow(pair, of: task, engines, progress) }
                 }
-                // One that cannot be opened ends the others, or nobody would learn of it.
+                // If one port cannot be opened, stop the others so that the error is reported.
                 let first = await group.next() ?? nil
                 group.cancelAll()
                 return first
@@ -66,7 +72,7 @@ struct ForwardCommand: AsyncParsableCommand {
         }
     }
 
-    /// Says where it is open, and what goes wrong, until it ends.
+    /// Forwards one port, and prints its local address and any errors.
     private func follow(
         _ pair: PortPair,
         of task: ForwardTarget,

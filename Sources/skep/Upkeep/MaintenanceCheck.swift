@@ -63,16 +63,18 @@ struct MaintenanceCheck {
             for warning in warnings { progress.warn("\(name): \(warning)") }
             return
         }
-        progress.warn("\(name): is in the way:")
+        progress.warn("\(name): cannot start maintenance:")
         for error in errors { progress.warn("  \(error)") }
         for risk in rejected { progress.warn("  \(risk.words) (\(risk.kind.rawValue))") }
         for service in rejected.filter({ $0.kind == .data }).compactMap(\.service) {
             progress.warn(
-                "  --stop-in-place \(service) stops it and starts it on the same node afterwards."
+                "  Use --stop-in-place \(service) to stop the service and restart it on the same node."
             )
         }
         guard !rejected.isEmpty else { return }
-        progress.warn("  \(DrainRisk.acceptFlags(for: rejected, node: name)) continues anyway.")
+        progress.warn(
+            "  To continue anyway, add \(DrainRisk.acceptFlags(for: rejected, node: name))"
+        )
     }
 }
 

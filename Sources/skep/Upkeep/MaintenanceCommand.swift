@@ -9,46 +9,62 @@ import SwarmModel
 import SwarmStore
 import Upkeep
 
-/// `skep maintenance`: one node after the other is drained, worked on and brought back.
+/// `skep maintenance`: drains each node in turn, runs a command and reactivates the node.
 struct MaintenanceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "maintenance",
-        abstract: "Drain nodes one after the other, run a command for each, and bring it back.",
+        abstract: "Run a command on drained nodes, one at a time.",
         usage: """
             skep maintenance <node> ... [options] -- <command> ...
             skep maintenance --resume [--skip-command] [-- <command> ...]
             """,
         discussion: """
-            For each node in turn: drain it safely, run the command (an upgrade, a reboot), wait until \
-            the node is back, let it take tasks, and wait until all services are whole. All nodes are \
-            checked first. In the command, {} is the node's hostname, {id} its ID and {addr} its address:
+            Checks all nodes first. Then, for each node, it drains the node safely, runs the \
+            command (such as an upgrade or a reboot), waits for the node to return, reactivates \
+            it, and waits until services have all their replicas.
 
+            The command runs on this machine. In the command, {} is the node's hostname, {id} \
+            is its ID and {addr} is its address. A dropped connection (exit code 255) counts as \
+            a reboot if the node then restarts.
+
+            Any failure stops the maintenance before the next node. Use --resume to continue. \
+            To resume from another machine, pass the command again.
+
+            Examples:
               skep maintenance node1 node2 node3 -- ssh {} sudo reboot
-
-            A connection that breaks (exit code 255) is a reboot if the node then restarts. Whatever \
-            goes wrong stops it before the next node; --resume goes on. To resume on \
-            another machine, give the command again.
+              skep maintenance node1 node2 --dry-run -- ssh {} sudo reboot
+              skep maintenance node3 --stop-in-place db -- ssh {} sudo reboot
+              skep maintenance --resume
             """
     )
 
     @Argument(
-        help: ArgumentHelp("The nodes in their order, --, and the command.", valueName: "words")
+        help: ArgumentHelp(
+            "Nodes in the order to process them, followed by -- and the command.",
+            valueName: "node"
+        )
     )
     var words: [String] = []
 
-    @Flag(help: "Go on with the maintenance that was interrupted.")
+    @Flag(help: "Resume an interrupted maintenance.")
     var resume = false
 
-    @Flag(name: .customLong("skip-command"), help: "With --resume: the command was done by hand.")
+    @Flag(
+        name: .customLong("skip-command"),
+        help: "With --resume, skip the command for the current node because you ran it yourself."
+    )
     var skipsCommand = false
 
-    @Flag(help: "Forget a maintenance that was interrupted; nodes stay as they are.")
+    @Flag(help: "Discard an interrupted maintenance without changing the nodes.")
     var forget = false
 
-    @Flag(name: .customLong("dry-run"), help: "Say what is in the way, and do nothing.")
+    @Flag(name: .customLong("dry-run"), help: "Check the nodes for risks without making changes.")
     var isDryRun = false
 
-    @Flag(name: .customLong("plain-drain"), help: "Use docker's own drain: tasks stop first.")
+    @Flag(
+        name: .customLong("plain-drain"),
+        help: "Use Docker's drain, which stops tasks before their replacements run."
+    )
     var drainsPlainly = false
 
     @OptionGroup var manner: DrainOptions
@@ -57,7 +73,10 @@ struct MaintenanceCommand: AsyncParsableCommand {
         name: .customLong("stop-in-place"),
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Stop this service and start it on the same node afterwards, with its data. Can be repeated.",
+            """
+            Stop this service and restart it on the same node afterward, with its data. Can be \
+            repeated.
+            """,
             valueName: "service"
         )
     )
@@ -66,8 +85,11 @@ struct MaintenanceCommand: AsyncParsableCommand {
     @Option(
         name: .customLong("node-timeout"),
         help: ArgumentHelp(
-            "How long a node may take to come back, services to be whole, a drain to go on (15m).",
-            valueName: "time"
+            """
+            Maximum time without progress while a node drains, a node returns or services \
+            recover. (default: 15m)
+            """,
+            valueName: "duration"
         )
     )
     var patience: TimeLimit?
@@ -75,8 +97,11 @@ struct MaintenanceCommand: AsyncParsableCommand {
     @Option(
         name: .customLong("steady"),
         help: ArgumentHelp(
-            "How long a node must stay ready to count as back, unless it was seen to go (30s).",
-            valueName: "time"
+            """
+            Time that a node must stay ready to count as back, if skep did not see it go down. \
+            (default: 30s)
+            """,
+            valueName: "duration"
         )
     )
     var steadiness: TimeLimit?
@@ -88,10 +113,12 @@ struct MaintenanceCommand: AsyncParsableCommand {
 
     private static let usualPatience = Duration.seconds(900)
 
-    /// As a plan has it.
+    /// The parallelism as stored in a plan, where 0 means Docker's drain.
     private var parallelism: UInt64? { drainsPlainly ? 0 : manner.parallel }
 
-    /// The nodes and the command: one list to the parser, which drops the `--` between them.
+    /// The nodes and the command.
+    ///
+    /// The parser drops the `--` between them and returns a single list.
     private var parts: (names: [String], command: [String]) {
         let typed = ProcessInfo.processInfo.arguments
         let count = typed.firstIndex(of: "--").map { typed.count - $0 - 1 } ?? 0
@@ -102,14 +129,21 @@ struct MaintenanceCommand: AsyncParsableCommand {
         let (names, command) = parts
         if resume || forget {
             guard names.isEmpty, command.isEmpty || resume, !isDryRun else {
-                throw ValidationError("--resume and --forget are about the nodes of the last time")
+                throw ValidationError(
+                    """
+                    --resume and --forget apply to the interrupted maintenance: they accept no \
+                    nodes or --dry-run, and --forget accepts no command
+                    """
+                )
             }
             return
         }
-        guard !skipsCommand else { throw ValidationError("--skip-command goes with --resume") }
-        guard !names.isEmpty else { throw ValidationError("which nodes? NODE… -- COMMAND") }
+        guard !skipsCommand else { throw ValidationError("--skip-command requires --resume") }
+        guard !names.isEmpty else {
+            throw ValidationError("at least one node is required: NODE… -- COMMAND")
+        }
         guard !command.isEmpty else {
-            throw ValidationError("what is to be done with them? NODE… -- COMMAND")
+            throw ValidationError("a command is required: NODE… -- COMMAND")
         }
     }
 
@@ -142,7 +176,10 @@ struct MaintenanceCommand: AsyncParsableCommand {
             if forget {
                 if let record { _ = try await session.perform(record.removal) }
                 file.remove()
-                progress.note(left.map { "forgotten: \($0.remainder)" } ?? "there was none")
+                progress.note(
+                    left.map { "discarded the interrupted maintenance: \($0.remainder)" }
+                        ?? "no interrupted maintenance found"
+                )
                 return .done
             }
             let plan = try await resume ? resumed(left, nodes) : begin(nodes, besides: left)
@@ -191,7 +228,10 @@ struct MaintenanceCommand: AsyncParsableCommand {
     {
         guard var plan = left else {
             throw Failure(
-                "no maintenance of this cluster was interrupted: NODE… -- COMMAND begins one"
+                """
+                this cluster has no interrupted maintenance. Start one with skep maintenance \
+                NODE… -- COMMAND.
+                """
             )
         }
         if !parts.command.isEmpty { plan.command = parts.command }
@@ -202,7 +242,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             )
         }
         plan.resume(isCommandDone: skipsCommand)
-        // What a refusal has asked for.
+        // Add the options that an earlier rejection may have suggested.
         plan.manner.accepted += manner.accept.map(\.description)
         plan.manner.stoppedInPlace =
             (plan.manner.stoppedInPlace ?? []) + (try await stoppedServices(nodes))
@@ -216,8 +256,8 @@ struct MaintenanceCommand: AsyncParsableCommand {
     ) async throws -> MaintenancePlan {
         if let left, left.hasStarted {
             throw Failure(
-                "a maintenance of this cluster was interrupted: \(left.remainder). --resume goes on, "
-                    + "--forget forgets it"
+                "a maintenance of this cluster was interrupted: \(left.remainder). Use "
+                    + "--resume to continue it or --forget to discard it."
             )
         }
         let (names, command) = parts
@@ -225,7 +265,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
         for name in names {
             let node = try await nodes.node(called: name)
             guard !found.contains(where: { $0.id == node.id }) else {
-                throw Failure("\(node.displayName) is named twice")
+                throw Failure("\(node.displayName) is listed more than once")
             }
             found.append(node)
         }

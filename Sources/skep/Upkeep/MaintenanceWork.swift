@@ -40,7 +40,7 @@ struct MaintenanceWork {
         } catch {
             maintenance.stop(because: .interrupted)
             progress.warn("skep: \(maintenance.plan.remainder); use --resume to continue")
-            // This task may be canceled, and then it can send nothing.
+            // Use a detached task, because a canceled task cannot send requests.
             await Task.detached { [self] in
                 var work = self
                 await work.release()
@@ -109,7 +109,9 @@ struct MaintenanceWork {
             switch (before.step, after.step) {
             case (.draining, .running): progress.note("\(after.name) is drained")
             case (.returning, .settling) where after.availability ?? .active != .active:
-                progress.note("\(after.name) is back and takes no tasks, as before")
+                progress.note(
+                    "\(after.name) is back and remains unavailable for new tasks, as before"
+                )
             case (.returning, .settling): progress.note("\(after.name) is back")
             case (.settling, .done): progress.note("\(after.name) is done")
             case (_, .done): progress.warn("skep: skipping \(after.name), which left the swarm")
@@ -126,17 +128,17 @@ struct MaintenanceWork {
             case .waiting, .draining: maintenance.drain?.summary ?? "preparing the drain"
             case .running, .broken: "waiting for the node to restart"
             case .returning where maintenance.nodeReturn?.wasAway == true:
-                "waiting until it is back"
+                "waiting for the node to return"
             case .returning: "checking that it stays ready"
             case .settling, .done:
                 "waiting for "
                     + (maintenance.unhealthy.isEmpty
-                        ? "services to settle" : maintenance.unhealthy.joined(separator: ", "))
+                        ? "services to converge" : maintenance.unhealthy.joined(separator: ", "))
             }
         return "\(stop.name): \(text)"
     }
 
-    /// Earlier nodes have changed the cluster since all nodes were checked.
+    /// Checks a node again, because maintaining earlier nodes has changed the cluster.
     private mutating func checkRisks(of id: NodeID) async throws {
         let check = try await MaintenanceCheck(of: id.description, maintenance.plan, nodes)
         check.report(to: progress)
@@ -171,7 +173,7 @@ struct MaintenanceWork {
         if status == Maintenance.connectionClosedStatus {
             progress.note("the command exited with 255, as ssh does when the node reboots")
         } else if let status, status != 0 {
-            progress.warn("skep: the command ended with \(status) for \(node.displayName)")
+            progress.warn("skep: the command for \(node.displayName) exited with code \(status)")
         }
         commandStatus = status
         maintenance.commandEnded(status: status, now: await nodes.session.snapshot().now)
@@ -192,9 +194,11 @@ struct MaintenanceWork {
                 progress.warn("  \(service): \(obstacle.message)")
             }
         case .takenOver:
-            return progress.warn("skep: another skep has resumed or forgotten this maintenance")
+            return progress.warn(
+                "skep: another skep process has resumed or discarded this maintenance"
+            )
         case .commandFailed where commandStatus == Maintenance.connectionClosedStatus:
-            progress.warn("skep: the command ended with 255 for \(name), which has not restarted")
+            progress.warn("skep: the command exited with code 255, but \(name) did not restart")
         case .risks, .commandFailed, .timedOut, .interrupted: break
         }
         progress.warn("skep: \(maintenance.plan.remainder)")

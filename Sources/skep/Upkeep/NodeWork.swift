@@ -7,28 +7,28 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// Changes of nodes that are followed to their end, for commands without a screen.
+/// Changes nodes and waits for the result, for non-interactive commands.
 struct NodeWork: Sendable {
     let session: any ClusterSession
     let progress: ProgressLine
 
-    /// How often a refusal for a change that somebody else made meanwhile is tried again.
+    /// The maximum number of attempts when an update conflicts with another client's change.
     private static let attempts = 5
 
-    /// A node as it is now.
+    /// Looks up a node in the current snapshot.
     ///
-    /// - Throws: that there is none of that name, or several.
+    /// - Throws: an error if the name is unknown or ambiguous.
     func node(called name: String) async throws -> Node {
         try await session.snapshot().node(called: name, at: .current)
     }
 
-    /// Changes a node's spec as it is now.
+    /// Applies a change to the node's current spec.
     ///
-    /// - Throws: the refusal, in the engine's own words.
+    /// - Throws: the engine's error.
     func update(_ id: NodeID, _ change: (inout NodeSpec) -> Void) async throws {
         for attempt in 1...Self.attempts {
             guard let node = await session.snapshot().store.node(id) else {
-                throw Failure("the node is gone")
+                throw Failure("the node no longer exists")
             }
             var spec = node.spec
             change(&spec)
@@ -46,9 +46,9 @@ struct NodeWork: Sendable {
         }
     }
 
-    /// Waits until something is so in the cluster.
+    /// Polls the cluster until the condition holds.
     ///
-    /// - Throws: what the condition throws, and that the task was canceled.
+    /// - Throws: the condition's error, or `CancellationError`.
     func wait(until condition: (ClusterSnapshot) throws -> Bool) async throws {
         while try !condition(await session.snapshot()) { try await pause() }
     }
@@ -75,7 +75,7 @@ struct NodeWork: Sendable {
     ///   - operation: the operation.
     ///   - name: the prefix of its progress lines.
     ///   - status: called after each step. It returns the progress and may steer the operation.
-    /// - Throws: that the task was canceled, or an error that a retry cannot fix.
+    /// - Throws: `CancellationError`, or an error that a retry cannot fix.
     func follow<Work: ClusterOperation>(
         _ operation: inout Work,
         named name: String,
@@ -85,7 +85,7 @@ struct NodeWork: Sendable {
         while !operation.isOver {
             let snapshot = await session.snapshot()
             if let lost = snapshot.lostContact {
-                progress.show("waiting for the cluster to answer: \(lost.reason)")
+                progress.show("waiting for the cluster to respond: \(lost.reason)")
                 try await pause()
                 continue
             }
@@ -102,24 +102,24 @@ struct NodeWork: Sendable {
         }
     }
 
-    /// Half a second of the cluster's time, which may run faster than the wall's.
+    /// Sleeps for half a second of cluster time, which can run faster than real time.
     func pause() async throws {
         let speed = await session.snapshot().clock.speed
         try await Task.sleep(for: .milliseconds(500) / max(1, min(speed, 50)))
     }
 }
 
-/// How long something has been as far as it is.
+/// Detects an operation that has stopped making progress.
 struct Standstill {
     private let patience: Duration
     private var place = ""
     private var since = ContinuousClock.now
 
-    /// - Parameter patience: how long it may stay there.
+    /// - Parameter patience: the maximum time without progress.
     init(_ patience: Duration) { self.patience = patience }
 
-    /// - Parameter place: how far it is now.
-    /// - Returns: whether it has been there for longer than it may.
+    /// - Parameter place: the current progress text.
+    /// - Returns: whether the progress has been unchanged for longer than the timeout.
     mutating func isTooLong(at place: String) -> Bool {
         let now = ContinuousClock.now
         if place != self.place { (self.place, since) = (place, now) }

@@ -4,7 +4,7 @@ import ConsoleLoop
 import SwarmModel
 import Upkeep
 
-/// Decides what is to be told of a cluster, prints it, and brings it to those who are to know.
+/// Turns findings into notifications, prints them and delivers them to the receivers.
 struct NoticeDelivery {
     let record: StateRecord<WatchState>
     private(set) var state: WatchState
@@ -30,15 +30,15 @@ struct NoticeDelivery {
         self.state.queue.keep(receivers.names)
     }
 
-    /// Remembers the cluster, so that the next watch waits for it.
+    /// Saves the cluster's identity, so that the next watch waits for it if it is unreachable.
     func begin() throws { try record.write(state) }
 
-    /// Whether something may have to be told although nothing has happened.
+    /// Whether a notification may be due even though the cluster has not changed.
     func isDue(at now: WallTime) -> Bool {
         state.memory.nextWake(patience).map { $0 <= now } ?? false
     }
 
-    /// Takes in how the cluster stands.
+    /// Processes the current findings and queues any resulting notification.
     mutating func read(
         _ findings: [ClusterFinding],
         at now: WallTime,
@@ -49,17 +49,17 @@ struct NoticeDelivery {
             try print(notice)
             state.queue.add(notice, to: receivers.names)
             if state.queue.dropped > before.queue.dropped {
-                progress.warn("skep: the oldest notice is given up, as nobody takes it")
+                progress.warn("skep: dropped the oldest undelivered notification")
             }
         }
         if state != before { try record.write(state) }
     }
 
-    /// Brings the oldest notice to those who have not got it, if it is time to try.
+    /// Sends the oldest notification to its remaining receivers if an attempt is due.
     mutating func deliver(at now: WallTime) async throws {
         guard let letter = state.queue.due(at: now) else { return }
         let (taken, troubles) = try await receivers.tell(letter)
-        for trouble in troubles { progress.warn("skep: \(trouble); it is tried again") }
+        for trouble in troubles { progress.warn("skep: \(trouble); retrying") }
         state.queue.record(letter, taken: taken, at: .current)
         try record.write(state)
     }
@@ -74,7 +74,7 @@ struct NoticeDelivery {
                 .init(time + line, index < notice.begun.count ? .bad : .good)
             }
         default:
-            // A stream has no end that would close a list.
+            // A stream never closes a JSON array, so use JSON Lines.
             if output.format == "json" { output.format = "jsonl" }
             var row = Answer.Row(name: notice.status, json: [:], cells: [])
             if case .object(let members) = notice.json(cluster: receivers.cluster) {

@@ -5,28 +5,30 @@ import GoTemplate
 import SwarmModel
 import Upkeep
 
-/// Who is told of a watched cluster, and in what form.
+/// The webhook and command that receive the notifications of a watch.
 struct NoticeReceivers: Sendable {
     let webhook: Webhook?
-    /// What `/bin/sh -c` is given.
+    /// The command to run with `/bin/sh -c`.
     let command: String?
-    /// Makes the body of the webhook; `nil` = the notice as JSON.
+    /// The template for the webhook body, or `nil` to send the notification as JSON.
     let template: AnswerTemplate?
-    /// What the cluster is called.
+    /// The cluster's name in notifications.
     let cluster: String
 
     private static let webhookName = "webhook"
     private static let commandName = "command"
-    /// While a command runs, nobody looks at the cluster.
+    /// The command's timeout.
+    ///
+    /// The cluster is not monitored while the command runs.
     private static let patience = Duration.seconds(60)
 
     var names: [String] {
         (webhook == nil ? [] : [Self.webhookName]) + (command == nil ? [] : [Self.commandName])
     }
 
-    /// Tells those who do not know it yet.
+    /// Sends a notification to the receivers that have not received it yet.
     ///
-    /// - Returns: who has taken it, and what was in the way of the others.
+    /// - Returns: the receivers that accepted it, and the errors of the others.
     func tell(_ letter: NoticeQueue.Letter) async throws -> (taken: [String], troubles: [String]) {
         var (taken, troubles): ([String], [String]) = ([], [])
         for name in letter.receivers {
@@ -63,6 +65,6 @@ struct NoticeReceivers: Sendable {
             input: Array((text + "\n").utf8),
             limit: Self.patience
         ).run()
-        guard status == 0 else { throw Failure("the command ended with \(status)") }
+        guard status == 0 else { throw Failure("the command exited with code \(status)") }
     }
 }

@@ -3,23 +3,23 @@ import Cells
 import Console
 import SwarmModel
 
-/// Prints pages of the console without a screen.
+/// Prints console pages for non-interactive commands.
 struct PagePrinting {
     let output: OutputOptions
     let progress: ProgressLine
 
-    /// Where nothing says how wide it is, tables have all their columns.
+    /// The width when stdout is not a terminal, which fits all table columns.
     private static let usualWidth = 120
 
-    /// How wide pages should be made.
+    /// The width at which to render pages.
     var width: Int {
         let terminal = OutputTerminal.standardOutput
         return terminal.isTerminal ? max(60, terminal.columns) : Self.usualWidth
     }
 
-    /// Prints a page as a table's place, else the same answer as data.
+    /// Prints the page for the table format, and `answer` for other formats.
     ///
-    /// - Throws: that it cannot be written.
+    /// - Throws: a write error.
     func print(_ page: [PageLine], or answer: Answer) throws {
         guard output.format == "table", !output.quiet else {
             try output.print(answer, after: progress)
@@ -36,7 +36,7 @@ struct PagePrinting {
 }
 
 extension StyleRole {
-    /// The nearest of a terminal's own colors.
+    /// The closest ANSI color.
     fileprivate var color: Ink.Color? {
         switch self {
         case .ok, .added: .good
@@ -60,7 +60,7 @@ extension ClusterFinding.Severity {
 }
 
 extension ClusterFinding {
-    /// `service web`, `node node3`, or `swarm`.
+    /// The affected resource, such as `service web`, `node node3` or `swarm`.
     var subject: String {
         switch kind {
         case .contact, .quorum, .managers: "swarm"
@@ -70,7 +70,7 @@ extension ClusterFinding {
         }
     }
 
-    /// The finding as answers have it in JSON.
+    /// The finding as it appears in JSON output.
     var json: JSONValue {
         [
             "Severity": .string(severity.rawValue), "Kind": .string(kind.rawValue),

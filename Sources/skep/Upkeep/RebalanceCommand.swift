@@ -5,26 +5,38 @@ import Console
 import ConsoleLoop
 import SwarmModel
 
-/// `skep rebalance`: moves as few tasks as possible, so that the nodes are level again.
+/// `skep rebalance`: moves as few tasks as possible to balance the nodes.
 struct RebalanceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rebalance",
-        abstract: "Move the fewest tasks that level the nodes, each replacement first.",
+        abstract: "Spread tasks evenly across nodes.",
         discussion: """
-            Swarm moves nothing back to a node that has returned. This lays out services as Swarm would \
-            lay them out anew, one task after the other: its replacement runs before it stops, and what \
-            does not come to run is undone. A service that writes data moves only \
-            if you name it, because its task must stop first.
+            Swarm does not move tasks back to a node that has returned. This command moves as \
+            few tasks as possible to reach the placement that Swarm would choose for new tasks.
+
+            Tasks move one at a time, and each replacement starts before the old task stops. If \
+            a replacement does not start, the move is undone. A service that writes data moves \
+            only if you name it, because its task must stop first.
+
+            Examples:
+              skep rebalance --dry-run
+              skep rebalance
+              skep rebalance shop_web --timeout 10m
             """
     )
 
-    @Argument(help: "The only service that may move.")
+    @Argument(help: "Service to rebalance. (default: all services)")
     var service: String?
 
-    @Flag(name: .customLong("dry-run"), help: "Say which tasks would move, and do nothing.")
+    @Flag(name: .customLong("dry-run"), help: "List the moves without making them.")
     var isDryRun = false
 
-    @Option(help: ArgumentHelp("Give up after so long.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "Time out after this long, such as 90s or 5m. (default: no limit)",
+            valueName: "duration"
+        )
+    )
     var timeout: TimeLimit?
 
     @OptionGroup var output: OutputOptions
@@ -36,7 +48,7 @@ struct RebalanceCommand: AsyncParsableCommand {
             let nodes = NodeWork(session: session, progress: progress)
             let work = try await plan(in: session)
             let end = try await carryOut(work, nodes)
-            // What was put back may move now.
+            // The restored services can be moved now.
             guard work.takesBack, end == .done, !isDryRun else { return end }
             return try await carryOut(try await plan(in: session), nodes)
         }
@@ -48,16 +60,16 @@ struct RebalanceCommand: AsyncParsableCommand {
 
     private func carryOut(_ plan: ClusterRebalance, _ nodes: NodeWork) async throws -> CommandEnd {
         let progress = nodes.progress
-        progress.show("looking ahead: \(plan.answer)")
+        progress.show("computing the forecast: \(plan.answer)")
         let forecast = plan.isEmpty ? nil : try await nodes.session.rehearse(plan.script)
         if isDryRun {
             try output.print(Self.answer(plan, forecast), after: progress)
             return .done
         }
         if plan.takesBack {
-            progress.note("what an earlier rebalance has left half done is put back first")
+            progress.note("restoring the services of an unfinished rebalance first")
         } else {
-            for stay in plan.refusals { progress.warn("\(stay.service) stays: \(stay.reason)") }
+            for stay in plan.refusals { progress.warn("skipping \(stay.service): \(stay.reason)") }
         }
         guard let forecast else {
             progress.note(plan.answer)
@@ -65,7 +77,7 @@ struct RebalanceCommand: AsyncParsableCommand {
         }
         let troubles = Self.troubles(forecast, of: plan)
         guard troubles.isEmpty else {
-            progress.warn("skep: nothing is moved:")
+            progress.warn("skep: cannot rebalance safely, so no tasks were moved:")
             for trouble in troubles { progress.warn("  \(trouble)") }
             return .failed
         }
@@ -73,7 +85,7 @@ struct RebalanceCommand: AsyncParsableCommand {
         var work = plan
         try await nodes.follow(&work, named: "rebalance") { $0.words }
         for stay in work.undone {
-            progress.warn("skep: \(stay.service) is as it was: \(stay.reason)")
+            progress.warn("skep: reverted the move of \(stay.service): \(stay.reason)")
         }
         if !work.moves.isEmpty {
             progress.note("\(work.moved) of \(work.moves.count) tasks moved")
@@ -81,13 +93,19 @@ struct RebalanceCommand: AsyncParsableCommand {
         return work.moved == work.moves.count ? .done : .failed
     }
 
-    /// What would keep it from coming through with every replica that there is.
+    /// Returns the problems that would block the rebalance or reduce the number of running
+    /// replicas.
     private static func troubles(_ forecast: Forecast, of plan: ClusterRebalance) -> [String] {
         let short = forecast.services.filter {
             $0.lowest + (plan.downtimeWarning == nil ? 0 : 1) < min($0.before, $0.after)
         }
         return forecast.refusals + forecast.obstacles
-            + short.map { "\($0.name): only \($0.lowest) of \($0.before) would run for a while" }
+            + short.map {
+                """
+                \($0.name): running replicas would temporarily drop from \($0.before) to \
+                \($0.lowest)
+                """
+            }
     }
 
     private static func answer(_ work: ClusterRebalance, _ forecast: Forecast?) -> Answer {
@@ -119,13 +137,15 @@ struct RebalanceCommand: AsyncParsableCommand {
                 cells: [.init(move.service), .init(move.from), .init(move.to)]
             )
         }
-        answer.remarks = work.refusals.map { .init("\($0.service) stays: \($0.reason)", .warning) }
+        answer.remarks = work.refusals.map {
+            .init("skipping \($0.service): \($0.reason)", .warning)
+        }
         answer.remarks += work.downtimeWarning.map { [.init($0, .warning)] } ?? []
         answer.remarks += troubles.map { .init($0, .bad) }
         answer.remarks.append(.init(work.answer, .dim))
         if let forecast {
             let verdict = WhatIfQuestion.verdict(on: forecast)
-            answer.remarks.append(.init("looking ahead: \(verdict.words)", .dim))
+            answer.remarks.append(.init("expected result: \(verdict.words)", .dim))
         }
         return answer
     }

@@ -4,20 +4,20 @@ import Glibc
 import Hosting
 import SwarmModel
 
-/// A small file of this user's state folder that one command at a time writes.
+/// A small file in the user's state directory that only one process can write at a time.
 ///
-/// It is written whole or not at all, so that whatever ends the program leaves the last state.
+/// Writes are atomic, so the last saved state survives a crash.
 final class StateRecord<Value: Codable & Sendable>: Sendable {
     let path: String
     private let lock: Int32
 
-    /// Takes the file for this process.
+    /// Locks the file for this process.
     ///
     /// - Parameters:
-    ///   - folder: below the state folder.
-    ///   - name: without its ending.
-    ///   - task: what the other process is about that has the file, in words.
-    /// - Throws: that another process has it, or that there is no place for it.
+    ///   - folder: a subdirectory of the state directory.
+    ///   - name: the file name without its extension.
+    ///   - task: a description of the work, for the error when another process holds the lock.
+    /// - Throws: an error if another process holds the lock or the directory is not writable.
     init(folder: String, name: String, for task: String) throws {
         let parent = try StateFolder.standard().path + "/" + folder
         path = "\(parent)/\(name).json"
@@ -28,40 +28,45 @@ final class StateRecord<Value: Codable & Sendable>: Sendable {
                 attributes: [.posixPermissions: 0o700]
             )
         } catch {
-            throw Failure("cannot keep state in \(parent): \(error)")
+            throw Failure("cannot store state in \(parent): \(error)")
         }
         lock = open("\(parent)/\(name).lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard lock >= 0 else {
-            throw Failure("cannot keep state in \(parent): \(String(cString: strerror(errno)))")
+            throw Failure("cannot store state in \(parent): \(String(cString: strerror(errno)))")
         }
         guard flock(lock, LOCK_EX | LOCK_NB) == 0 else {
             close(lock)
-            throw Failure("another skep is at work: \(task)")
+            throw Failure("another skep process is already running \(task)")
         }
     }
 
     deinit { close(lock) }
 
-    /// What the file says; `nil` if there is none.
+    /// Reads the file, or returns `nil` if it does not exist.
     ///
-    /// - Parameter version: the newest form that is understood.
-    /// - Returns: the value that was written last.
-    /// - Throws: that it cannot be understood.
+    /// - Parameter version: the newest supported format version.
+    /// - Returns: the stored value.
+    /// - Throws: an error if the file is corrupt or has a newer format.
     func read(version: Int) throws -> Value? {
         guard let data = FileManager.default.contents(atPath: path) else { return nil }
         guard let tree = try? JSONValue(bytes: Array(data)) else {
-            throw Failure("\(path) is damaged: remove it to begin anew")
+            throw Failure("\(path) is corrupt: remove it to start over")
         }
         if case .number(let text)? = tree["version"], let known = Int(text), known > version {
-            throw Failure("\(path) was written by a newer skep: use that one, or remove the file")
+            throw Failure(
+                """
+                \(path) was written by a newer version of skep: use that version or remove the \
+                file
+                """
+            )
         }
         guard let value = try? tree.decoded(Value.self) else {
-            throw Failure("\(path) is damaged: remove it to begin anew")
+            throw Failure("\(path) is corrupt: remove it to start over")
         }
         return value
     }
 
-    /// - Throws: why it cannot be written, a full disk say.
+    /// - Throws: a write error, such as a full disk.
     func write(_ value: Value) throws {
         do {
             let text = try OrderedJSON.indented(value) + "\n"

@@ -5,22 +5,27 @@ import Console
 import ConsoleLoop
 import SwarmModel
 
-/// `skep status`: what is not as it should be, and why.
+/// `skep status`: lists the cluster's problems and their causes.
 struct StatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Say what is not as it should be in a cluster, and why.",
+        abstract: "Show cluster problems and their causes.",
         discussion: """
-            Lost nodes, managers without a spare, services short of replicas, updates that stopped: one \
-            line each, the worst first. `skep why NAME` tells more of a service. With --checks also what \
-            may go wrong one day, with reasons and ways out.
+            Lists problems such as down nodes, a quorum at risk, missing replicas and failed \
+            updates, with the most severe first. Run `skep why NAME` for details about a \
+            service. With --checks, it also reports potential risks, with reasons and fixes.
+
+            Examples:
+              skep status
+              skep status --context production --format json
+              skep status --checks --exit-code
             """
     )
 
-    @Flag(name: .customLong("exit-code"), help: "Exit with 1 if anything is wrong.")
+    @Flag(name: .customLong("exit-code"), help: "Exit with 1 if there are errors or warnings.")
     var tellsByExitCode = false
 
-    @Flag(name: .customLong("checks"), help: "Look over the whole swarm, for risks as well.")
+    @Flag(name: .customLong("checks"), help: "Also check the whole swarm for potential risks.")
     var looksForRisks = false
 
     @OptionGroup var output: OutputOptions
@@ -76,7 +81,7 @@ struct StatusCommand: AsyncParsableCommand {
 
     static func answer(_ findings: ClusterFindings) -> Answer {
         let all = findings.all
-        let head = all.isEmpty ? [] : ["", "WHAT", "HOW IT IS", "WHY"]
+        let head = all.isEmpty ? [] : ["", "RESOURCE", "STATUS", "REASON"]
         var answer = Answer(schema: "skep.status/1", list: "Findings", titles: head)
         answer.facts = [
             .init(key: "Status", value: .string(findings.severity?.rawValue ?? "well")),
@@ -96,7 +101,7 @@ struct StatusCommand: AsyncParsableCommand {
         }
         answer.remarks = [.init(findings.summary.joined(separator: " · "), .dim)]
         if findings.severity.map({ $0 == .note }) ?? true {
-            answer.remarks.append(.init("✓ nothing is wrong", .good))
+            answer.remarks.append(.init("✓ no problems found", .good))
         }
         return answer
     }

@@ -6,52 +6,68 @@ import ConsoleLoop
 import Reach
 import SwarmModel
 
-/// `skep top`: who uses most, on all nodes.
+/// `skep top`: ranks resource usage across all nodes.
 struct TopCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "top",
-        abstract: "Say what tasks, services, stacks or nodes use, the biggest first.",
+        abstract: "Show resource usage across the swarm.",
         discussion: """
-            As `docker stats`, for the whole swarm: each node's engine is asked. A hundred percent is one \
-            processor, of a node all that it has. Where more than 1,000 tasks run, those of some \
-            nodes are looked at; names choose others.
+            Works like `docker stats`, but queries every node's engine and lists the highest \
+            usage first. 100% CPU is one core, or all cores for a node. If more than 1,000 \
+            tasks are running, only some nodes are sampled. Pass names to choose which tasks to \
+            include.
+
+            Examples:
+              skep top
+              skep top --by services --sort mem --lines 10
+              skep top node2 --follow
             """
     )
 
     @Argument(
-        help: ArgumentHelp("Services, stacks, nodes or tasks; all without.", valueName: "name")
+        help: ArgumentHelp(
+            "Services, stacks, nodes or tasks to include. (default: all)",
+            valueName: "name"
+        )
     )
     var names: [String] = []
 
-    @Option(help: ArgumentHelp("Whose use: tasks, services, stacks, nodes.", valueName: "kind"))
+    @Option(help: ArgumentHelp("Group usage by this kind of object.", valueName: "kind"))
     var by = UsageRanking.Kind.tasks
 
     @Option(
-        help: ArgumentHelp("What the biggest use most of: cpu, mem, net, io.", valueName: "what")
+        help: ArgumentHelp("Metric to sort by.", valueName: "metric")
     )
     var sort = UsageRanking.Figure.cpu
 
     @Option(
         name: .shortAndLong,
-        help: ArgumentHelp("How many lines; 0 for all.", valueName: "number")
+        help: ArgumentHelp("Maximum number of rows, or 0 for all.", valueName: "count")
     )
     var lines = 0
 
-    @Flag(name: .shortAndLong, help: "Go on, every two seconds, until Ctrl-C.")
+    @Flag(name: .shortAndLong, help: "Refresh every two seconds until you press Ctrl-C.")
     var follow = false
 
-    @Option(help: ArgumentHelp("End after so long.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "Stop after this long, such as 90s or 5m. (default: no limit)",
+            valueName: "duration"
+        )
+    )
     var timeout: TimeLimit?
 
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    /// A node may need three seconds to be known as silent, and a container two readings.
+    /// The maximum wait for complete data.
+    ///
+    /// An unreachable node can take three seconds to detect, and each container needs two samples.
     private static let patience = Duration.seconds(12)
     private static let pause = Duration.seconds(2)
 
     func validate() throws {
-        if lines < 0 { throw ValidationError("--lines takes 0 for all, or how many") }
+        if lines < 0 { throw ValidationError("--lines must be 0 (all rows) or greater") }
     }
 
     func run() async throws {
@@ -83,7 +99,7 @@ struct TopCommand: AsyncParsableCommand {
             await engines.ask(.usage(call)) { if case .usage(let reply) = $0 { sink.yield(reply) } }
             sink.finish()
         }
-        // Nothing comes where nothing runs, and the end of the patience must be noticed all the same.
+        // No replies arrive if no tasks are running, so a timer is needed to detect the timeout.
         let ticking = Task {
             while (try? await Task.sleep(for: .milliseconds(500))) != nil {
                 sink.yield(UsageReply())
@@ -115,7 +131,7 @@ struct TopCommand: AsyncParsableCommand {
         var answer = Answer(
             schema: "skep.top/1",
             list: "Users",
-            titles: head + ["CPU %", "MEM", "NET IN/OUT", "DISK READ/WRITTEN"]
+            titles: head + ["CPU %", "MEM", "NET IN/OUT", "DISK READ/WRITE"]
         )
         answer.facts = [
             .init(key: "Simulated", value: .bool(ranking.isSimulated)),
@@ -145,10 +161,13 @@ struct TopCommand: AsyncParsableCommand {
             )
         }
         answer.remarks = ranking.silent.map {
-            .init("\($0.name) tells nothing: \($0.reason)", .warning)
+            .init("no usage data from \($0.name): \($0.reason)", .warning)
         }
         if ranking.unasked > 0 {
-            let words = "\(ranking.unasked) more tasks run and were not looked at: name some"
+            let words = """
+                \(ranking.unasked) more running tasks were not sampled: pass names to include \
+                them
+                """
             answer.remarks.append(.init(words, .warning))
         }
         if ranking.isSimulated { answer.remarks.append(.init("simulated", .dim)) }
@@ -169,13 +188,13 @@ extension UsageRanking.Row {
         }
     }
 
-    /// Null where nobody tells.
+    /// Returns the value, or null if there is no usage data.
     fileprivate func count(_ value: (Usage) -> Int64) -> JSONValue {
         usage.map { JSONValue(value($0)) } ?? .null
     }
 
     fileprivate func number(_ value: (Usage) -> Double) -> JSONValue {
-        // Thousandths are enough, and no exponent is written.
+        // Round to three decimals and avoid exponent notation.
         usage.map {
             let thousandths = Int((value($0) * 1_000).rounded())
             let digits = String(1_000 + thousandths % 1_000).dropFirst()

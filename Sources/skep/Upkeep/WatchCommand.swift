@@ -11,23 +11,28 @@ import SwarmModel
 import SwarmStore
 import Upkeep
 
-/// `skep watch`: tells somebody when something goes wrong, and when it is well again.
+/// `skep watch`: sends notifications when problems start and when they are resolved.
 struct WatchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "watch",
-        abstract: "Tell a webhook or a command when a cluster is in trouble, and when it is well.",
+        abstract: "Send alerts to a webhook or a command.",
         discussion: """
-            Tells of services that are short of replicas for longer than --after, of updates that stop or \
-            are rolled back, of lost nodes, a lost quorum and a cluster that does not answer: each once, \
-            and once more when it is over. What goes wrong together is told together. What was told is \
-            remembered, so that a restart tells nothing twice.
+            Sends an alert when a service lacks replicas for longer than --after, an update \
+            stops or is rolled back, a node goes down, the quorum is lost or the cluster is \
+            unreachable. Each problem is reported once when it starts and once when it is \
+            resolved. Problems that occur together are grouped. Sent alerts are saved, so a \
+            restart does not repeat them.
+
+            Examples:
+              skep watch --webhook https://example.org/hooks/swarm --after 2m
+              skep watch --command 'logger "$SKEP_TEXT"'
             """
     )
 
     @Option(
         help: ArgumentHelp(
-            "Send notices there by POST.",
-            discussion: "SKEP_WEBHOOK says the same where an address is secret.",
+            "Send each alert to this URL with a POST request.",
+            discussion: "Defaults to SKEP_WEBHOOK, which keeps a secret URL off the command line.",
             valueName: "url"
         )
     )
@@ -35,8 +40,9 @@ struct WatchCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Run a shell command for each notice.",
-            discussion: "It finds the text in SKEP_TEXT and reads the notice as JSON.",
+            "Run this shell command for each alert.",
+            discussion:
+                "The command receives the text in SKEP_TEXT and the alert as JSON on stdin.",
             valueName: "command"
         )
     )
@@ -44,18 +50,26 @@ struct WatchCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "What a webhook gets instead of the notice as JSON, in Go's template language.",
+            "Go template for the webhook body. (default: the alert as JSON)",
             valueName: "template"
         )
     )
     var template: String?
 
     @Option(
-        help: ArgumentHelp("How long a service may be short of replicas (1m).", valueName: "time")
+        help: ArgumentHelp(
+            "Time that a service can lack replicas before an alert is sent. (default: 1m)",
+            valueName: "duration"
+        )
     )
     var after: TimeLimit?
 
-    @Option(help: ArgumentHelp("Tells several watches of one cluster apart.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp(
+            "Name that distinguishes multiple watches of the same cluster.",
+            valueName: "name"
+        )
+    )
     var name = "watch"
 
     @OptionGroup var output: OutputOptions
@@ -63,7 +77,7 @@ struct WatchCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard !name.isEmpty, name.allSatisfy({ $0.isLetter || $0.isNumber || "-_".contains($0) })
-        else { throw ValidationError("--name takes letters, digits, - and _") }
+        else { throw ValidationError("--name accepts only letters, digits, - and _") }
         _ = try receivers(of: "")
     }
 
@@ -73,7 +87,7 @@ struct WatchCommand: AsyncParsableCommand {
         let record = try StateRecord<WatchState>(
             folder: "watch",
             name: "\(name)-\(place.fileName)",
-            for: "a watch of this cluster; --name tells several apart"
+            for: "a watch of this cluster: use --name to run more than one"
         )
         let known = try record.read(version: WatchState.currentVersion)
         let receivers = try receivers(of: place)
@@ -88,7 +102,8 @@ struct WatchCommand: AsyncParsableCommand {
             )
         }
         var waited: WatchState?
-        // The first time, a cluster has to answer: else its address may be wrong.
+        // Wait only for a previously watched cluster. On the first run, a connection error may mean
+        // a wrong address.
         if let known, target.cluster.stateFolder == nil {
             var watch = WatchWork(notices: notices(known))
             try await watch.awaitAnswer(of: target)
@@ -113,7 +128,7 @@ struct WatchCommand: AsyncParsableCommand {
         }
     }
 
-    /// What the cluster is called in notices: as it was named here.
+    /// The cluster's name in notifications, as the user specified it.
     private var placeName: String {
         let environment = ProcessInfo.processInfo.environment
         let names = [
@@ -140,7 +155,7 @@ struct WatchCommand: AsyncParsableCommand {
 }
 
 extension String {
-    /// The same as a part of a file's name.
+    /// The string converted to a safe file name component.
     fileprivate var fileName: String {
         let isPlain = { (character: Character) in
             character.isASCII && (character.isLetter || character.isNumber)

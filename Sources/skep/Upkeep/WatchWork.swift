@@ -6,14 +6,14 @@ import SwarmModel
 import SwarmStore
 import Upkeep
 
-/// A watch at work.
+/// The monitoring loop of `skep watch`.
 struct WatchWork {
     var notices: NoticeDelivery
 
     private static let pause = Duration.seconds(1)
-    /// How much longer it rests than it has looked.
+    /// The minimum ratio of sleep time to evaluation time.
     private static let share = 20
-    /// How long a cluster in which nothing happens is not looked into: some troubles end by time.
+    /// The interval for evaluating an unchanged cluster, since some problems expire with time.
     private static let rest = Duration.seconds(15)
 
     /// Watches until the task is canceled.
@@ -32,12 +32,12 @@ struct WatchWork {
             }
             let cost = ContinuousClock.now - start
             try await notices.deliver(at: now)
-            // A large cluster is looked into more rarely, so that a watch takes no more than its share.
+            // Evaluate a large cluster less often to limit CPU usage.
             try await Task.sleep(for: max(Self.pause, cost * Self.share))
         }
     }
 
-    /// Waits for a cluster that was watched before, and tells that it does not answer.
+    /// Waits for a previously watched cluster, and sends an alert while it is unreachable.
     mutating func awaitAnswer(of target: TargetOptions) async throws {
         var known = ""
         while true {
@@ -48,12 +48,12 @@ struct WatchWork {
             } catch {
                 reason = "\(error)"
             }
-            if reason != known { notices.progress.warn("skep: \(reason); it is tried again") }
+            if reason != known { notices.progress.warn("skep: \(reason); retrying") }
             known = reason
             let silence = ClusterFinding(
                 .contact,
                 .failure,
-                words: "the cluster does not answer",
+                words: "the cluster is unreachable",
                 reason: reason
             )
             let end = ContinuousClock.now + Self.pause * 5
@@ -67,7 +67,7 @@ struct WatchWork {
 }
 
 extension ClusterSnapshot {
-    /// Whether nothing has happened since another one.
+    /// Whether the cluster is unchanged since `other`.
     fileprivate func looksLike(_ other: ClusterSnapshot) -> Bool {
         lostContact == other.lostContact && managers == other.managers
             && store.differences(from: other.store).isEmpty

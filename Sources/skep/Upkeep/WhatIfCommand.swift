@@ -6,22 +6,29 @@ import ConsoleLoop
 import SwarmModel
 import SwarmStore
 
-/// `skep what-if`: what would come of a change or a loss; nothing is done.
+/// `skep what-if`: forecasts the result of a change or failure without applying it.
 struct WhatIfCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "what-if",
-        abstract: "Work out what would come of a change or a loss; nothing is done.",
+        abstract: "Predict the result of a change or failure.",
         discussion: """
-            Takes a sentence, "node3 fails", or what the console's :whatif takes: "drain node2", \
-            "scale web 9", "safe-drain node2", "image web shop/web:2.0". A copy of the cluster is run \
-            ahead: of a real swarm that is an estimate.
+            Runs the scenario on a copy of the cluster, so the cluster itself is not changed. \
+            For a real swarm, the result is an estimate. Pass a sentence such as "node3 fails", \
+            or any command that :whatif accepts in the console, such as drain, safe-drain, \
+            scale or image.
+
+            Examples:
+              skep what-if node3 fails
+              skep what-if safe-drain node2 --exit-code
+              skep what-if scale web 9
+              skep what-if image web shop/web:2.0
             """
     )
 
-    @Argument(help: ArgumentHelp("What is to happen.", valueName: "words"))
+    @Argument(help: ArgumentHelp("Change or failure to simulate.", valueName: "scenario"))
     var words: [String]
 
-    @Flag(name: .customLong("exit-code"), help: "Exit with 1 if something would suffer.")
+    @Flag(name: .customLong("exit-code"), help: "Exit with 1 if the forecast finds a problem.")
     var tellsByExitCode = false
 
     @OptionGroup var output: OutputOptions
@@ -49,7 +56,7 @@ struct WhatIfCommand: AsyncParsableCommand {
     }
 }
 
-/// Forecasts as data.
+/// Converts forecasts to JSON output.
 enum ForecastAnswers {
     static func answer(
         _ forecast: Forecast,

@@ -6,21 +6,27 @@ import ConsoleLoop
 import Reach
 import SwarmModel
 
-/// `skep why`: what keeps a task waiting, or why it is where it is.
+/// `skep why`: explains why a task failed, is pending or was placed on its node.
 struct WhyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "why",
-        abstract: "Say why a task died, waits or is where it is, or what a service lacks.",
+        abstract: "Explain a task's failure or placement.",
         discussion: """
-            Of a task that has ended, or whose predecessor died, it tells the exit code and what it means, \
-            memory, health checks and the last lines, as the engine of its node has them.
+            For a task that has exited, or that replaced a failed task, it shows the exit code \
+            and its meaning, memory usage, health checks and last log lines from the node's \
+            engine.
 
-            Of a service it explains the first task that waits, else where its next replica would go: \
-            what every node says to it, filter by filter, as Swarm's scheduler asks.
+            For a service, it explains why the first pending task cannot be scheduled, or else \
+            where the next replica would run. It shows the result of each scheduler filter for \
+            every node.
+
+            Examples:
+              skep why web
+              skep why web.3
             """
     )
 
-    @Argument(help: ArgumentHelp("A service, or a task such as web.3.", valueName: "task|service"))
+    @Argument(help: ArgumentHelp("Task, such as web.3, or service.", valueName: "task|service"))
     var name: String
 
     @OptionGroup var output: OutputOptions
