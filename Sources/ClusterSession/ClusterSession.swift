@@ -221,14 +221,14 @@ extension ClusterSession {
     package func step(_ step: ClockStep) async throws(EngineError) {
         throw EngineError(
             status: 501,
-            message: "a live cluster runs in real time, so its clock cannot be changed"
+            message: "the clock of a live cluster cannot be changed"
         )
     }
 
     package func branch(at moment: Moment) async throws(EngineError) -> String? {
         throw EngineError(
             status: 501,
-            message: "a live cluster runs in real time, so its clock cannot be changed"
+            message: "the clock of a live cluster cannot be changed"
         )
     }
 

@@ -87,7 +87,7 @@ struct WorldHistory: Sendable {
 
     /// Rebuilds the World at a given time and returns it with its last input.
     ///
-    /// Returns `nil` if the time is too far in the past.
+    /// Returns `nil` if the time is before the oldest World.
     func world(at moment: Moment) -> (world: World, sequence: UInt64)? {
         guard let entry = entries.last(where: { $0.world.now <= moment }) else { return nil }
         var (world, sequence) = (entry.world, entry.sequence)
