@@ -1,11 +1,12 @@
-/// A language that the console speaks.
+/// A language that the console supports.
 package enum Language: String, Hashable, Sendable, CaseIterable {
     case english = "en"
     case korean = "ko"
 
-    /// What the environment asks for: the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that says something.
+    /// Returns the language from the first non-empty variable among `LC_ALL`, `LC_MESSAGES` and
+    /// `LANG`.
     ///
-    /// - Returns: English where nothing is said, or a language that there is no catalogue of.
+    /// - Returns: English if no variable is set or the language has no catalog.
     package static func preferred(in environment: [String: String]) -> Language {
         let names = ["LC_ALL", "LC_MESSAGES", "LANG"]
         let locale = names.lazy.compactMap { environment[$0] }.first { !$0.isEmpty } ?? ""

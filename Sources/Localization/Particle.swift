@@ -1,4 +1,4 @@
-/// A Korean particle that has two forms, by the sound that the word before it ends with.
+/// A Korean particle whose form depends on the final sound of the preceding word.
 enum Particle: String, Hashable, Sendable, CaseIterable {
     case topic = "은"
     case subject = "이"
@@ -19,22 +19,22 @@ enum Particle: String, Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// The form that fits after a text.
+    /// Returns the form to use after the given text.
     func form(after text: String) -> String {
         switch Ending(of: text) {
         case .vowel: open
-        // ㄹ is a consonant that this one particle takes for a vowel.
+        // The particle 으로 treats the consonant ㄹ like a vowel.
         case .liquid: self == .toward ? open : rawValue
         case .consonant: rawValue
         }
     }
 }
 
-/// The sound that a word ends with when it is read in Korean.
+/// The final sound of a word when it is pronounced in Korean.
 enum Ending: Hashable, Sendable {
     case vowel, liquid, consonant
 
-    /// Looks at the last letter or digit; signs and blanks after it are passed over.
+    /// Uses the last letter or digit, ignoring trailing punctuation and spaces.
     init(of text: String) {
         let spoken = text.unicodeScalars.reversed().drop { !Self.isSpoken($0) }
         guard let last = spoken.first else {
@@ -51,7 +51,9 @@ enum Ending: Hashable, Sendable {
         }
     }
 
-    /// 가 to 힣: 28 in a row differ in their final consonant only.
+    /// The Hangul syllables 가 to 힣.
+    ///
+    /// Each block of 28 differs only in the final consonant.
     private static let syllables: ClosedRange<UInt32> = 0xAC00...0xD7A3
 
     /// 영 일 이 삼 사 오 육 칠 팔 구.
@@ -64,7 +66,8 @@ enum Ending: Hashable, Sendable {
         scalar.properties.isAlphabetic || scalar.properties.numericType == .decimal
     }
 
-    /// How a Latin word is mostly read: node is 노드, web is 웹, shop is 숍, redis is 레디스.
+    /// Approximates the Korean pronunciation of a Latin word: node is 노드, web is 웹, shop is 숍 and
+    /// redis is 레디스.
     private static func ending(
         ofLatin reversed: ReversedCollection<String.UnicodeScalarView>.SubSequence
     ) -> Ending {

@@ -1,13 +1,13 @@
-/// The words of one language for the console's English texts.
+/// The translations of the console's English messages into one language.
 package struct TranslationCatalog: Sendable {
-    /// By the English text with `%@` for each value, without blanks at its ends.
+    /// The translations, keyed by the trimmed English text with `%@` for each value.
     private let templates: [String: TranslationTemplate]
-    /// Keys that stand there more than once.
+    /// The keys that occur more than once.
     package let repeated: [String]
 
     package static let korean = TranslationCatalog(KoreanTexts.all)
 
-    /// The words of a language; English is what the texts are written in, and has none.
+    /// Returns a language's catalog, or `nil` for English, which is the source language.
     static func of(_ language: Language) -> TranslationCatalog? {
         switch language {
         case .english: nil
@@ -15,10 +15,11 @@ package struct TranslationCatalog: Sendable {
         }
     }
 
-    /// Reads entries: an English line, then the translation, indented by four blanks.
+    /// Parses entries that consist of an English line followed by its translation, indented by four
+    /// spaces.
     ///
-    /// Empty lines and lines that begin with `#` are passed over. A translation of `=` says that
-    /// the English word stays.
+    /// Empty lines and lines that start with `#` are ignored. The translation `=` keeps the English
+    /// text.
     init(_ texts: [String]) {
         var templates: [String: TranslationTemplate] = [:]
         var repeated: [String] = []
@@ -42,10 +43,11 @@ package struct TranslationCatalog: Sendable {
         self.repeated = repeated
     }
 
-    /// All English texts, in order.
+    /// All keys, sorted.
     package var keys: [String] { templates.keys.sorted() }
 
-    /// Which values the translation shows, counted from 0, in its own order.
+    /// Returns the zero-based indices of the values that a translation uses, in order of
+    /// appearance.
     package func arguments(of key: String) -> [Int] { templates[key]?.arguments ?? [] }
 
     func text(_ key: String, _ arguments: [String], gaps: MissingTranslations?) -> String? {
@@ -57,9 +59,10 @@ package struct TranslationCatalog: Sendable {
         return "\(key.before)\(template.text(with: arguments))\(key.after)"
     }
 
-    /// Whether a text is more than signs, numbers and values.
+    /// Whether a text needs a translation because it contains more than symbols, numbers and
+    /// values.
     ///
-    /// One that has Korean letters is translated already.
+    /// Text that contains Hangul is already translated.
     private static func needsWords(_ key: String) -> Bool {
         var letters = 0
         for scalar in key.unicodeScalars {
@@ -72,7 +75,7 @@ package struct TranslationCatalog: Sendable {
 }
 
 extension String {
-    /// The text without blanks at its ends, and the blanks.
+    /// The text split into leading spaces, content and trailing spaces.
     fileprivate var trimmed: (before: Substring, text: String, after: Substring) {
         let before = prefix { $0 == " " }
         guard before.endIndex < endIndex else { return (before, "", "") }

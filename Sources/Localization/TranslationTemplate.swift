@@ -1,7 +1,8 @@
-/// A translated text: pieces, places of values, and particles that depend on what stands before.
+/// A translation that consists of literal text, value placeholders and particles that depend on the
+/// preceding word.
 ///
-/// `%@` is the next value, `%2$@` the second one. `{을}` is a particle, written as it is after a
-/// consonant.
+/// `%@` is the next value and `%2$@` is the second value. `{을}` is a particle, written in the form
+/// that follows a consonant.
 struct TranslationTemplate: Hashable, Sendable {
     enum Piece: Hashable, Sendable {
         case text(String)
@@ -34,7 +35,7 @@ struct TranslationTemplate: Hashable, Sendable {
         pieces += flushed()
     }
 
-    /// Which values it shows, in its own order.
+    /// The indices of the values that the template uses, in order of appearance.
     var arguments: [Int] {
         pieces.compactMap { if case .argument(let index) = $0 { index } else { nil } }
     }
@@ -51,7 +52,7 @@ struct TranslationTemplate: Hashable, Sendable {
         return text
     }
 
-    /// `%@` or `%2$@` at the beginning, with its length.
+    /// Parses a leading `%@` or `%2$@`, and returns its value index and length.
     private static func argument(_ text: Substring, next: Int) -> (index: Int, length: Int)? {
         if text.hasPrefix("%@") { return (next, 2) }
         guard text.hasPrefix("%") else { return nil }

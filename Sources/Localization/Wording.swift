@@ -1,29 +1,28 @@
 import Synchronization
 
-/// Which language texts are written in, for as long as a piece of work lasts.
+/// The language for messages in the current task.
 ///
-/// It is handed down with the work (a task-local value), so that no function between the one that
-/// knows the user's language and the one that writes a text has to pass it on.
+/// The language is a task-local value, so intermediate functions do not need to pass it along.
 package enum Wording {
-    /// The language of the work in hand.
+    /// The language of the current task.
     @TaskLocal package static var language = Language.english
 
-    /// Hears of texts that have no entry, in tests.
+    /// Collects missing translations in tests.
     @TaskLocal package static var gaps: MissingTranslations?
 
-    /// A text in the language of the work in hand.
+    /// Returns a message in the current language.
     ///
     /// - Parameters:
-    ///   - key: the English text with `%@` for each value.
-    ///   - arguments: the values.
-    /// - Returns: the text; in English where that language has no words for it.
+    ///   - key: The English text with `%@` for each value.
+    ///   - arguments: The values to insert.
+    /// - Returns: The translated text, or the English text if there is no translation.
     package static func text(_ key: String, _ arguments: [String]) -> String {
         TranslationCatalog.of(language)?.text(key, arguments, gaps: gaps)
             ?? TranslationTemplate(key).text(with: arguments)
     }
 }
 
-/// Texts that were asked for in a language that has no words for them.
+/// The messages that were requested but have no translation.
 package final class MissingTranslations: Sendable {
     private let keys = Mutex<Set<String>>([])
 
@@ -31,6 +30,6 @@ package final class MissingTranslations: Sendable {
 
     func record(_ key: String) { keys.withLock { _ = $0.insert(key) } }
 
-    /// The keys, in order.
+    /// The keys, sorted.
     package var all: [String] { keys.withLock { $0.sorted() } }
 }

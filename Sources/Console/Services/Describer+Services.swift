@@ -12,7 +12,7 @@ extension Describer {
         text.section("Service")
         text.field("Name", service.name)
         text.field("Status", word, slot)
-        if let standstill = reading.standstill { text.field("Stays", standstill, .warn) }
+        if let standstill = reading.standstill { text.field("Reason", standstill, .warn) }
         text.field("Replicas", "\(reading.replicas) running", reading.isMissing ? .warn : .ok)
         text.field("Image", service.spec.task.container.image, .accent)
         text.field("Mode", service.spec.mode.words)
@@ -33,7 +33,7 @@ extension Describer {
             let progress = rollouts.tracker(of: service.id).map {
                 RolloutProgress(tracker: $0, now: now, in: cluster)
             }
-            text.field("Stays", progress?.standstillWords ?? "", .warn)
+            text.field("Stalled", progress?.standstillWords ?? "", .warn)
             text.field("Started", status.startedAt.map { date($0) } ?? "")
             text.field("Completed", status.completedAt.map { date($0) } ?? "")
         }
@@ -52,11 +52,13 @@ extension Describer {
         }
         let changes = cluster.differences(from: service.userSpec, to: rollback.spec)
         for (index, change) in changes.enumerated() {
-            text.field(index == 0 ? "A rollback sets" : "", change.words)
+            text.field(index == 0 ? "Rollback changes" : "", change.words)
         }
     }
 
-    /// What a spec says of its tasks, field by field: none is left out, since the table has them all.
+    /// Describes the task template of a spec.
+    ///
+    /// The fields come from a shared table, so none is omitted.
     private func describeTasks(of spec: ServiceSpec, into text: inout Description) {
         text.section("Tasks")
         text.field("Restart", spec.task.restart.words)
@@ -71,9 +73,9 @@ extension Describer {
         let ports = service.endpoint?.ports ?? service.spec.endpoint?.ports ?? []
         text.list("Ports", ports.map { $0.words + ($0.publishMode == .host ? "" : " ingress") })
         text.list(
-            "Virtual addresses",
+            "Virtual IPs",
             (service.endpoint?.virtualIPs ?? []).map {
-                "\($0.address) in \(cluster.name(of: .network($0.network)))"
+                "\($0.address) on \(cluster.name(of: .network($0.network)))"
             }
         )
     }
@@ -85,7 +87,7 @@ extension Describer {
         let state = RowReader.state(of: task)
         text.field("State", state.text.string, state.slot)
         text.field("Error", task.status.error, .bad)
-        text.field("Waits", WaitReason.reason(task, in: store) ?? "", .warn)
+        text.field("Waiting", WaitReason.reason(task, in: store) ?? "", .warn)
         text.field("Node", task.nodeID.map { cluster.nodeName($0).string } ?? localized("none yet"))
         text.field("Image", task.image, .accent)
         text.field("Service", task.serviceName)
@@ -113,19 +115,19 @@ extension Describer {
         return text.lines
     }
 
-    /// What the task's own container gets to see, its templates expanded (LIF-52).
+    /// Describes the task's container settings after template expansion (LIF-52).
     private func describeContainer(of task: SwarmTask, into text: inout Description) {
         let spec = task.spec.value.container
         let node = task.nodeID.flatMap { store.node($0)?.description }
         guard spec.hasTemplates, let own = try? task.container(on: node) else { return }
         text.section("Container, templates expanded")
-        text.field("Host name", own.hostname)
+        text.field("Hostname", own.hostname)
         text.list("Environment", own.environment)
         text.list("Mounts", own.mounts.map(\.words))
     }
 
     private func describeMilestones(_ stones: TaskMilestones, into text: inout Description) {
-        text.section("Life")
+        text.section("Timeline")
         let steps: [(LocalizedText, Moment?)] = [
             ("Created", stones.created), ("Assigned", stones.assigned),
             ("Preparing", stones.preparing), ("Starting", stones.starting),
@@ -139,13 +141,13 @@ extension Describer {
 
     private func describeVersion(of task: SwarmTask, into text: inout Description) {
         guard let service = store.service(task.serviceID) else {
-            text.field("Service", "is gone", .dim)
+            text.field("Service", "no longer exists", .dim)
             return
         }
         let isClean = RolloutTracker.isClean(task, for: service)
         text.field(
             "Spec",
-            isClean ? "as the service wants it now" : "an older one of the service",
+            isClean ? "matches the current service spec" : "from an older service spec",
             isClean ? .ok : .warn
         )
     }

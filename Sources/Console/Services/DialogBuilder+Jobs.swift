@@ -3,20 +3,22 @@ import SwarmModel
 import SwarmStore
 
 extension DialogBuilder {
-    /// A job begins anew with each update, be it of a label; nothing is said of other services.
+    /// Warns that any update reruns a job, even a label change.
+    ///
+    /// Adds no text for other services.
     ///
     /// - Source: OBJ-15, JOB-6.
     func tellNextRun(of job: Service, _ contents: inout DialogContent) {
         guard job.spec.mode.isJob else { return }
         if store.tally(of: job.id).running > 0 {
-            contents.warn("what runs of it now is stopped, done or not")
+            contents.warn("the job's running tasks are stopped, even if they have not finished")
         }
         if case .replicatedJob(let concurrent, let total) = job.spec.mode {
             contents.say(
-                "The job runs anew from the start: \(total) in all, \(concurrent) at once."
+                "The job reruns from the start (total: \(total), concurrent: \(concurrent))."
             )
         } else {
-            contents.say("The job runs anew from the start: once on each node.")
+            contents.say("The job reruns from the start, once on each node.")
         }
     }
 }

@@ -12,18 +12,18 @@ extension DialogBuilder {
             verb: "Scale"
         )
         guard let old = service.spec.mode.replicas else {
-            contents.refusal = "a \(service.spec.mode.name) service has no number of replicas"
+            contents.refusal = "a \(service.spec.mode.name) service cannot be scaled"
             return contents
         }
         contents.fieldLabel = "replicas"
         guard let new = UInt64(input), new <= 1_000_000 else {
-            let wish: LocalizedText = "a whole number from 0 on"
-            // Nothing is wrong before anything was typed.
+            let wish: LocalizedText = "enter a whole number, 0 or greater"
+            // An empty field is not an error.
             if input.isEmpty { contents.say(wish, .dim) } else { contents.fieldError = wish }
             return contents
         }
         guard new != old else {
-            contents.say("It has \(old) already.", .dim)
+            contents.say("The replica count is already \(old).", .dim)
             return contents
         }
         var spec = service.spec
@@ -33,7 +33,7 @@ extension DialogBuilder {
         )
         let change: LocalizedText = new > old ? "\(new - old) more" : "\(old - new) fewer"
         contents.say("\(old) → \(new) replicas: \(change)")
-        if new == 0 { contents.warn("no replica is left: the service answers nobody") }
+        if new == 0 { contents.warn("no replicas remain, so the service stops serving requests") }
         tellLimits(service, new: new, &contents)
         tellUpdate(service, &contents)
         return contents
@@ -46,25 +46,32 @@ extension DialogBuilder {
         let nodes = cluster.nodeOrder.compactMap { store.node($0) }
             .count { $0.acceptsNewTasks && rules.allMatch($0) }
         let room = UInt64(nodes) * most
-        if room < new { contents.warn("at most \(room) fit: \(most) per node on \(nodes) nodes") }
+        if room < new {
+            contents.warn(
+                "at most \(room) replicas can be scheduled (\(most) per node on \(nodes) nodes)"
+            )
+        }
     }
 
     func imageContents(_ service: Service, input: String) -> DialogContent {
         var contents = DialogContent(
-            title: "Image of service \(service.name)",
+            title: "Change the image of service \(service.name)",
             docker: "docker service update --image \(input) \(service.name)",
             verb: "Update"
         )
         contents.fieldLabel = "image"
         guard ImageReference(input) != nil else {
-            contents.fieldError = "not an image reference"
+            contents.fieldError = "invalid image reference"
             return contents
         }
         let old = RowReader.shortImage(service.spec.task.container.image)
-        // A registry may have another image under the same tag by now.
+        // The tag may point to a different image in the registry by now.
         contents.options.resolvesImage = hasRegistries
         guard input != old || hasRegistries else {
-            contents.say("It has this image already; r replaces the tasks all the same.", .dim)
+            contents.say(
+                "The service already uses this image. To replace its tasks anyway, use a force update (r).",
+                .dim
+            )
             return contents
         }
         var spec = service.spec
@@ -73,12 +80,12 @@ extension DialogBuilder {
             .updateService(service.id, version: service.meta.version, spec: spec)
         )
         if input == old {
-            contents.say("The registry is asked what \(input) is now.")
+            contents.say("The current digest of \(input) is resolved from the registry.")
             let isPinned = service.spec.task.container.image.contains("@")
             contents.say(
                 isPinned
-                    ? "Tasks are replaced if it is another image than theirs."
-                    : "Tasks are replaced, as the service has no digest yet.",
+                    ? "Tasks are replaced if the digest has changed."
+                    : "Tasks are replaced because the service has no pinned digest yet.",
                 .dim
             )
         } else {
@@ -110,7 +117,7 @@ extension DialogBuilder {
         }
         let changes = cluster.differences(from: service.spec, to: spec)
         guard !changes.isEmpty else {
-            contents.say("It is so already.", .dim)
+            contents.say("The environment is unchanged.", .dim)
             return contents
         }
         for change in changes { contents.say(change.words) }
@@ -133,7 +140,9 @@ extension DialogBuilder {
             .updateService(service.id, version: service.meta.version, spec: spec)
         )
         if !service.spec.mode.isJob {
-            contents.say("Every task is replaced, and placed anew; nothing else changes.")
+            contents.say(
+                "Every task is replaced and rescheduled. The service's settings do not change."
+            )
         }
         tellRollout(service, config: service.spec.update ?? .standard, &contents)
         return contents
@@ -152,17 +161,20 @@ extension DialogBuilder {
         let count = Amount.count(reading.tally.live, "task")
         contents.say(
             reading.tally.live == 1
-                ? "\(count) stops; the history goes too." : "\(count) stop; the history goes too."
+                ? "\(count) stops, and the task history is deleted."
+                : "\(count) stop, and the task history is deleted."
         )
         if let stack = service.stack {
-            contents.warn("it belongs to stack \(stack), whose next deployment creates it again")
+            contents.warn(
+                "the service belongs to stack \(stack), so the next deployment recreates it"
+            )
         }
-        contents.say("Networks, configs, secrets and volumes stay.", .dim)
-        contents.warn("there is no way back")
+        contents.say("Networks, configs, secrets and volumes are kept.", .dim)
+        contents.warn("this cannot be undone")
         return contents
     }
 
-    /// How the tasks will be replaced.
+    /// Describes how the tasks will be replaced.
     func tellRollout(
         _ service: Service,
         config: UpdateConfig,
@@ -176,7 +188,7 @@ extension DialogBuilder {
             count > 0
         {
             contents.warn(
-                "all tasks stop before their successors run: the service is down meanwhile"
+                "all tasks stop before their replacements start, so the service will have downtime"
             )
         }
         tellUpdate(service, isRollback: isRollback, &contents)
@@ -192,20 +204,20 @@ extension DialogBuilder {
         }
         switch service.updateStatus?.state {
         case .updating where isRollback, .paused where isRollback:
-            contents.say("The update that has not ended is given up.")
+            contents.say("The unfinished update is canceled.")
         case .updating, .rollbackStarted:
-            contents.warn("an update is under way: it starts over with the new spec")
+            contents.warn("an update is in progress and will restart with the new spec")
         case .paused, .rollbackPaused:
-            contents.warn("a paused update goes on with this")
+            contents.warn("this change resumes the paused update")
         case .completed, .rollbackCompleted, nil: break
         }
     }
 }
 
-/// A change of one environment variable: `KEY=VALUE`, or `KEY-` to remove it.
+/// A change to one environment variable: `KEY=VALUE` sets it and `KEY-` removes it.
 struct EnvironmentEdit: Hashable, Sendable {
     let name: String
-    /// `nil` removes it.
+    /// The new value, or `nil` to remove the variable.
     let value: String?
 
     init?(_ text: String) {
@@ -221,7 +233,9 @@ struct EnvironmentEdit: Hashable, Sendable {
         if name.isEmpty || name.contains(" ") { return nil }
     }
 
-    /// The list with the variable set, where it stood or at the end.
+    /// Returns the environment with this edit applied.
+    ///
+    /// An existing variable keeps its position, and a new one is appended.
     func applied(to environment: [String]) -> [String] {
         var list = environment
         let first = list.firstIndex { $0.hasPrefix(name + "=") || $0 == name }

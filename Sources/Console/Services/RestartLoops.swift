@@ -3,14 +3,18 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// Places of services whose tasks begin well and end soon after, again and again.
+/// Tracks the slots whose tasks start successfully but repeatedly exit soon afterward.
 ///
-/// An update watches its tasks for a while only: to Swarm, one that dies later is no failure of it.
+/// Swarm does not count these exits as update failures if they occur after the monitor period.
 struct RestartLoops: Sendable {
-    /// One end may be chance.
+    /// The minimum number of exits for a restart loop.
+    ///
+    /// A single exit may be a coincidence.
     private static let least = 2
 
-    /// Until when a place counts: a task that lasts twice as long as the one before it may stay.
+    /// When each slot stops counting as a restart loop.
+    ///
+    /// A task is considered stable once it has lasted twice as long as the previous task.
     private var places: [ServiceID: [TaskSlot: Moment]] = [:]
 
     init() {}
@@ -21,7 +25,7 @@ struct RestartLoops: Sendable {
         for task in store.allTasks where Self.endedByItself(task) { look(at: task, in: store) }
     }
 
-    /// How many places of a service restart again and again at that moment.
+    /// Returns the number of the service's slots that are in a restart loop at `now`.
     func count(of service: ServiceID, at now: Moment) -> Int {
         places[service]?.count { $0.value > now } ?? 0
     }
@@ -59,7 +63,7 @@ struct RestartLoops: Sendable {
         places[task.serviceID, default: [:]][task.place] = last + gap * 2
     }
 
-    /// Not on request: it failed, or had nothing left to do.
+    /// Whether the task failed or completed, as opposed to being shut down.
     private static func endedByItself(_ task: SwarmTask) -> Bool {
         task.state == .failed || task.state == .complete
     }

@@ -32,7 +32,8 @@ extension RowReader {
         let reading = ServiceHealth(service, in: cluster.store)
         let slot: StyleRole =
             reading.isMissing ? (reading.running == 0 ? .bad : .warn) : .text
-        // How many have completed is counted for jobs only, which are few and have few tasks.
+        // Completed tasks are counted only for jobs. This is cheap because jobs are rare and have
+        // few tasks.
         if service.spec.mode.isJob {
             let counts = cluster.store.counts(of: service.id)
             return CellText(CommandLineWords.replicas(counts, of: service.spec), slot)
@@ -59,7 +60,9 @@ extension RowReader {
         return CellText("\(sign) \(word)", slot)
     }
 
-    /// Whether somebody should look at it; an update may stand while all replicas run.
+    /// Whether the service needs attention.
+    ///
+    /// An update can be stalled even though all replicas are running.
     static func isFaulty(_ service: Service, in cluster: ClusterState) -> Bool {
         ServiceHealth(service, in: cluster).isFaulty
             || RolloutProgress(underWay: service, in: cluster)?.standstill != nil
@@ -70,7 +73,7 @@ extension RowReader {
         return ports.map(\.words).joined(separator: ", ")
     }
 
-    /// The image without the digest that the command line pins to it.
+    /// Returns the image reference without the digest that the Docker CLI pins.
     static func shortImage(_ image: String) -> String { ImageWords.short(image) }
 }
 

@@ -3,12 +3,12 @@ import Cells
 import Operations
 import SwarmModel
 
-/// Keys of services.
+/// Key bindings for services.
 enum ServiceActions {
     static let all: [Action] = [
         Action(
             "service.tasks",
-            "Tasks of the service",
+            "Show the service's tasks",
             hint: "tasks",
             keys: [.enter],
             in: [.services, .rollout],
@@ -16,20 +16,20 @@ enum ServiceActions {
         ) { $0.openTasksOfService() },
         Action(
             "service.rollout",
-            "Rollout, slot by slot",
+            "Show the rollout by slot",
             hint: "rollout",
             keys: [.character("z")],
             in: [.services],
             docker: "docker service inspect --pretty SERVICE",
             refusal: { context in
                 context.service?.spec.mode.isJob == true
-                    ? "a job has no rollout; enter shows its tasks" : nil
+                    ? "jobs have no rollout; press enter to show the tasks" : nil
             },
             perform: { $0.openRolloutOfSelection() }
         ),
         Action(
             "service.logs",
-            "Logs of all replicas, in order of time",
+            "Show the logs of all replicas in time order",
             hint: "logs",
             keys: [.character("l")],
             in: [.service],
@@ -43,20 +43,20 @@ enum ServiceActions {
             "docker service scale SERVICE=N",
             refusal: {
                 !$0.isAboutMarks && $0.service?.isReplicated == false
-                    ? "it has no number of replicas" : nil
+                    ? "only replicated services can be scaled" : nil
             },
             { .scale($0) }
         ),
         changeOfMarked(
             "service.image",
-            "Image",
+            "Change the image",
             "image",
             .character("i"),
             "docker service update --image IMAGE SERVICE"
         ) { .image($0) },
         changeOfMarked(
             "service.environment",
-            "Environment variable",
+            "Set an environment variable",
             nil,
             .character("e"),
             "docker service update --env-add KEY=VALUE SERVICE"
@@ -99,7 +99,7 @@ enum ServiceActions {
             "docker service update SERVICE",
             refusal: {
                 guard let service = $0.service else { return nil }
-                return UpdatePause.isPaused(service) ? nil : "no update of it is paused"
+                return UpdatePause.isPaused(service) ? nil : "the service has no paused update"
             },
             { .resumeUpdate($0) }
         ),
@@ -116,7 +116,7 @@ enum ServiceActions {
         },
     ]
 
-    /// A change that all marked services can be asked about at once.
+    /// Creates an action that applies to all marked services, with a single confirmation.
     private static func changeOfMarked(
         _ id: String,
         _ title: LocalizedText,
@@ -139,7 +139,7 @@ enum ServiceActions {
         )
     }
 
-    /// A change of one service.
+    /// Creates an action that applies to a single service.
     private static func change(
         _ id: String,
         _ title: LocalizedText,

@@ -1,32 +1,32 @@
 import Basics
 import SwarmModel
 
-/// Commands about services.
+/// Console commands for services.
 enum ServiceCommands {
-    /// The flag that all changes of a service have.
+    /// The flag that every service update accepts.
     static let auth = [ServiceFlag.withRegistryAuth.rawValue]
 
     static let all: [Command] = [
         Command(
             "scale SERVICE N",
-            "another number of replicas",
+            "set the number of replicas",
             docker: "docker service scale SERVICE=N",
             arguments: [.service, .text],
             flags: auth,
             counts: 1...2
         ) { model, call throws(CommandRefusal) in
-            // docker's own form, web=5, is understood as well.
+            // Also accept Docker's syntax, web=5.
             let parts = call.words.flatMap { $0.split(separator: "=").map(String.init) }
             let service = try model.resolver().service(parts.first ?? "")
             let number = parts.count > 1 ? parts[1] : nil
             if let number, UInt64(number) == nil {
-                throw CommandRefusal("\(number) is no number of replicas")
+                throw CommandRefusal("invalid replica count: \(number)")
             }
             return try model.ask(.scale(service.id).with(call.flags), input: number, call: call)
         },
         Command(
             "image SERVICE IMAGE",
-            "another image",
+            "change the image of a service",
             docker: "docker service update --image IMAGE SERVICE",
             arguments: [.service, .text],
             flags: ServiceFlag.allCases.map(\.rawValue),
@@ -35,7 +35,7 @@ enum ServiceCommands {
             let service = try model.resolver().service(call.word(0))
             let image = call.words.count > 1 ? call.word(1) : nil
             if let image, ImageReference(image) == nil {
-                throw CommandRefusal("\(image) is no image reference")
+                throw CommandRefusal("invalid image reference: \(image)")
             }
             return try model.ask(.image(service.id).with(call.flags), input: image, call: call)
         },
@@ -50,7 +50,7 @@ enum ServiceCommands {
             let service = try model.resolver().service(call.word(0))
             let edit = call.words.count > 1 ? call.word(1) : nil
             if let edit, EnvironmentEdit(edit) == nil {
-                throw CommandRefusal("\(edit) is neither KEY=VALUE nor KEY-")
+                throw CommandRefusal("invalid argument \(edit): expected KEY=VALUE or KEY-")
             }
             return try model.ask(
                 .environment(service.id).with(call.flags),
@@ -60,7 +60,7 @@ enum ServiceCommands {
         },
         onService(
             "update",
-            "replace every task (force)",
+            "force an update, which replaces every task",
             "docker service update --force SERVICE",
             aliases: ["restart"],
             flags: auth
@@ -85,13 +85,13 @@ enum ServiceCommands {
         },
         onService(
             "resume",
-            "go on with a paused update",
+            "resume a paused update",
             "docker service update SERVICE",
             flags: auth
         ) { .resumeUpdate($0) },
         Command(
             "kill TASK",
-            "end a task's container",
+            "kill a task's container",
             docker: "docker container rm -f CONTAINER",
             arguments: [.task],
             counts: 1...1
@@ -101,7 +101,7 @@ enum ServiceCommands {
         },
         Command(
             "requests SERVICE N",
-            "send N requests to it (simulated clusters)",
+            "send N requests to a service (simulated clusters only)",
             docker: "curl http://NODE:PORT/",
             arguments: [.service, .text],
             counts: 2...2
@@ -109,7 +109,7 @@ enum ServiceCommands {
             try model.requireSimulation()
             let service = try model.resolver().service(call.word(0))
             guard let count = Int(call.word(1)), count > 0 else {
-                throw CommandRefusal("\(call.word(1)) is no number of requests")
+                throw CommandRefusal("invalid number of requests: \(call.word(1))")
             }
             if let reason = model.situation.standstill { throw CommandRefusal(reason) }
             return [
@@ -123,9 +123,9 @@ enum ServiceCommands {
             ]
         },
         Command(
-            "hold SERVICE",
+            "pause-update SERVICE",
             "pause an update; resume continues it",
-            aliases: ["pause-update"],
+            aliases: ["hold"],
             docker: "docker service update --update-delay 720h SERVICE",
             arguments: [.service],
             flags: ServiceCommands.auth,

@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// A flag of `docker service update` about an image's registry.
+/// A registry-related flag of `docker service update`.
 enum ServiceFlag: String, Hashable, Sendable, CaseIterable {
     case withRegistryAuth = "--with-registry-auth"
     case noResolveImage = "--no-resolve-image"
@@ -17,7 +17,7 @@ enum ServiceFlag: String, Hashable, Sendable, CaseIterable {
 }
 
 extension Change {
-    /// The change with the flags that were typed, in docker's order.
+    /// Returns the change with the given flags attached, in Docker's order.
     func with(_ flags: Set<String>) -> Change {
         let flags = ServiceFlag.allCases.filter { flags.contains($0.rawValue) }
         return flags.isEmpty ? self : .flagged(self, flags)
@@ -25,10 +25,12 @@ extension Change {
 }
 
 extension DialogBuilder {
-    /// Whether services' images come from registries.
+    /// Whether service images come from real registries.
     var hasRegistries: Bool { !cluster.snapshot.source.isSimulated }
 
-    /// What a box says of a change with flags; a simulated cluster takes them, and they do nothing.
+    /// Builds the dialog for a change with flags.
+    ///
+    /// A simulated cluster accepts the flags but ignores them.
     func flaggedContents(_ change: Change, _ flags: [ServiceFlag], input: String) -> DialogContent {
         var contents = contents(of: change, input: input)
         if case .scale(let id) = change, let service = store.service(id) {
@@ -42,12 +44,12 @@ extension DialogBuilder {
         )
         guard contents.refusal == nil, contents.action != nil else { return contents }
         guard hasRegistries else {
-            contents.say("No registry is asked here: \(words) does nothing.", .dim)
+            contents.say("A simulated cluster uses no registry, so \(words) has no effect.", .dim)
             return contents
         }
         for flag in flags { flag.apply(to: &contents.options) }
         if flags.contains(.withRegistryAuth) {
-            contents.say("Nodes get your credentials for the image's registry.", .dim)
+            contents.say("Your credentials for the image's registry are sent to the nodes.", .dim)
         }
         return contents
     }

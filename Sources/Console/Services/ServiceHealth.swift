@@ -5,23 +5,28 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// How a service stands, in the words of its row.
+/// The health of a service, as shown in its table row.
 struct ServiceHealth: Sendable {
     let service: Service
     let tally: TaskTally
-    /// Tasks that a lost node was running last: replaced, and counted until it is back or gone.
+    /// The number of tasks that were last seen running on a node that is down.
+    ///
+    /// They have been replaced, but Swarm counts them until the node returns or is removed.
     let lost: Int
-    /// Where nothing comes any more.
+    /// The slots that will not get another task.
     let ended: EndedSlots
-    /// Tasks that wait and that nobody will place again by itself.
+    /// The number of pending tasks that the scheduler will not retry without intervention.
     private(set) var passedOver = 0
-    /// Places whose tasks end again and again.
+    /// The number of slots in a restart loop.
     private(set) var restarting = 0
     private var jobCounts: EngineServiceCounts?
-    /// Whether it is a job of which no task runs, as no node takes those that wait.
+    /// Whether the service is a job that has no running tasks because its pending tasks cannot be
+    /// scheduled.
     private var isRefusedJob = false
 
-    /// For the numbers alone; a status needs the cluster.
+    /// Computes only the counts.
+    ///
+    /// The status requires the initializer that takes the cluster.
     init(_ service: Service, in store: Store) {
         let tally = store.tally(of: service.id)
         self.service = service
@@ -54,7 +59,7 @@ struct ServiceHealth: Sendable {
         }
     }
 
-    /// How many tasks are wanted (VAL-90).
+    /// The desired number of tasks (VAL-90).
     var wanted: Int {
         switch service.spec.mode {
         case .replicated(let replicas): Int(clamping: replicas)
@@ -63,38 +68,42 @@ struct ServiceHealth: Sendable {
         }
     }
 
-    /// How many tasks an update makes: also where the restart policy has ended.
+    /// The number of tasks that an update creates, including in slots that the restart policy no
+    /// longer fills.
     var places: Int { service.isGlobal ? wanted + ended.failed + ended.complete : wanted }
 
-    /// As the engine counts, with those on lost nodes.
+    /// The number of running tasks as the engine counts them, including tasks on nodes that are
+    /// down.
     var running: Int { tally.running }
-    /// Those that can be reached.
+    /// The number of running tasks on reachable nodes.
     private var present: Int { running - lost }
     var isMissing: Bool {
         present + ended.complete < wanted && !service.spec.mode.isJob
     }
 
-    /// `3/3`, as `service ls` counts (LIF-62).
+    /// The replica count as `docker service ls` shows it, such as `3/3` (LIF-62).
     var replicas: String { "\(running)/\(wanted)" }
 
-    /// Whether tasks that should run do not, or not for long.
+    /// Whether any desired task is missing or keeps exiting.
     var lacksTasks: Bool { isMissing || ended.failed > 0 || restarting > 0 || isStandingJob }
 
-    /// Whether a job has work left that does not go on by itself.
+    /// Whether a job has remaining work that cannot continue without intervention.
     private var isStandingJob: Bool { ended.cutOff > 0 || isRefusedJob || isNeverBegun }
 
-    /// Whether a global job has found no node; one that comes later gets no task (JOB-2).
+    /// Whether a global job found no eligible node.
+    ///
+    /// Nodes that join later do not get a task (JOB-2).
     var isNeverBegun: Bool { service.spec.mode == .globalJob && tally.total == 0 }
 
-    /// Whether somebody should look at it.
+    /// Whether the service needs attention.
     var isFaulty: Bool {
         lacksTasks || service.updateStatus?.state == .paused
             || service.updateStatus?.state == .rollbackPaused
     }
 
-    /// What is going on, in a word and a meaning.
+    /// Returns the status text and its style.
     ///
-    /// `rollout` is how far an update is that is under way.
+    /// `rollout` is the progress of the current update, if any.
     func status(_ rollout: RolloutGlance?) -> (word: String, slot: StyleRole) {
         let tail = rollout.map { " \($0.up)/\($0.count)" } ?? ""
         let standstill = rollout?.standstill
@@ -105,8 +114,8 @@ struct ServiceHealth: Sendable {
         switch service.updateStatus?.state {
         case .updating where service.spec.marker?.kind == .rollback && standstill == nil:
             return ("rolling back" + tail, .warn)
-        case .updating where standstill != nil: return ("update stands" + tail, role)
-        case .rollbackStarted where standstill != nil: return ("rollback stands" + tail, role)
+        case .updating where standstill != nil: return ("update stalled" + tail, role)
+        case .rollbackStarted where standstill != nil: return ("rollback stalled" + tail, role)
         case .updating: return ("updating" + tail, .progress)
         case .rollbackStarted: return ("rolling back" + tail, .warn)
         case .paused: return ("update paused", .bad)
@@ -117,7 +126,7 @@ struct ServiceHealth: Sendable {
         return endedStatus ?? runningStatus
     }
 
-    /// Whether a job has done all its work.
+    /// Whether a job has completed all its tasks.
     var isCompleteJob: Bool {
         guard let jobCounts, ended.failed == 0 else { return false }
         if case .replicatedJob(_, let total) = service.spec.mode {
@@ -130,18 +139,18 @@ struct ServiceHealth: Sendable {
         if isCompleteJob { return ("complete", .ok) }
         if ended.failed > 0 {
             return counts.completed == 0
-                ? (endedWord, .bad) : ("\(ended.failed) ended for good", .bad)
+                ? (endedWord, .bad) : ("\(ended.failed) not restarted", .bad)
         }
-        if restarting > 0 { return ("job fails", .bad) }
-        if ended.cutOff > 0 { return ("job waits, \(ended.cutOff) lost", .warn) }
-        if isNeverBegun { return ("no node took it", .warn) }
-        return counts.running > 0 ? ("job runs", .progress) : ("job waits", .warn)
+        if restarting > 0 { return ("job failing", .bad) }
+        if ended.cutOff > 0 { return ("job waiting, \(ended.cutOff) lost", .warn) }
+        if isNeverBegun { return ("never scheduled", .warn) }
+        return counts.running > 0 ? ("job running", .progress) : ("job waiting", .warn)
     }
 
-    /// Where some places have no task any more by the restart policy.
+    /// The status when the restart policy has left some slots without a task.
     private var endedStatus: (word: String, slot: StyleRole)? {
         if ended.failed > 0 {
-            return present == 0 ? (endedWord, .bad) : ("\(ended.failed) ended for good", .warn)
+            return present == 0 ? (endedWord, .bad) : ("\(ended.failed) not restarted", .warn)
         }
         guard ended.complete > 0, !isMissing else { return nil }
         return present == 0 ? ("complete", .ok) : ("running, \(ended.complete) complete", .ok)
@@ -149,13 +158,13 @@ struct ServiceHealth: Sendable {
 
     private var endedWord: String {
         if case .attemptsUsed = ended.reason { return "no restarts left" }
-        return "ended for good"
+        return "not restarted"
     }
 
     private var runningStatus: (word: String, slot: StyleRole) {
         if wanted == 0 {
             if present > 0 { return ("stopping", .off) }
-            return service.isGlobal ? ("no node takes it", .warn) : ("scaled to 0", .off)
+            return service.isGlobal ? ("no eligible node", .warn) : ("scaled to 0", .off)
         }
         if restarting >= wanted { return ("restarting", .bad) }
         if restarting > 0 { return ("\(restarting) restarting", .warn) }
@@ -168,25 +177,27 @@ struct ServiceHealth: Sendable {
         return ("running", .ok)
     }
 
-    /// Why it stays as it is, and what helps; `nil` where it heals by itself or nothing is wrong.
+    /// Explains why the service stays in its current state, and how to fix it.
+    ///
+    /// `nil` if the service is healthy or will recover without intervention.
     var standstill: LocalizedText? {
         if let reason = ended.reason { return reason.words }
         if passedOver > 0 { return WaitReason.passedOverWords }
-        if ended.isFailingJob { return "its tasks fail, and others take their places" }
+        if ended.isFailingJob { return "the job's tasks keep failing and being replaced" }
         if ended.cutOff > 0 { return JobEnds.cutOffWords }
         if isNeverBegun { return JobEnds.neverBegunWords }
         guard restarting > 0 else { return nil }
         if service.spec.task.restart?.neverAddsUp == true {
             return
-                "its tasks end soon after they have begun; the limit of restarts never adds up: the window is no longer than the delay"
+                "tasks exit soon after they start, and the restart limit is never reached because the restart window is no longer than the delay"
         }
         return service.updateStatus?.state == .completed
-            ? "its tasks end soon after they have begun; no update counts that as a failure"
-            : "its tasks end soon after they have begun"
+            ? "tasks exit soon after they start, but Swarm does not count this as an update failure"
+            : "tasks exit soon after they start"
     }
 }
 
-/// How far a rollout is, for a row of a table.
+/// The progress of a rollout, for display in a table row.
 struct RolloutGlance: Hashable, Sendable {
     let up: Int
     let count: Int

@@ -1,10 +1,10 @@
 import Localization
 
 extension ConsoleModel {
-    /// Takes a configuration over that was changed while the console runs.
+    /// Applies a configuration that changed while the console is running.
     ///
-    /// What the user has chosen since it was last read stays, where the configuration says the same
-    /// as before.
+    /// Settings that the user changed in the console are kept, unless the configuration changed
+    /// them too.
     mutating func handle(_ new: ConsoleSettings) {
         let old = configured
         configured = new
@@ -23,7 +23,7 @@ extension ConsoleModel {
         if new.language != old.language { settings.language = new.language }
         speak(settings.language)
         Wording.$language.withValue(settings.language) {
-            toast("the configuration was changed and holds now", .success)
+            toast("configuration reloaded", .success)
         }
     }
 }

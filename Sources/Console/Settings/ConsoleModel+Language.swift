@@ -2,7 +2,7 @@ import Cells
 import Localization
 
 extension ConsoleModel {
-    /// Speaks another language from now on, also on the pages that are open.
+    /// Switches the language, including on the open pages.
     mutating func speak(_ language: Language) {
         settings.language = language
         Wording.$language.withValue(language) {
@@ -15,7 +15,9 @@ extension ConsoleModel {
         }
     }
 
-    /// Writes help pages anew: each is about the screen below it.
+    /// Rebuilds the open help pages.
+    ///
+    /// Each one describes the screen below it on the page stack.
     mutating func refreshHelp() {
         for index in pages.path.indices.dropFirst() {
             guard case .text(var page) = pages.path[index].body, page.content == .help else {

@@ -4,11 +4,11 @@ import ClusterSession
 import Localization
 import SwarmModel
 
-/// The list of themes; the one that is chosen is worn at once.
+/// The theme picker, which previews the selected theme immediately.
 struct ThemePicker: Sendable {
     let names: [String]
     var index: Int
-    /// What was worn before, to go back to.
+    /// The previous theme, which is restored on cancel.
     let before: String
 
     var name: String? { names.indices.contains(index) ? names[index] : nil }
@@ -18,7 +18,7 @@ extension ConsoleModel {
     mutating func openThemes() -> [ConsoleEffect] {
         let names = settings.themeNames
         guard !names.isEmpty else {
-            toast("there are no themes", .warning)
+            toast("no themes are available", .warning)
             return []
         }
         layer = .themes(
@@ -52,7 +52,7 @@ extension ConsoleModel {
         return choose(picker)
     }
 
-    /// Wears the theme that is chosen now.
+    /// Applies the selected theme.
     mutating func choose(_ picker: ThemePicker) -> [ConsoleEffect] {
         var picker = picker
         picker.index = min(max(0, picker.index), picker.names.count - 1)
@@ -62,10 +62,10 @@ extension ConsoleModel {
 }
 
 extension Painter {
-    /// The themes beside a picture of all that they have a look for.
+    /// Draws the theme list next to a preview of every style.
     mutating func drawThemes(_ picker: ThemePicker) {
         let screen = Rect(grid.size)
-        // What it shows are names, which are the same in every language.
+        // The preview consists of names, so it is not translated.
         let sample = Wording.$language.withValue(.english) { Self.sample }
         let widest = picker.names.map(\.count).max() ?? 0
         let listWidth = min(max(12, widest + 2), max(8, screen.columns / 3))
@@ -78,7 +78,7 @@ extension Painter {
         grid.fill(place)
         grid.box(
             place,
-            title: localized("themes · enter keeps, esc goes back").safe,
+            title: localized("themes · enter: apply · esc: cancel").safe,
             focused: true
         )
         let inner = place.inset(rows: 1, columns: 2)
@@ -101,7 +101,7 @@ extension Painter {
         }
     }
 
-    /// A table, a rollout, a question and log lines that are made up.
+    /// The preview content: a sample table, rollout, dialog and log lines.
     static var sample: [Line] {
         [
             [

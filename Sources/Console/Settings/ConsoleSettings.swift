@@ -1,10 +1,12 @@
 package import Basics
 package import Localization
 
-/// A word that stands for a command line.
+/// A user-defined alias for a console command.
 package struct CommandAlias: Hashable, Sendable {
     package var name: String
-    /// The line without its colon; what is typed after the alias follows it.
+    /// The command without its leading colon.
+    ///
+    /// Arguments typed after the alias are appended.
     package var line: String
     package init(name: String, line: String) {
         self.name = name
@@ -12,43 +14,43 @@ package struct CommandAlias: Hashable, Sendable {
     }
 }
 
-/// What the console is told when it starts.
+/// The settings that the console starts with.
 package struct ConsoleSettings: Hashable, Sendable {
-    /// Whether every action that changes the cluster is refused.
+    /// Whether all actions that change the cluster are rejected.
     package var isReadOnly: Bool
     /// The themes that `:theme` offers.
     package var themeNames: [String]
     package var themeName: String
-    /// What to show first: any line of the command line, such as `deck` or `services`.
+    /// The command that opens the first screen, such as `deck` or `services`.
     package var startScreen: String
-    /// The program's version, for the header and the help.
+    /// The skep version, shown in the header and the help.
     package var version: String
-    /// The user's own short names for command lines.
+    /// The user's command aliases.
     package var aliases: [CommandAlias] = []
-    /// The docker contexts that a tab can be opened on.
+    /// The Docker contexts that can be opened in a tab.
     package var contexts: [String] = []
     package var keymap = Keymap.standard
-    /// Whether hints for newcomers are shown.
+    /// Whether hints for new users are shown.
     package var showsHints = false
-    /// What the console's own texts are written in.
+    /// The language of the user interface.
     package var language = Language.english
-    /// How far local time is ahead of UTC, in seconds.
+    /// The offset of local time from UTC, in seconds.
     package var secondsFromGMT = 0
-    /// The columns of tables that are not to have the usual ones, by `services` and its like.
+    /// Custom columns by table name, such as `services`.
     package var columns: [String: [String]] = [:]
 
-    /// The lessons that there are, with what this user has reached of them; `nil` = not read yet.
+    /// The available lessons and the user's progress, or `nil` if they are not loaded yet.
     package var lessons: [LessonEntry]?
 
-    /// Whether the terminal may be asked to copy.
+    /// Whether the console may write to the clipboard through the terminal.
     package var usesClipboard = true
 
-    /// Whether what is kept of the cluster goes when its console ends, as a demo's does.
+    /// Whether the cluster's saved state is deleted when the console exits, as for a demo.
     package var isForgotten = false
-    /// When a cluster began that was there before this console; `nil` for a new one.
+    /// The start time of a resumed cluster, or `nil` for a new cluster.
     package var resumedSince: WallTime?
 
-    /// How tables were arranged when the console ran the last time.
+    /// The table layouts saved by the previous session.
     package var memory = ViewMemory()
 
     package init(

@@ -1,11 +1,13 @@
 import Cells
 
-/// Words for newcomers, one at a time; each goes once it was followed.
+/// Hints for new users.
+///
+/// They are shown one at a time, and each disappears once the user has followed it.
 struct Hints: Hashable, Sendable {
     enum Hint: Hashable, Sendable, CaseIterable {
         case open, back, help, command, filter, menu
 
-        /// The action that follows it; `nil` = whatever enter does.
+        /// The ID of the action that completes the hint, or `nil` for any action bound to Enter.
         fileprivate var action: String? {
             switch self {
             case .open: nil
@@ -20,28 +22,28 @@ struct Hints: Hashable, Sendable {
         func words(_ keymap: Keymap) -> LocalizedText {
             let key = action.map { keymap.words(for: $0) } ?? "enter"
             return switch self {
-            case .open: "\(key) opens what is selected"
+            case .open: "\(key) opens the selected item"
             case .back: "\(key) goes back"
             case .help: "\(key) lists all keys of this screen"
-            case .command: "\(key) takes commands; tab completes them"
-            case .filter: "\(key) narrows a table"
-            case .menu: "\(key) lists what can be done here"
+            case .command: "\(key) opens the command line; tab completes"
+            case .filter: "\(key) filters the table"
+            case .menu: "\(key) lists the available actions"
             }
         }
     }
 
     private var left: [Hint]
 
-    /// - Parameter areWanted: false for somebody who knows them.
+    /// - Parameter areWanted: `false` for users who already know the keys.
     init(areWanted: Bool) { left = areWanted ? Hint.allCases : [] }
 
     var current: Hint? { left.first }
 
-    /// The first that can be followed on a screen: one is of no use where its key does nothing.
+    /// Returns the first hint whose key has an effect on the given screen.
     func current(on surface: ScreenKind, isRoot: Bool) -> Hint? {
         left.first { hint in
             switch hint {
-            // On other screens enter carries something out.
+            // On other screens, Enter runs an operation instead of opening an item.
             case .open: surface.contexts.contains { $0 == .table || $0 == .events }
             case .back: !isRoot
             case .filter: surface.contexts.contains(.table)
@@ -50,9 +52,9 @@ struct Hints: Hashable, Sendable {
         }
     }
 
-    /// Notes what the user has done.
+    /// Dismisses the hints that an action completes.
     ///
-    /// - Returns: whether the last hint was followed with it.
+    /// - Returns: Whether the action completed the last remaining hint.
     mutating func follow(_ action: Action) -> Bool {
         guard !left.isEmpty else { return false }
         left.removeAll { hint in
@@ -63,7 +65,7 @@ struct Hints: Hashable, Sendable {
 }
 
 extension Painter {
-    /// The hint at the right end of the crumbs, where there is room.
+    /// Draws the hint at the right end of the breadcrumbs, if it fits.
     mutating func drawHint(in rect: Rect, from column: Int) {
         let hint = model.hints.current(on: model.surface, isRoot: model.pages.isAtRoot)
         guard let hint else { return }

@@ -4,18 +4,24 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// A shell command of the user's own, with a key in some lists.
+/// A user-defined shell command that is bound to a key in some tables.
 package struct Plugin: Hashable, Sendable {
     package var name: String
     package var title: String
     package var keys: [Key]
-    /// The lists it is for, such as `nodes`.
+    /// The tables in which the plugin is available, such as `nodes`.
     package var places: [String]
-    /// What `/bin/sh -c` is given; the object's fields are in `SKEP_NAME` and its like.
+    /// The command passed to `/bin/sh -c`.
+    ///
+    /// The object's fields are in environment variables such as `SKEP_NAME`.
     package var command: String
-    /// Whether it has the terminal for itself; else its output is shown when it comes.
+    /// Whether the plugin takes over the terminal.
+    ///
+    /// Otherwise its output is streamed to a page.
     package var takesTerminal: Bool
-    /// Whether it may change the cluster, and is refused by a read-only console.
+    /// Whether the plugin may change the cluster.
+    ///
+    /// A read-only console rejects such plugins.
     package var changesCluster: Bool
 
     package init(
@@ -42,7 +48,7 @@ package struct Plugin: Hashable, Sendable {
         .nodes, .services, .tasks, .stacks, .networks, .configs, .secrets, .volumes, .images,
     ]
 
-    /// The plugin as keys, hints and menus see it.
+    /// The action that represents the plugin in key bindings, hints and menus.
     var action: Action {
         Action(
             Self.idPrefix + name,
@@ -56,32 +62,32 @@ package struct Plugin: Hashable, Sendable {
     }
 }
 
-/// A plugin that is to be run, with what it is told of the object.
+/// A request to run a plugin on an object.
 package struct PluginCall: Hashable, Sendable {
     package var name: String
     package var command: String
     package var takesTerminal: Bool
-    /// Variables for its environment, in this order.
+    /// The environment variables to set, in order.
     package var fields: [PluginField]
 }
 
-/// One variable of a plugin's environment.
+/// An environment variable passed to a plugin.
 package struct PluginField: Hashable, Sendable {
     package var name: String
     package var value: String
 }
 
-/// A plugin at work, or how it ended.
+/// The output and status of a running or finished plugin.
 struct PluginRun: Sendable {
     static let lineLimit = 10_000
 
     let title: SafeText
     var lines: [SafeText] = []
-    /// Whether lines came for which there was no more room.
+    /// Whether output was dropped because it exceeded the line limit.
     var isCut = false
-    /// Whether the user wanted it to end.
+    /// Whether the user stopped the plugin.
     var isStopped = false
-    /// The exit code, once it has ended.
+    /// The exit code, or `nil` while the plugin is running.
     var status: Int32?
 
     mutating func add(_ more: [SafeText]) {
@@ -93,21 +99,21 @@ struct PluginRun: Sendable {
     var text: [Line] {
         var text = lines.map { Line($0) }
         if isCut {
-            text.append(Line("more was written: the first \(lines.count) lines are kept", .warn))
+            text.append(Line("output truncated to the first \(lines.count) lines", .warn))
         }
         switch status {
         case nil where isStopped: text.append(Line("stopping …", .progress))
         case nil: text.append(Line("running …", .progress))
         case _? where isStopped: text.append(Line("stopped", .warn))
-        case 0: text.append(Line("ended well", .ok))
-        case let status?: text.append(Line("ended with \(status)", .bad))
+        case 0: text.append(Line("finished successfully", .ok))
+        case let status?: text.append(Line("failed with exit code \(status)", .bad))
         }
         return text
     }
 }
 
 extension ConsoleModel {
-    /// Runs a plugin for what is selected.
+    /// Runs a plugin on the selected object.
     mutating func run(_ plugin: Plugin) -> [ConsoleEffect] {
         guard let selection, let cluster else { return [] }
         let call = PluginCall(
@@ -127,7 +133,7 @@ extension ConsoleModel {
 
     mutating func handle(plugin id: OperationID, _ lines: [SafeText], status: Int32?) {
         guard var run = pluginRuns[id] else {
-            if let status, status != 0 { toast("it ended with \(status)", .warning) }
+            if let status, status != 0 { toast("the command exited with code \(status)", .warning) }
             return
         }
         run.add(lines)
@@ -135,15 +141,15 @@ extension ConsoleModel {
         pluginRuns[id] = run
         refreshText()
         guard let status, shownPluginRun?.id != id else { return }
-        // Nobody looks at its page any more.
+        // The plugin's page is no longer visible, so report the result in a toast.
         if status == 0 || run.isStopped {
-            toast("\(run.title) has ended", .information)
+            toast("\(run.title) finished", .information)
         } else {
-            toast("\(run.title) ended with \(status)", .warning)
+            toast("\(run.title) failed with exit code \(status)", .warning)
         }
     }
 
-    /// The plugin whose output is looked at.
+    /// The plugin run whose output is on screen.
     var shownPluginRun: (id: OperationID, run: PluginRun)? {
         guard case .text(let page) = pages.top.body, case .plugin(let id) = page.content,
             let run = pluginRuns[id]
@@ -151,7 +157,7 @@ extension ConsoleModel {
         return (id, run)
     }
 
-    /// Ends the plugin whose output is looked at.
+    /// Stops the plugin whose output is on screen.
     mutating func stopPlugin() -> [ConsoleEffect] {
         guard let (id, run) = shownPluginRun, run.status == nil else { return [] }
         pluginRuns[id]?.isStopped = true
@@ -161,7 +167,9 @@ extension ConsoleModel {
 }
 
 extension ClusterState {
-    /// What a plugin is told of an object; the values are as the cluster has them.
+    /// Returns the environment variables that describe an object to a plugin.
+    ///
+    /// The values are the cluster's raw values.
     func pluginFields(of reference: ObjectReference) -> [PluginField] {
         var fields = [
             PluginField(name: "SKEP_KIND", value: Self.kindWord(of: reference)),

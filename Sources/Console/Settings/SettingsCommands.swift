@@ -2,12 +2,12 @@ import ClusterSession
 import Localization
 import SwarmModel
 
-/// Commands about how the console looks and speaks.
+/// Console commands for the theme and the language.
 enum SettingsCommands {
     static let all: [Command] = [
         Command(
             "theme [NAME]",
-            "other colours; without a name, a list that shows each one at once",
+            "change the color theme; without a name, open a list with a live preview",
             aliases: ["themes"],
             arguments: [.theme],
             counts: 0...1
@@ -18,14 +18,14 @@ enum SettingsCommands {
             let names = model.settings.themeNames
             guard names.contains(call.word(0)) else {
                 throw CommandRefusal(
-                    "there is no theme \(call.word(0)): \(Amount.list(names, limit: 20))"
+                    "no such theme: \(call.word(0)) (available: \(Amount.list(names, limit: 20)))"
                 )
             }
             return [.setTheme(call.word(0))]
         },
         Command(
             "language en|ko",
-            "the language of the console's own texts",
+            "set the language of the console",
             arguments: [.words(Language.allCases.map(\.rawValue))],
             counts: 1...1
         ) { model, call throws(CommandRefusal) in

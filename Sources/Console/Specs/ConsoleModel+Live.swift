@@ -2,16 +2,16 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-// Specs that come back from the editor, and engines that wait for their key.
+// Handles specs returned by the editor, and unlocks locked engines.
 extension ConsoleModel {
-    /// Shows what the user changed before anything is sent.
+    /// Shows the user's edits for confirmation before they are sent.
     mutating func handle(
         _ reference: ObjectReference,
         _ edit: Result<SpecEdit, EngineError>
     ) -> [ConsoleEffect] {
         switch edit {
         case .success(let edit) where edit.before == edit.after || edit.before + "\n" == edit.after:
-            toast("nothing was changed", .information)
+            toast("no changes were made", .information)
             return []
         case .success(let edit):
             guard let cluster else { return [] }
@@ -21,7 +21,7 @@ extension ConsoleModel {
                 origin: origin,
                 cluster: cluster
             )
-            // The editor had the terminal: whatever was typed went there.
+            // The editor owned the terminal, so it received any keys typed before now.
             open(late: dialog, after: now)
             return []
         case .failure(let error):
@@ -30,11 +30,13 @@ extension ConsoleModel {
         }
     }
 
-    /// Unlocks the engine attached to; it is the one thing that a lost engine can be asked for.
+    /// Unlocks the attached engine.
+    ///
+    /// This is the only request allowed while the connection is lost.
     mutating func unlock(key: String) throws(CommandRefusal) -> [ConsoleEffect] {
         if settings.isReadOnly { throw CommandRefusal("this console is read-only") }
         if cluster?.snapshot.source.isEmbedded == true {
-            throw CommandRefusal("say which manager: unlock NODE KEY")
+            throw CommandRefusal("specify the manager to unlock: unlock NODE KEY")
         }
         let id = operations.takeID()
         operations.add(
@@ -42,7 +44,7 @@ extension ConsoleModel {
                 id: id,
                 at: now,
                 title: "Unlock the engine",
-                // The key is nobody's business who looks at the log.
+                // Keep the unlock key out of the operations log.
                 origin: ":unlock KEY",
                 subject: "",
                 docker: "docker swarm unlock"

@@ -4,26 +4,26 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// Whole specs that were edited.
+// Dialogs for specs that were changed in an editor.
 extension DialogBuilder {
     func editContents(_ reference: ObjectReference, _ edit: SpecEdit) -> DialogContent {
         let kind = ClusterState.kindWord(of: reference)
         let name = cluster.name(of: reference).string
         guard let version = cluster.version(of: reference) else { return Self.gone(kind) }
         var contents = DialogContent(
-            title: "Change the spec of \(word: kind) \(name)",
+            title: "Update the spec of \(word: kind) \(name)",
             docker: "docker \(kind) update \(name)",
-            verb: "Send"
+            verb: "Update"
         )
         do throws(JSONError) {
             let before = try JSONValue(bytes: Array(edit.before.utf8))
             let after = try JSONValue(bytes: Array(edit.after.utf8))
             if before.saysTheSame(as: after) {
-                contents.say("Nothing was changed.", .dim)
+                contents.say("No changes were made.", .dim)
                 return contents
             }
         } catch {
-            contents.refusal = "what was written is no JSON: \(error)"
+            contents.refusal = "the edited spec is not valid JSON: \(error)"
             return contents
         }
         contents.lines += LineDifference.lines(from: edit.before, to: edit.after)
@@ -31,10 +31,10 @@ extension DialogBuilder {
             if service.spec.mode.isJob {
                 tellNextRun(of: service, &contents)
             } else {
-                contents.say("Tasks are replaced if their part of it changed.", .dim)
+                contents.say("Tasks are replaced if the task template changed.", .dim)
             }
             if service.updateStatus?.state == .updating {
-                contents.warn("an update is under way: it starts over with the new spec")
+                contents.warn("an update is in progress and will restart with the new spec")
             }
         }
         contents.action = .changeSpec(reference, version: version, edit)
@@ -42,10 +42,12 @@ extension DialogBuilder {
     }
 }
 
-/// What became different between two texts, line by line, with a little of what is around.
+/// A line-by-line diff of two texts, with a few lines of context.
 enum LineDifference {
     private static let around = 2
-    /// Longer texts are shown as removed and added as wholes.
+    /// The maximum number of lines to compare.
+    ///
+    /// Longer texts get a notice instead of a diff.
     private static let longest = 2_000
 
     static func lines(from before: String, to after: String) -> [Line] {

@@ -2,14 +2,15 @@ import Cells
 import SwarmModel
 
 extension DialogContent {
-    /// Reads the labels that were typed and says what becomes different.
+    /// Parses the labels that the user typed and lists the changes in the dialog.
     ///
     /// - Parameters:
-    ///   - input: what was typed.
-    ///   - original: the field's text before the user edited it.
-    ///   - current: the object's labels now.
-    ///   - changes: what is different in the object with those labels.
-    /// - Returns: the labels; `nil` when there is nothing to send, which the box then says.
+    ///   - input: The text that the user typed.
+    ///   - original: The field's text before the user edited it.
+    ///   - current: The object's current labels.
+    ///   - changes: Returns the differences that the given labels would make to the object.
+    /// - Returns: The new labels, or `nil` if there is no change to send. In that case the dialog
+    ///   shows the reason.
     mutating func readLabels(
         _ input: String,
         from original: String,
@@ -26,7 +27,7 @@ extension DialogContent {
             return nil
         }
         guard labels != current else {
-            say("No label is different.", .dim)
+            say("The labels are unchanged.", .dim)
             return nil
         }
         for change in changes(labels) {
@@ -53,12 +54,12 @@ extension DialogBuilder {
             tellNextRun(of: service, &contents)
         } else {
             contents.say(
-                "They are the service's own, not its containers': no task is replaced.",
+                "Service labels do not apply to containers, so no tasks are replaced.",
                 .dim
             )
         }
         if let name = service.stack, labels[StackLabel.namespace] != name {
-            contents.warn("it is no part of stack \(name) any more")
+            contents.warn("the service will no longer belong to stack \(name)")
         }
         contents.docker = LabelText.docker(
             "service",

@@ -1,12 +1,12 @@
 import ClusterSession
 import SwarmModel
 
-/// The command that hands a whole spec to an editor.
+/// The console command that opens a spec in an editor.
 enum EditCommands {
     static let all: [Command] = [
         Command(
             "edit [KIND] NAME",
-            "the whole spec in $EDITOR; the difference is shown before it is sent",
+            "edit the full spec in $EDITOR and review the diff before it is applied",
             docker: "docker service update SERVICE",
             arguments: [.object, .service],
             counts: 1...2

@@ -19,7 +19,7 @@ enum LabelCommand {
                     (.serviceLabels(service.id).with(call.flags), service.spec.labels)
                 }
             if case .node = subject, let flag = call.flags.first {
-                throw CommandRefusal("\(flag) is for services")
+                throw CommandRefusal("\(flag) applies only to services")
             }
             let input = LabelText.write(try edited(labels, by: edits))
             return try model.ask(change, input: input, call: call)
@@ -30,7 +30,7 @@ enum LabelCommand {
         case node(Node), service(Service)
     }
 
-    /// Whose labels are meant, and what is to become of them.
+    /// Resolves the node or service named in the command, and returns it with the label edits.
     private static func subject(
         of call: Command.Call,
         by resolver: NameResolver
@@ -54,14 +54,14 @@ enum LabelCommand {
         let node = try? resolver.node(name)
         let service = try? resolver.service(name)
         guard let node else {
-            guard let service else { throw CommandRefusal("no node or service \(name) found") }
+            guard let service else { throw CommandRefusal("no such node or service: \(name)") }
             return .service(service)
         }
         guard let service else { return .node(node) }
-        // What is written out is meant, whatever else begins like it.
+        // An exact name takes precedence over a prefix match.
         let isNode = node.displayName == name
         guard isNode != (service.name == name) else {
-            throw CommandRefusal("say which: label node \(name), or label service \(name)")
+            throw CommandRefusal("ambiguous name: use label node \(name) or label service \(name)")
         }
         return isNode ? .node(node) : .service(service)
     }
@@ -73,7 +73,7 @@ enum LabelCommand {
         var labels = labels
         for edit in edits {
             guard let parsed = EnvironmentEdit(edit) else {
-                throw CommandRefusal("\(edit) is neither KEY=VALUE nor KEY-")
+                throw CommandRefusal("invalid argument \(edit): expected KEY=VALUE or KEY-")
             }
             labels[parsed.name] = parsed.value
         }

@@ -40,7 +40,7 @@ enum LabelText {
         return (key, String(scalars.dropFirst(key.unicodeScalars.count + 1)))
     }
 
-    /// The docker command that makes one set of labels another.
+    /// Returns the Docker command that changes the labels from `old` to `new`.
     static func docker(
         _ kind: String,
         _ name: String,

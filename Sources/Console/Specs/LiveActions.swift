@@ -1,7 +1,7 @@
 import Cells
 import SwarmModel
 
-/// Keys that hand the terminal to another program: an editor, or a shell in a container.
+/// Key bindings that hand the terminal to another program, such as an editor or a container shell.
 enum LiveActions {
     static let all: [Action] = [
         edit("service.edit", [.service], "docker service update SERVICE") { situation in
@@ -12,14 +12,14 @@ enum LiveActions {
         },
         Action(
             "task.shell",
-            "Shell in its container",
+            "Open a shell in the container",
             keys: [.character("x"), .character("s")],
             in: [.tasks],
             risk: .change,
             docker: "docker exec -it CONTAINER sh",
             refusal: { situation in
                 guard let task = situation.task else { return nil }
-                return task.state == .running ? nil : "its container does not run"
+                return task.state == .running ? nil : "the task's container is not running"
             },
             perform: { model in
                 guard let task = model.situation.task else { return [] }
@@ -36,7 +36,7 @@ enum LiveActions {
     ) -> Action {
         Action(
             id,
-            "Edit the whole spec",
+            "Edit the full spec",
             keys: [.character("E")],
             in: contexts,
             risk: .change,

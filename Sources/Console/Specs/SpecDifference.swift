@@ -3,7 +3,7 @@ import SwarmModel
 import SwarmStore
 
 extension SpecDifference {
-    /// Both values, with a word where there is none.
+    /// The old value, or "none" if it is empty.
     var oldWords: String { old.isEmpty ? localized("none") : old }
     var newWords: String { new.isEmpty ? localized("none") : new }
 
@@ -11,14 +11,16 @@ extension SpecDifference {
 }
 
 extension ClusterState {
-    /// All fields in which two specs of a service differ, networks by name.
+    /// Returns the fields that differ between two service specs.
+    ///
+    /// Networks are shown by name.
     func differences(from old: ServiceSpec, to new: ServiceSpec) -> [SpecDifference] {
         SpecDifference.between(old, new) { store.network($0)?.name ?? $0.short }
-            // A value that is the word "none" itself looks as if there was none.
+            // The literal value "none" looks the same as an empty value, so hide that difference.
             .filter { $0.oldWords != $0.newWords }
     }
 
-    /// What became different in an object, in words a question can be judged by.
+    /// Describes how an object changed, so that the user can review an open confirmation dialog.
     func differences(from old: RowSubject?, to new: RowSubject) -> [String] {
         switch (old, new) {
         case (.service(let old)?, .service(let new)):

@@ -2,19 +2,20 @@ import Basics
 import SwarmModel
 
 extension ServiceMode {
-    /// `replicated 3`, `global`.
+    /// The mode as text, such as `replicated 3` or `global`.
     var words: String {
         switch self {
         case .replicated(let replicas): "replicated \(replicas)"
         case .global: "global"
-        case .replicatedJob(let concurrent, let total): "job \(total), \(concurrent) at once"
+        case .replicatedJob(let concurrent, let total):
+            "job (total \(total), concurrent \(concurrent))"
         case .globalJob: "global job"
         }
     }
 }
 
 extension UpdateConfig {
-    /// `1 at a time · delay 0s · stop-first · monitor 5s · on failure pause`.
+    /// A summary such as `1 at a time · delay 0s · stop-first · monitor 5s · on failure pause`.
     var words: String {
         let pace =
             parallelism == 0 ? localized("all at once") : localized("\(parallelism) at a time")
@@ -24,7 +25,7 @@ extension UpdateConfig {
             localized("on failure \(failureAction.rawValue)"),
         ]
         if maxFailureRatio > 0 {
-            parts.append(localized("up to \(Int(maxFailureRatio * 100)) % may fail"))
+            parts.append(localized("up to \(Int(maxFailureRatio * 100))% may fail"))
         }
         return parts.joined(separator: " · ")
     }
@@ -39,7 +40,9 @@ extension EndpointSpec? {
 }
 
 extension PortConfig {
-    /// `*:8080->80/tcp`, as lists show it; host mode says so.
+    /// The port as tables show it, such as `*:8080->80/tcp`.
+    ///
+    /// Host mode adds the suffix `host`.
     var words: String {
         let published = publishedPort == 0 ? "?" : "\(publishedPort)"
         let mode = publishMode == .host ? " host" : ""
@@ -58,8 +61,8 @@ extension RestartPolicy? {
             parts.append(localized("at most \(policy.maxAttempts) attempts"))
         }
         if let window = policy.window, window > .zero {
-            parts.append(localized("in \(GoDuration.format(window))"))
-            // A replacement is made when a task ends and begins after the delay (RST-15).
+            parts.append(localized("within \(GoDuration.format(window))"))
+            // A replacement is created when a task exits, and starts after the delay (RST-15).
             if policy.neverAddsUp { parts.append(localized(RestartPolicy.neverAddsUpWords)) }
         }
         return parts.joined(separator: ", ")
@@ -67,9 +70,9 @@ extension RestartPolicy? {
 }
 
 extension Mount {
-    /// `volume data → /var/lib (read only)`.
+    /// A summary such as `volume data → /var/lib (read-only)`.
     var words: String {
         let from = source.isEmpty ? kind.rawValue : "\(kind.rawValue) \(source)"
-        return "\(from) → \(target)" + (readOnly ? " (read only)" : "")
+        return "\(from) → \(target)" + (readOnly ? " (read-only)" : "")
     }
 }

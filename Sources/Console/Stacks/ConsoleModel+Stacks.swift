@@ -3,7 +3,9 @@ import ClusterSession
 import SwarmModel
 
 extension ConsoleModel {
-    /// Asks for the plan of a deployment; the page with it opens at once and fills when it comes.
+    /// Requests a deployment plan.
+    ///
+    /// The plan page opens immediately and is filled in when the plan arrives.
     mutating func planStack(_ call: StackCall, line: SafeText) -> [ConsoleEffect] {
         let id = operations.takeID()
         plans[id] = StackDeploymentState(call: call, line: line)
@@ -23,7 +25,7 @@ extension ConsoleModel {
         return []
     }
 
-    /// The plan that is looked at.
+    /// The plan that is on screen.
     var shownPlan: (id: OperationID, plan: StackDeploymentState)? {
         guard case .text(let page) = pages.top.body, case .plan(let id) = page.content,
             let plan = plans[id]
@@ -40,23 +42,23 @@ extension ConsoleModel {
         return ask(.deployStack(id, plan.call), origin: plan.line)
     }
 
-    /// Goes from a plan to the services that it is about.
+    /// Opens the services of the planned stack.
     mutating func openPlannedServices() -> [ConsoleEffect] {
         guard let (_, plan) = shownPlan else { return [] }
         return openTable(.services(.stack(plan.name)))
     }
 
-    /// Makes the plan anew on its own page, from the files as they are now.
+    /// Recomputes the plan from the current files and shows it on the same page.
     mutating func planAgain() -> [ConsoleEffect] {
         guard let (_, plan) = shownPlan else { return [] }
         if plan.hasBegun, plan.end == nil {
-            toast("it is still being carried out", .warning)
+            toast("the deployment is still in progress", .warning)
             return []
         }
         return planAgain(plan, plan.call)
     }
 
-    /// The same with new configs and secrets in the place of those whose files have changed.
+    /// Recomputes the plan with new versions of the configs and secrets whose files have changed.
     mutating func planWithSuccessors() -> [ConsoleEffect] {
         guard let (_, plan) = shownPlan else { return [] }
         var call = plan.call
@@ -69,7 +71,7 @@ extension ConsoleModel {
     {
         let id = operations.takeID()
         var call = call
-        // The files may have been edited since they were written.
+        // The user may have edited the exported files, so do not write them again.
         call.moved = nil
         plans[id] = StackDeploymentState(call: call, line: plan.line)
         pages.top.body = .text(TextPage(.plan(id)))

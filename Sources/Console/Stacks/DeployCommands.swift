@@ -3,12 +3,12 @@ import Localization
 import SwarmModel
 import SwarmStore
 
-/// Commands about stacks.
+/// Console commands for stacks.
 enum DeployCommands {
     static let all: [Command] = [
         Command(
             StackCall.usage,
-            "plan a stack from compose files, then ask; flags as docker's",
+            "plan a stack from Compose files, then confirm; accepts Docker's flags",
             docker: "docker stack deploy -c FILE NAME",
             arguments: [.text, .stack],
             counts: 1...40
@@ -28,8 +28,8 @@ enum DeployCommands {
             return try model.ask(.removeStack(name), call: call)
         },
         Command(
-            "move STACK|SERVICE TAB [FOLDER]",
-            "write it as files, and plan them on the cluster of another tab",
+            "move STACK|SERVICE TAB [DIR]",
+            "export a stack or service to files and plan it on another tab's cluster",
             arguments: [.stack, .text, .text],
             counts: 2...3
         ) { model, call throws(CommandRefusal) in
@@ -43,7 +43,9 @@ enum DeployCommands {
         },
     ]
 
-    /// A service that is in no stack becomes one of its own name.
+    /// Returns the specs of a stack or service.
+    ///
+    /// A service without a stack becomes a stack named after the service.
     private static func specs(of word: String, _ resolver: NameResolver) throws(CommandRefusal)
         -> StackSpecs
     {

@@ -14,7 +14,7 @@ extension Describer {
             "\(stack.running) of \(stack.wanted) running",
             stack.isMissing ? .warn : .ok
         )
-        text.section("Parts")
+        text.section("Resources")
         text.list("Services", stack.members.services.compactMap { store.service($0)?.name })
         text.list("Networks", stack.members.networks.compactMap { store.network($0)?.name })
         text.list("Configs", stack.members.configs.compactMap { store.config($0)?.name })

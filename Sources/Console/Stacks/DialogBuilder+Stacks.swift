@@ -10,25 +10,27 @@ extension DialogBuilder {
             docker: call.docker,
             verb: "Deploy"
         )
-        contents.say("The plan behind this box is carried out, service by service.")
+        contents.say("The plan behind this dialog is applied one service at a time.")
         contents.action = .deployStack(operation)
         return contents
     }
 
-    /// What was made goes, and what was changed becomes what it was.
+    /// Builds the dialog that reverts a failed deployment.
+    ///
+    /// Created objects are removed and updated objects are restored.
     func takeBackContents(
         _ operation: OperationID,
         name: String,
         made: [SafeText]
     ) -> DialogContent {
         var contents = DialogContent(
-            title: "Take back what was made of stack \(name)",
+            title: "Revert the partial deployment of stack \(name)",
             docker: "",
-            verb: "Take back"
+            verb: "Revert"
         )
         contents.isDestructive = true
         contents.confirmName = name
-        contents.say("It is undone, the last step first:")
+        contents.say("These steps are reverted, in this order:")
         for line in made.reversed() { contents.lines.append(Line("  " + line)) }
         contents.action = .takeBackStack(operation)
         return contents
@@ -60,18 +62,20 @@ extension DialogBuilder {
             going(members.configs.map { .config($0) }, "config"),
             going(members.secrets.map { .secret($0) }, "secret"),
         ]
-        contents.say("With them go \(Amount.list(parts)).")
+        contents.say("This also removes \(Amount.list(parts)).")
         for reference in kept {
             let names = Amount.list(users(of: reference, outside: name))
             let object = cluster.name(of: reference)
-            contents.warn("\(object) stays: \(names) outside the stack uses it")
+            contents.warn("\(object) is kept because it is used outside the stack by \(names)")
         }
-        contents.say("Volumes stay.", .dim)
-        contents.warn("there is no way back but to deploy it again")
+        contents.say("Volumes are kept.", .dim)
+        contents.warn("this cannot be undone, except by deploying the stack again")
         return contents
     }
 
-    /// Services of no or another stack that use an object: the engine keeps it for them.
+    /// Returns the services outside the stack that use an object.
+    ///
+    /// The engine does not remove an object that is in use.
     private func users(of reference: ObjectReference, outside stack: String) -> [String] {
         cluster.usage.users(of: reference).compactMap { store.service($0) }
             .filter { $0.stack != stack }.map(\.name)

@@ -32,7 +32,7 @@ extension RowReader {
         }
     }
 
-    /// How the service stands that is worst off, in the words of its own row.
+    /// Returns the status of the stack's least healthy service, worded as in that service's row.
     private func status(of stack: StackSummary) -> CellText {
         let services = stack.members.services.compactMap { cluster.store.service($0) }
         if services.isEmpty { return CellText("- no services", .off) }

@@ -1,16 +1,17 @@
 package import ClusterSession
 package import SwarmModel
 
-/// A stack that is to be deployed, as the user calls for it.
+/// A request to deploy a stack.
 package struct StackCall: Hashable, Sendable {
     package var files: [String]
     package var name: String
     package var options: StackOptions
-    /// Whether the files are read, and merged, as `docker compose` does (`--rules compose`).
+    /// Whether the files are read and merged with the rules of `docker compose` (`--rules
+    /// compose`).
     package var isForCompose = false
-    /// What `-` stands for among the files.
+    /// The content of the file named `-` (stdin).
     package var input: String?
-    /// Another cluster's services, which are written as the file before that is read.
+    /// Services from another cluster, which are written to the stack file before it is read.
     package var moved: StackSpecs?
 
     package init(files: [String], name: String, options: StackOptions = StackOptions()) {
@@ -19,9 +20,9 @@ package struct StackCall: Hashable, Sendable {
         self.options = options
     }
 
-    /// Reads `[FLAGS] FILE[,FILE…] NAME`, or the same as docker has it: `[FLAGS] -c FILE… NAME`.
+    /// Parses `[FLAGS] FILE[,FILE…] NAME`, or Docker's form `[FLAGS] -c FILE… NAME`.
     ///
-    /// - Throws: what is wrong, in docker's words where it has some.
+    /// - Throws: A usage error, with Docker's message if Docker has an equivalent.
     init(_ words: [String]) throws(CommandRefusal) {
         self.init(files: [], name: "")
         var rest = words[...]
@@ -45,7 +46,7 @@ package struct StackCall: Hashable, Sendable {
                 let text = try value()
                 guard ["stack", "compose"].contains(text) else {
                     throw CommandRefusal(
-                        "invalid option \(text) for flag --rules: stack or compose"
+                        "invalid option \(text) for flag --rules: expected stack or compose"
                     )
                 }
                 isForCompose = text == "compose"
@@ -58,7 +59,8 @@ package struct StackCall: Hashable, Sendable {
                     throw CommandRefusal("invalid option \(text) for flag --resolve-image")
                 }
                 options.resolveImage = resolution
-            // A console never waits, and says what it does on a page.
+            // Ignore these flags, because the console never blocks and always shows progress on a
+            // page.
             case "-d", "--detach", "-q", "--quiet": _ = try Self.flag(parts)
             default: throw CommandRefusal("unknown flag: \(parts[0])")
             }
@@ -80,18 +82,18 @@ package struct StackCall: Hashable, Sendable {
         guard parts.count > 1 else { return true }
         guard let value = Bool(parts[1]) else {
             throw CommandRefusal(
-                "invalid argument \"\(parts[1])\" for \"\(parts[0])\" flag: it is true or false"
+                "invalid argument \"\(parts[1])\" for \"\(parts[0])\" flag: expected true or false"
             )
         }
         return value
     }
 
-    /// The same on docker's command line.
+    /// The equivalent Docker command.
     package var docker: QuotedCommand {
         let names: [QuotedCommand] = files.map { "-c \($0)" }
         var words: [QuotedCommand] = ["docker stack deploy"] + names
         if isForCompose {
-            // Docker does not take what `docker compose config` prints.
+            // `docker stack deploy` does not accept the output of `docker compose config`.
             words = ["skep stack config"] + names + ["| docker stack deploy -c -"]
         }
         if options.prune { words.append("--prune") }
@@ -100,8 +102,10 @@ package struct StackCall: Hashable, Sendable {
             words.append("--resolve-image \(options.resolveImage.rawValue)")
         }
         let command = QuotedCommand.joining(words + ["\(name)"])
-        // Docker changes no config or secret; it makes one that has another name.
+        // Docker cannot update a config or secret, but it creates a new one if the name differs.
         return options.renewsData
-            ? command.commented("with a new name: in the file for what has changed") : command
+            ? command.commented(
+                "first set a new name: in the file for each changed config or secret"
+            ) : command
     }
 }

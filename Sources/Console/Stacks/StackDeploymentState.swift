@@ -1,39 +1,39 @@
 import Basics
 import ClusterSession
 
-/// A stack deployment that is planned or under way.
+/// A stack deployment that is planned or in progress.
 struct StackDeploymentState: Sendable {
     let call: StackCall
     let line: SafeText
     var plan: StackPlanText?
     var progress: [SafeText] = []
-    /// How it ended.
+    /// The result of the deployment, or `nil` until it ends.
     var end: OperationEnd?
-    /// Whether the user wanted it to stop.
+    /// Whether the user stopped the deployment.
     var isStopped = false
     var hasBegun = false
-    /// Whether what it made is being taken back, or was.
+    /// Whether a revert of the deployment has been started.
     var isTakenBack = false
 
     var name: String { call.name }
 
-    /// Why it cannot be carried out now; `nil` if it can.
+    /// The reason why the plan cannot be applied now, or `nil` if it can.
     var whyNot: LocalizedText? {
-        if hasBegun { return "it has been carried out already" }
-        guard let plan, end == nil else { return "there is no plan to carry out yet" }
+        if hasBegun { return "the plan has already been applied" }
+        guard let plan, end == nil else { return "there is no plan to apply yet" }
         if !plan.successors.isEmpty { return "configs or secrets have changed" }
-        return plan.isEmpty ? "nothing would change" : nil
+        return plan.isEmpty ? "the plan has no changes" : nil
     }
 
-    /// Why no successors can be made of configs and secrets; `nil` if they can.
+    /// The reason why no configs or secrets can be renewed, or `nil` if some can.
     var whyNotRenewed: LocalizedText? {
         plan?.successors.isEmpty ?? true ? "no config or secret has changed" : nil
     }
 
-    /// Why nothing can be taken back; `nil` if something can.
+    /// The reason why the deployment cannot be reverted, or `nil` if it can.
     var whyNotTakenBack: LocalizedText? {
-        if isTakenBack { return "it is taken back already" }
+        if isTakenBack { return "the deployment has already been reverted" }
         if case .halfDone = end { return nil }
-        return "no deployment has failed half-way here"
+        return "there is no partial deployment to revert"
     }
 }

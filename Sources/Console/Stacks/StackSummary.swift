@@ -3,7 +3,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// Which objects belong to which stack, by the label that `docker stack deploy` sets.
+/// Groups objects by stack, using the label that `docker stack deploy` sets.
 struct StackIndex: Sendable {
     struct Members: Sendable {
         var services: [ServiceID] = []
@@ -11,7 +11,7 @@ struct StackIndex: Sendable {
         var configs: [ConfigID] = []
         var secrets: [SecretID] = []
 
-        /// All of them, one kind after the other.
+        /// All members, grouped by kind.
         var references: [ObjectReference] {
             services.map { .service($0) } + networks.map { .network($0) }
                 + configs.map { .config($0) } + secrets.map { .secret($0) }
@@ -19,7 +19,7 @@ struct StackIndex: Sendable {
     }
 
     private(set) var members: [String: Members] = [:]
-    /// As people order names.
+    /// The stack names in natural sort order.
     private(set) var names: [String] = []
 
     init() {}
@@ -39,13 +39,15 @@ struct StackIndex: Sendable {
     }
 }
 
-/// A stack as its parts add up.
+/// The totals for a stack's services.
 struct StackSummary: Sendable {
     let name: String
     let members: StackIndex.Members
     private(set) var running = 0
     private(set) var wanted = 0
-    /// Whether a service lacks replicas: those that are complete are not missed.
+    /// Whether any service is missing replicas.
+    ///
+    /// Completed tasks do not count as missing.
     private(set) var isMissing = false
 
     /// O(services of the stack).
@@ -55,7 +57,7 @@ struct StackSummary: Sendable {
         for service in members.services.compactMap({ store.service($0) }) {
             let reading = ServiceHealth(service, in: store)
             running += reading.running
-            // A job that is done wants no task, however many it may run at once.
+            // A completed job has no desired tasks, regardless of its concurrency limit.
             wanted += service.spec.mode.isJob ? reading.tally.wanted : reading.wanted
             isMissing = isMissing || reading.isMissing
         }

@@ -2,12 +2,12 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Commands that make new objects out of files and names.
+/// Console commands that create configs, secrets and networks.
 enum CreateCommands {
     static let all: [Command] = [
         Command(
             "create config|secret|network NAME [FILE]",
-            "a config or secret from a file, or an overlay network",
+            "create a config or secret from a file, or an overlay network",
             docker: "docker config create NAME FILE",
             arguments: [.words(["config", "secret", "network"]), .text, .text],
             counts: 2...3
@@ -29,7 +29,7 @@ enum CreateCommands {
     ]
 }
 
-/// What is made of a file's contents.
+/// A kind of object that is created from a file's content.
 package enum FileObjectKind: String, Hashable, Sendable {
     case config, secret
 }
@@ -45,8 +45,10 @@ extension DialogBuilder {
             docker: "docker \(kind.rawValue) create \(name) \(path)",
             verb: "Create"
         )
-        contents.say("It holds what is in \(path) now, and never changes.")
-        if kind == .secret { contents.say("It is sealed on disk and never shown again.") }
+        contents.say("The current content of \(path) is stored and cannot be changed later.")
+        if kind == .secret {
+            contents.say("The secret is encrypted on disk and is never shown again.")
+        }
         if let refusal = NameRules.refusal(ofDataName: name) {
             contents.refusal = LocalizedText(refusal.message)
         }
@@ -60,7 +62,7 @@ extension DialogBuilder {
             docker: "docker network create --driver overlay \(name)",
             verb: "Create"
         )
-        contents.say("An overlay network with a subnet of the cluster's pool.")
+        contents.say("Creates an overlay network with a subnet from the cluster's address pool.")
         if let refusal = NameRules.refusal(ofObjectName: name) {
             contents.refusal = LocalizedText(refusal.message)
         }

@@ -27,7 +27,7 @@ extension Describer {
         text.field("Name", secret.name)
         text.field(
             "Size",
-            secret.spec.data.size.map { Amount.bytes(Int64($0)) } ?? localized("not told")
+            secret.spec.data.size.map { Amount.bytes(Int64($0)) } ?? localized("not reported")
         )
         text.field("Data", "never shown", .dim)
         text.labels("Labels", secret.spec.labels)

@@ -17,15 +17,17 @@ extension DialogBuilder {
         contents.confirmName = name
         contents.action = Self.removal(of: reference).map { .command($0) }
         let users = cluster.usage.users(of: reference).compactMap { store.service($0)?.name }
-        if !users.isEmpty { contents.refusal = "it is in use by \(Amount.list(users))" }
+        if !users.isEmpty { contents.refusal = "in use by \(Amount.list(users))" }
         switch reference {
         case .network(let id) where store.network(id)?.spec.ingress == true:
-            contents.warn("it is the routing mesh: published ports need it")
+            contents.warn(
+                "this is the ingress network, which published ports need for the routing mesh"
+            )
         case .volume(_, let node):
             contents.docker = contents.docker.commented("on \(cluster.nodeName(node))")
-            contents.warn("the data in it is lost for good")
+            contents.warn("the volume's data is permanently deleted")
         default:
-            if users.isEmpty { contents.say("No service refers to it.") }
+            if users.isEmpty { contents.say("No service uses it.") }
         }
         return contents
     }

@@ -4,7 +4,8 @@ package import SwarmModel
 package import SwarmStore
 
 extension DialogBuilder {
-    /// A new config or secret in the place of one that services use, which never changes itself.
+    /// Builds the dialog that replaces a config or secret with a new one, because both are
+    /// immutable.
     func rotateDataContents(_ rotation: DataRotation) -> DialogContent {
         let kind = rotation.kind.rawValue
         let users = rotation.users(in: store)
@@ -16,13 +17,16 @@ extension DialogBuilder {
             ),
             verb: "Rotate"
         )
-        contents.say("\(rotation.newName) is made of what is in \(rotation.path) now.")
+        contents.say("\(rotation.newName) is created from the current content of \(rotation.path).")
         for service in users {
-            contents.say("\(service.name) takes it at the same place; its tasks are replaced")
+            contents.say("\(service.name) mounts it at the same path, and its tasks are replaced.")
             tellNextRun(of: service, &contents)
         }
         if users.isEmpty { contents.say("No service uses \(rotation.name).", .dim) }
-        contents.say("\(rotation.name) stays, to go back to: rm \(kind) \(rotation.name).", .dim)
+        contents.say(
+            "\(rotation.name) is kept for rollbacks. To remove it, run :rm \(kind) \(rotation.name).",
+            .dim
+        )
         if let refusal = NameRules.refusal(ofDataName: rotation.newName) {
             contents.refusal = LocalizedText(refusal.message)
         }
@@ -30,20 +34,20 @@ extension DialogBuilder {
             rotation.kind == .secret
             ? store.secret(named: rotation.newName) != nil
             : store.config(named: rotation.newName) != nil
-        if isTaken { contents.refusal = "there is a \(word: kind) \(rotation.newName) already" }
+        if isTaken { contents.refusal = "\(word: kind) \(rotation.newName) already exists" }
         contents.action = .rotateData(rotation)
         return contents
     }
 }
 
-/// A config or secret that is replaced by a new one wherever it is used.
+/// The replacement of a config or secret in every service that uses it.
 package struct DataRotation: Hashable, Sendable {
     package var kind: FileObjectKind
     package var name: String
     package var newName: String
     package var path: String
 
-    /// Services that use the object, by name.
+    /// Returns the services that use the object, sorted by name.
     package func users(in store: Store) -> [Service] {
         store.services.filter { service in
             let container = service.spec.task.container
@@ -53,7 +57,9 @@ package struct DataRotation: Hashable, Sendable {
         }
     }
 
-    /// The labels of the old object, which the new one gets, too: it belongs to the same stack.
+    /// Returns the old object's labels.
+    ///
+    /// The new object inherits them so that it belongs to the same stack.
     package func labels(in store: Store) -> [String: String] {
         let labels =
             kind == .secret
@@ -61,7 +67,7 @@ package struct DataRotation: Hashable, Sendable {
         return labels ?? [:]
     }
 
-    /// The docker command that makes the new object.
+    /// Returns the Docker command that creates the new object.
     func dockerCreation(in store: Store) -> QuotedCommand {
         let labels: [QuotedCommand] = labels(in: store).sorted { $0.key < $1.key }.map {
             "--label \($0.key + "=" + $0.value)"
@@ -69,7 +75,7 @@ package struct DataRotation: Hashable, Sendable {
         return .joining(["docker \(kind.rawValue) create"] + labels + ["\(newName) \(path)"])
     }
 
-    /// The docker command that lets a service use the new object where it used the old one.
+    /// Returns the Docker command that switches a service from the old object to the new one.
     func docker(for service: Service) -> QuotedCommand {
         let container = service.spec.task.container
         let files =
@@ -86,7 +92,7 @@ package struct DataRotation: Hashable, Sendable {
         return .joining([update] + additions + ["\(service.name)"])
     }
 
-    /// The spec of a service with the new object in the old one's place.
+    /// Returns the spec with references to the old object replaced by the new one.
     package func moved(_ spec: ServiceSpec, to id: String) -> ServiceSpec {
         var spec = spec
         switch kind {

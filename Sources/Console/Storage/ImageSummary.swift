@@ -1,19 +1,22 @@
 import SwarmModel
 import SwarmStore
 
-/// An image as the services that name it add up.
+/// The totals for the services that use an image.
 ///
-/// The swarm knows no more of images: what lies on a node's disk only its engine can say.
+/// Swarm has no other information about images. Only a node's engine can list the images on its
+/// disk.
 struct ImageSummary: Sendable {
-    /// As the services name it, with tag and digest.
+    /// The image reference from the service specs, including tag and digest.
     let reference: String
     let services: [Service]
     private(set) var running = 0
     private(set) var wanted = 0
-    /// Whether a service lacks replicas: those that are complete are not missed.
+    /// Whether any service is missing replicas.
+    ///
+    /// Completed tasks do not count as missing.
     private(set) var isMissing = false
 
-    /// O(services that name it).
+    /// O(services that use the image).
     init(reference: String, services: [Service], in store: Store) {
         self.reference = reference
         self.services = services
@@ -25,7 +28,9 @@ struct ImageSummary: Sendable {
         }
     }
 
-    /// `repository`, `tag` and `sha256:…`, where they are said.
+    /// The repository, tag and digest.
+    ///
+    /// A part is empty if the reference omits it.
     var parts: (repository: String, tag: String, digest: String) {
         let halves = reference.split(separator: "@", maxSplits: 1)
         let name = halves.first.map { String($0) } ?? reference
@@ -36,7 +41,7 @@ struct ImageSummary: Sendable {
         return (String(name[..<colon]), String(name[name.index(after: colon)...]), digest)
     }
 
-    /// The stacks of the services, each once.
+    /// The stacks of the services, without duplicates.
     var stacks: [String] {
         var names: [String] = []
         for stack in services.compactMap(\.stack) where !names.contains(stack) {

@@ -1,7 +1,7 @@
 import Cells
 import SwarmModel
 
-/// Keys of all objects in a list, and of the simpler kinds.
+/// Key bindings for all objects, and for stacks, networks, configs, secrets, volumes and images.
 enum ObjectActions {
     static let all: [Action] = [
         Action(
@@ -22,7 +22,7 @@ enum ObjectActions {
         ) { $0.openJSONOfSelection() },
         Action(
             "stack.services",
-            "Services of the stack",
+            "Show the stack's services",
             hint: "services",
             keys: [.enter],
             in: [.stacks],
@@ -33,7 +33,7 @@ enum ObjectActions {
         },
         Action(
             "stack.remove",
-            "Remove with all its parts",
+            "Remove the stack and its resources",
             hint: "remove",
             keys: [.control("d")],
             in: [.stacks],
@@ -57,7 +57,7 @@ enum ObjectActions {
     ) -> Action {
         Action(
             "\(context.rawValue).users",
-            "Services that use it",
+            "Show the services that use it",
             hint: "used by",
             keys: keys,
             in: [context],

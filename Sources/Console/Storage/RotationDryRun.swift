@@ -3,9 +3,11 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The rotation of a config or secret, played on a copy of a cluster.
+/// Simulates the rotation of a config or secret on a copy of the cluster.
 struct RotationDryRun: ForecastScript {
-    /// What is in the file moves no task, and is not read to look ahead.
+    /// Placeholder data.
+    ///
+    /// The file's content does not affect scheduling, so the forecast does not read it.
     private static let standIn: [UInt8] = [0x78]
 
     private enum Stage: Hashable {

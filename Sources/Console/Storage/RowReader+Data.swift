@@ -2,14 +2,14 @@ import Basics
 import Cells
 import SwarmModel
 
-/// What configs and secrets have in common on the screen.
+/// The properties that tables show for both configs and secrets.
 protocol NamedData {
     var reference: ObjectReference { get }
     var name: String { get }
     var meta: ObjectMeta { get }
     var labels: [String: String] { get }
     var stack: String? { get }
-    /// Bytes; `nil` if nobody here knows.
+    /// The size in bytes, or `nil` if it is unknown.
     var size: Int? { get }
 }
 

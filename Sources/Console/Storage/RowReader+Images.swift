@@ -33,7 +33,7 @@ extension RowReader {
 }
 
 extension RowReader {
-    /// How many of the nodes that have told have the image.
+    /// Returns the cell that shows how many of the responding nodes have the image.
     private func holders(of image: ImageSummary) -> CellText {
         let told = cluster.held.nodes.count
         guard told > 0 else { return .empty }
@@ -48,14 +48,14 @@ extension Describer {
         let parts = image.parts
         text.section("Image")
         text.field("Repository", parts.repository)
-        text.field("Tag", parts.tag.isEmpty ? localized("none; latest is meant") : parts.tag)
+        text.field("Tag", parts.tag.isEmpty ? localized("none (defaults to latest)") : parts.tag)
         text.field("Digest", parts.digest.isEmpty ? localized("not pinned") : parts.digest)
         text.field(
             "Tasks",
             "\(image.running) of \(image.wanted) running",
             image.isMissing ? .warn : .ok
         )
-        text.section("Named by")
+        text.section("Used by")
         for service in image.services {
             text.field(
                 LocalizedText(named: service.name),
@@ -66,12 +66,12 @@ extension Describer {
         let held = cluster.held
         let holders = held.holders(of: image.reference)
         if held.nodes.isEmpty {
-            text.line(Line("  Their engines are being asked which of them have it.", .dim))
+            text.line(Line("  Loading the nodes' image lists …", .dim))
         } else {
             let names = cluster.nodeOrder.filter { holders.contains($0) }.map {
                 cluster.nodeName($0).string
             }
-            text.field("On disk", names.isEmpty ? localized("nowhere") : Amount.list(names))
+            text.field("On disk", names.isEmpty ? localized("on no node") : Amount.list(names))
             text.field("Size", held.size(of: image.reference).map { Amount.bytes($0) } ?? "")
         }
         return text.lines

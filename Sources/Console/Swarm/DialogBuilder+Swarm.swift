@@ -11,11 +11,11 @@ extension DialogBuilder {
             docker: "docker swarm join-token --rotate \(role.rawValue)",
             verb: "Rotate"
         )
-        contents.warn("the old token stops working at once")
+        contents.warn("the old token stops working immediately")
         contents.say(
-            "Machines that join as a \(word: role.rawValue) need the new token from now on."
+            "New nodes need the new token to join as a \(word: role.rawValue)."
         )
-        contents.say("Those that have joined are not touched.", .dim)
+        contents.say("Nodes that have already joined are not affected.", .dim)
         contents.action = .command(.rotateJoinToken(role))
         return contents
     }
@@ -26,9 +26,9 @@ extension DialogBuilder {
             docker: "docker swarm unlock-key --rotate",
             verb: "Rotate"
         )
-        contents.say("Managers that start again need the new key; the old one is void.")
+        contents.say("Restarted managers need the new key. The old key stops working.")
         if !store.cluster.spec.locksManagers {
-            contents.refusal = "managers are not locked: lock on first"
+            contents.refusal = "autolock is disabled; enable it first with :lock on"
         }
         contents.action = .command(.rotateUnlockKey)
         return contents
@@ -36,23 +36,23 @@ extension DialogBuilder {
 
     func lockContents(_ isOn: Bool) -> DialogContent {
         var contents = DialogContent(
-            title: isOn ? "Lock managers" : "Stop locking managers",
+            title: isOn ? "Enable autolock" : "Disable autolock",
             docker: "docker swarm update --autolock=\(isOn)",
-            verb: isOn ? "Lock" : "Unlock"
+            verb: isOn ? "Enable" : "Disable"
         )
         let stays: LocalizedText =
             cluster.snapshot.source.isEmbedded
-            ? "A manager that starts again stays out until :unlock NODE KEY; :unlock-key shows it."
-            : "A manager that starts again stays out until :unlock KEY there; :unlock-key shows it."
+            ? "A restarted manager stays locked until you run :unlock NODE KEY. To see the key, run :unlock-key."
+            : "A restarted manager stays locked until you run :unlock KEY on it. To see the key, run :unlock-key."
         contents.say(
             isOn
                 ? stays
-                : "A manager that starts again comes back by itself."
+                : "A restarted manager rejoins the swarm automatically."
         )
-        if isOn { contents.say("Managers that run now are not touched.", .dim) }
+        if isOn { contents.say("Running managers are not affected.", .dim) }
         var spec = store.cluster.spec
         if spec.locksManagers == isOn {
-            contents.refusal = isOn ? "managers are locked already" : "managers are not locked"
+            contents.refusal = isOn ? "autolock is already enabled" : "autolock is already disabled"
         }
         spec.locksManagers = isOn
         contents.action = .command(
@@ -67,8 +67,8 @@ extension DialogBuilder {
             docker: "docker swarm unlock",
             verb: "Unlock"
         )
-        contents.say("With the right key it takes part in the managers' decisions again.")
-        if node.manager == nil { contents.refusal = "it is no manager" }
+        contents.say("If the key is correct, the manager rejoins the quorum.")
+        if node.manager == nil { contents.refusal = "the node is not a manager" }
         contents.action = .command(.unlockSwarm(node.id, key: key))
         return contents
     }
@@ -76,21 +76,23 @@ extension DialogBuilder {
     func leaveContents(_ node: Node) -> DialogContent {
         let isManager = node.manager != nil
         var contents = DialogContent(
-            title: "Node \(node.displayName) leaves the swarm",
+            title: "Make node \(node.displayName) leave the swarm",
             docker: isManager ? "docker swarm leave --force" : "docker swarm leave",
             verb: "Leave"
         )
         contents.isDestructive = true
         contents.confirmName = node.displayName
-        contents.say("Its containers stop; it stays in the list as down until it is removed.")
+        contents.say("The node's containers stop. The node is listed as down until you remove it.")
         let live = tellLoss(of: [node.id], areRemoved: false, &contents)
         if live > 0 {
-            contents.say("\(Amount.count(live, "task")) there are replaced once it is seen down.")
+            contents.say(
+                "Swarm replaces \(Amount.count(live, "task")) once it detects that the node is down."
+            )
         }
         if isManager {
             contents.describe(.dying(node, of: cluster.snapshot.managers))
             contents.say(
-                "It still counts as a member: demote it first, or remove it afterwards.",
+                "The manager still counts toward the quorum size. Demote it first, or remove it afterward.",
                 .dim
             )
         }
@@ -100,17 +102,19 @@ extension DialogBuilder {
 
     func forceContents(_ node: Node) -> DialogContent {
         var contents = DialogContent(
-            title: "Go on with manager \(node.displayName) alone",
+            title: "Force a new cluster from manager \(node.displayName)",
             docker: "docker swarm init --force-new-cluster",
-            verb: "Go on"
+            verb: "Recover"
         )
         contents.isDestructive = true
         contents.confirmName = node.displayName
-        contents.say("It forgets the other managers and leads a swarm of one, with all it knows.")
-        contents.warn("a manager that was only away must not come back with its old state")
-        if node.manager == nil { contents.refusal = "it is no manager" }
+        contents.say(
+            "This manager drops the other managers and becomes the only manager. It keeps its copy of the cluster state."
+        )
+        contents.warn("do not let any other manager return with its old state")
+        if node.manager == nil { contents.refusal = "the node is not a manager" }
         if cluster.snapshot.managers.hasQuorum {
-            contents.warn("the managers have a quorum: nothing makes this necessary")
+            contents.warn("the swarm still has a quorum, so this is not necessary")
         }
         contents.action = .command(.forceNewCluster(node.id))
         return contents

@@ -3,21 +3,21 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Who finds whom: which managers make a majority, and which machines they still see.
+/// Determines which managers form a majority, and which nodes can still reach them.
 struct ManagerContact: Sendable {
-    /// A raft call that takes longer there and back has failed (RFT-2).
+    /// The round-trip timeout of a Raft call (RFT-2).
     static let raftPatience = Duration.seconds(2)
-    /// The same of an agent's (AGT-1).
+    /// The round-trip timeout of an agent's call (AGT-1).
     static let agentPatience = Duration.seconds(5)
 
-    /// All managers, those that are down included.
+    /// All managers, including those that are down.
     let managers: [NodeID]
-    /// Those whose machine runs, and that are not locked.
+    /// The managers that are running and unlocked.
     let up: [NodeID]
-    /// The leader that the cluster has now.
+    /// The current leader.
     let leader: NodeID?
     let links: LinkStatus
-    /// Machines that run, as far as the managers know.
+    /// The nodes that are running, as far as the managers know.
     private let machines: [NodeID]
 
     init(
@@ -57,12 +57,13 @@ struct ManagerContact: Sendable {
 
     var quorum: Int { managers.count / 2 + 1 }
 
-    /// The managers that one finds, itself included.
+    /// Returns the managers that a manager can reach, including itself.
     func found(by manager: NodeID) -> [NodeID] {
         up.filter { $0 == manager || carries(manager, $0, Self.raftPatience) }
     }
 
-    /// The managers around the one who leads, or can; the largest group if none can.
+    /// The managers reachable from the leader if they form a quorum, and otherwise the largest
+    /// connected group.
     var majority: [NodeID] {
         if let leader, up.contains(leader) {
             let group = found(by: leader)
@@ -73,12 +74,12 @@ struct ManagerContact: Sendable {
 
     var hasQuorum: Bool { !managers.isEmpty && majority.count >= quorum }
 
-    /// Whether the present leader goes on.
+    /// Whether the current leader keeps its quorum.
     var leaderStays: Bool {
         leader.map { up.contains($0) && found(by: $0).count >= quorum } ?? false
     }
 
-    /// Machines that run but find no manager of the majority.
+    /// The running nodes that cannot reach any manager in the majority.
     var strays: [NodeID] {
         let group = majority
         return machines.filter { node in
@@ -92,24 +93,27 @@ struct ManagerContact: Sendable {
         return quality.latency * 2 + quality.jitter <= patience
     }
 
-    /// `3 managers, 2 find each other, survives no loss`.
+    /// A summary such as `3 managers, 2 reachable, tolerates no failures`.
     var words: String {
         let count = Amount.count(managers.count, "manager")
         guard hasQuorum else {
             return localized("\(count), \(majority.count) reachable, NO QUORUM")
         }
         let spare = majority.count - quorum
-        let loss = spare == 0 ? localized("no loss") : Amount.count(spare, "loss", "losses")
-        return localized("\(count), \(majority.count) reachable, survives \(loss)")
+        let loss =
+            spare == 0 ? localized("no failures") : Amount.count(spare, "failure", "failures")
+        return localized("\(count), \(majority.count) reachable, tolerates \(loss)")
     }
 }
 
 extension ManagersSummary {
-    /// `3 managers, 3 reachable, survives 1 loss`.
+    /// A summary such as `3 managers, 3 reachable, tolerates 1 failure`.
     var sentence: String {
         let count = Amount.count(total, "manager")
         guard hasQuorum else { return localized("\(count), \(reachable) reachable, NO QUORUM") }
-        let loss = tolerance == 0 ? localized("no loss") : Amount.count(tolerance, "loss", "losses")
-        return localized("\(count), \(reachable) reachable, survives \(loss)")
+        let loss =
+            tolerance == 0
+            ? localized("no failures") : Amount.count(tolerance, "failure", "failures")
+        return localized("\(count), \(reachable) reachable, tolerates \(loss)")
     }
 }

@@ -1,15 +1,15 @@
 import ClusterSession
 import SwarmModel
 
-/// What becomes of the managers' quorum when a node's role or availability changes.
+/// The effect on the quorum of a change to a node's role or availability.
 struct QuorumImpact: Sendable {
     let before: ManagersSummary
     let after: ManagersSummary
-    /// Why the engine, or good sense, refuses; `nil` if it may be done.
+    /// The reason why the engine or skep rejects the change, or `nil` if it is allowed.
     let refusal: LocalizedText?
     let warnings: [LocalizedText]
 
-    /// Demotion of a manager, or the removal of a node that still is one (ROL-2, ROL-3).
+    /// Returns the impact of demoting or removing a manager (ROL-2, ROL-3).
     static func losing(_ node: Node, from managers: ManagersSummary) -> QuorumImpact {
         let isReachable = node.manager?.reachability == .reachable
         let after = ManagersSummary(
@@ -19,20 +19,22 @@ struct QuorumImpact: Sendable {
         )
         var refusal: LocalizedText?
         if managers.total <= 1 {
-            refusal = "it is the last manager of the swarm"
+            refusal = "the node is the last manager of the swarm"
         } else if after.reachable < after.quorum {
             refusal =
-                "it would lose the quorum: \(after.total) managers need \(after.quorum) "
-                + "reachable, \(after.reachable) would be"
+                "the swarm would lose its quorum: \(after.total) managers need "
+                + "\(after.quorum) reachable, but only \(after.reachable) would be"
         }
         var warnings = after.warnings(comparedWith: managers)
         if managers.leader == node.id {
-            warnings.append("it is the leader: another manager takes over first, for a few seconds")
+            warnings.append(
+                "the node is the leader, so another manager takes over first, which takes a few seconds"
+            )
         }
         return QuorumImpact(before: managers, after: after, refusal: refusal, warnings: warnings)
     }
 
-    /// Promotion of a worker.
+    /// Returns the impact of promoting a worker.
     static func gaining(from managers: ManagersSummary) -> QuorumImpact {
         let after = ManagersSummary(
             total: managers.total + 1,
@@ -47,7 +49,9 @@ struct QuorumImpact: Sendable {
         )
     }
 
-    /// A manager that dies: it still counts among the members, and nobody asks first.
+    /// Returns the impact of a manager failure.
+    ///
+    /// The manager still counts as a member, and a failure cannot be rejected.
     static func dying(_ node: Node, of managers: ManagersSummary) -> QuorumImpact {
         let isReachable = node.manager?.reachability == .reachable
         let after = ManagersSummary(
@@ -58,10 +62,10 @@ struct QuorumImpact: Sendable {
         var warnings: [LocalizedText] = []
         if !after.hasQuorum {
             warnings.append(
-                "the quorum is lost: until it is back, nothing can be changed or replaced"
+                "the swarm loses its quorum and cannot apply changes or replace tasks until the quorum is restored"
             )
         } else if managers.leader == node.id {
-            warnings.append("it is the leader: changes wait until the others have elected another")
+            warnings.append("the node is the leader, so changes wait until a new leader is elected")
         }
         return QuorumImpact(before: managers, after: after, refusal: nil, warnings: warnings)
     }
@@ -70,23 +74,25 @@ struct QuorumImpact: Sendable {
 }
 
 extension ManagersSummary {
-    /// `3 managers · survives 1 loss`.
+    /// A summary such as `3 managers · tolerates 1 failure`.
     var words: String {
         let count = Amount.count(total, "manager")
         guard hasQuorum else { return localized("\(count) · NO QUORUM") }
-        let loss = tolerance == 0 ? localized("no loss") : Amount.count(tolerance, "loss", "losses")
-        return localized("\(count) · survives \(loss)")
+        let loss =
+            tolerance == 0
+            ? localized("no failures") : Amount.count(tolerance, "failure", "failures")
+        return localized("\(count) · tolerates \(loss)")
     }
 
     fileprivate func warnings(comparedWith before: ManagersSummary) -> [LocalizedText] {
         var warnings: [LocalizedText] = []
         if total > 0, total.isMultiple(of: 2) {
             warnings.append(
-                "an even number of managers survives no more than \(total - 1) would"
+                "\(total) managers tolerate no more failures than \(total - 1)"
             )
         }
         if tolerance == 0, before.tolerance > 0 {
-            warnings.append("after this, the loss of any one manager stops all changes")
+            warnings.append("after this change, the swarm loses its quorum if any manager fails")
         }
         return warnings
     }

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 
 extension RowReader {
-    /// What a manager is as a member of the raft group.
+    /// Returns a cell that describes a manager's Raft state.
     func managerCell(_ column: ColumnID, of node: Node) -> CellText {
         let members = cluster.snapshot.managers.members
         guard let member = members.first(where: { $0.node == node.id }) else {
@@ -23,7 +23,9 @@ extension RowReader {
         }
     }
 
-    /// An engine tells no more than who leads and who can be reached.
+    /// Returns a cell for a manager without Raft details.
+    ///
+    /// The Engine API reports only leadership and reachability.
     private func unknownCell(_ column: ColumnID, of node: Node) -> CellText {
         guard let manager = node.manager else { return .empty }
         switch column {
@@ -51,7 +53,7 @@ extension RowReader {
         }
     }
 
-    /// What lags behind stands out.
+    /// Returns a number cell that is highlighted if it lags behind `newest`.
     private static func number(_ number: UInt64, newest: UInt64?) -> CellText {
         CellText("\(number)", number < newest ?? 0 ? .warn : .text)
     }

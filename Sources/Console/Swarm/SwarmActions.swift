@@ -2,12 +2,12 @@ import Cells
 import SwarmModel
 import SwarmStore
 
-/// Keys of the page about the swarm itself.
+/// Key bindings for the swarm settings page.
 enum SwarmActions {
     static let all: [Action] = [
         Action(
             "swarm.reveal",
-            "Write tokens and keys out, or hide them",
+            "Show or hide the tokens and the unlock key",
             hint: "reveal",
             keys: [.character("x")],
             in: [.swarm],
@@ -31,8 +31,8 @@ enum SwarmActions {
         ) { $0.switchText() },
         Action(
             "swarm.rotateWorker",
-            "A new join token for workers; the old one is void",
-            hint: "rotate worker's",
+            "Rotate the worker join token",
+            hint: "rotate worker",
             keys: [.character("r")],
             in: [.swarm],
             risk: .change,
@@ -40,8 +40,8 @@ enum SwarmActions {
         ) { $0.ask(.rotateToken(.worker)) },
         Action(
             "swarm.rotateManager",
-            "A new join token for managers; the old one is void",
-            hint: "rotate manager's",
+            "Rotate the manager join token",
+            hint: "rotate manager",
             keys: [.character("M")],
             in: [.swarm],
             risk: .change,
@@ -49,7 +49,7 @@ enum SwarmActions {
         ) { $0.ask(.rotateToken(.manager)) },
         Action(
             "swarm.lock",
-            "Lock managers, or stop locking them",
+            "Enable or disable autolock",
             hint: "lock",
             keys: [.character("L")],
             in: [.swarm],

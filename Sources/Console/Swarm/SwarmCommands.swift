@@ -2,12 +2,12 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Commands about the swarm itself: its managers, and what machines join it with.
+/// Console commands for managers, join tokens and autolock.
 enum SwarmCommands {
     static let all: [Command] = [
         Command(
             "managers",
-            "who votes and leads: terms, logs, reachability",
+            "list the managers with their Raft role, term, log index and reachability",
             aliases: ["quorum"],
             docker: "docker node ls --filter role=manager"
         ) { model, _ throws(CommandRefusal) in
@@ -15,7 +15,7 @@ enum SwarmCommands {
         },
         Command(
             "join-token worker|manager",
-            "what a machine joins with",
+            "show the command and token for joining the swarm",
             docker: "docker swarm join-token worker",
             arguments: [.words(["manager", "worker"])],
             counts: 1...1
@@ -24,7 +24,7 @@ enum SwarmCommands {
         },
         Command(
             "rotate worker|manager|unlock-key, rotate config|secret NAME FILE [NEWNAME]",
-            "a new join token or unlock key; a new config or secret for all that use one",
+            "rotate a join token or the unlock key, or replace a config or secret in all services",
             docker: "docker swarm join-token --rotate worker",
             arguments: [
                 .words(["config", "manager", "secret", "unlock-key", "worker"]), .config, .text,
@@ -44,7 +44,7 @@ enum SwarmCommands {
         },
         Command(
             "lock on|off",
-            "whether a manager that starts again needs the unlock key",
+            "enable or disable autolock (restarted managers need the unlock key)",
             docker: "docker swarm update --autolock=true",
             arguments: [.words(["off", "on"])],
             counts: 1...1
@@ -56,14 +56,14 @@ enum SwarmCommands {
         },
         Command(
             "unlock-key",
-            "the key that managers are unlocked with",
+            "show the unlock key",
             docker: "docker swarm unlock-key"
         ) { model, _ throws(CommandRefusal) in
             model.openText(.unlockKey)
         },
         Command(
             "unlock [NODE] KEY",
-            "unlock a manager that started again; a live engine needs no name",
+            "unlock a restarted manager; omit NODE for a real engine",
             docker: "docker swarm unlock",
             arguments: [.node, .text],
             counts: 1...2
@@ -74,7 +74,7 @@ enum SwarmCommands {
         },
         Command(
             "leave NODE",
-            "the machine leaves the swarm",
+            "make a node leave the swarm",
             docker: "docker swarm leave --force",
             arguments: [.node],
             counts: 1...1
@@ -84,7 +84,7 @@ enum SwarmCommands {
         },
         Command(
             "force-new-cluster NODE",
-            "one manager goes on alone when the others are lost for good",
+            "recover from lost quorum by making one manager the only manager",
             docker: "docker swarm init --force-new-cluster",
             arguments: [.node],
             counts: 1...1

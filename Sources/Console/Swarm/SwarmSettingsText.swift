@@ -4,10 +4,10 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The swarm itself: its settings, and what machines join it with.
+/// Renders the swarm's settings and join tokens.
 struct SwarmSettingsText {
     let cluster: ClusterState
-    /// Whether join tokens and the unlock key are written out.
+    /// Whether the join tokens and the unlock key are shown in full.
     let reveals: Bool
 
     private var swarm: Cluster { cluster.store.cluster }
@@ -30,14 +30,14 @@ struct SwarmSettingsText {
     private func orchestration(into text: inout Description) {
         text.section("Orchestration")
         let kept = swarm.spec.taskHistoryRetentionLimit
-        text.field("Tasks per slot", kept < 0 ? "all are kept" : "\(kept) are kept")
+        text.field("Task history", kept < 0 ? "unlimited" : "\(kept) per slot")
         text.field("Heartbeat", Self.words(swarm.spec.heartbeatPeriod))
         let driver = swarm.spec.taskLogDriver.map { driver in
             ([driver.name]
                 + driver.options.keys.sorted().map { "\($0)=\(driver.options[$0] ?? "")" })
                 .joined(separator: " ")
         }
-        text.field("Log driver", driver ?? localized("as the engines have it"))
+        text.field("Log driver", driver ?? localized("engine default"))
     }
 
     private func network(into text: inout Description) {
@@ -48,30 +48,31 @@ struct SwarmSettingsText {
 
     private func security(into text: inout Description) {
         text.section("Security")
-        text.field("Certificates", "hold \(Self.words(swarm.spec.certificateExpiry))")
+        text.field("Certificates", "valid for \(Self.words(swarm.spec.certificateExpiry))")
         let isLocked = swarm.spec.locksManagers
         text.field(
             "Autolock",
-            isLocked ? "on: a manager that starts again needs the unlock key" : "off",
+            isLocked ? "on (restarted managers need the unlock key)" : "off",
             isLocked ? .ok : .text
         )
         if let key = swarm.unlockKey { text.field("Unlock key", shown(key), .accent) }
     }
 
     private func joining(into text: inout Description) {
-        text.section("Joining")
+        text.section("Join tokens")
         guard let tokens = swarm.joinTokens else {
-            text.line(Line("  This cluster does not tell its join tokens.", .dim))
+            text.line(Line("  This cluster does not report its join tokens.", .dim))
             return
         }
         text.field("Worker token", shown(tokens[.worker]), .accent)
         text.field("Manager token", shown(tokens[.manager]), .accent)
         text.field("Address", SwarmText(cluster: cluster).address + ":2377")
-        let keys: LocalizedText = reveals ? "x hides them again" : "x writes them out"
-        text.line(Line("  Whoever has a token can join; \(keys).", .warn))
+        let keys: LocalizedText =
+            reveals ? "press x to hide the tokens" : "press x to show the tokens"
+        text.line(Line("  Anyone with a token can join the swarm; \(keys).", .warn))
     }
 
-    /// As much of a secret as tells it from another one.
+    /// Returns the secret in full if it is revealed, and otherwise just enough to identify it.
     private func shown(_ secret: String) -> String {
         reveals ? secret : Self.shortened(secret)
     }

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What machines join with and managers are unlocked with, as the engine words it.
+/// Renders the join token and unlock key pages in Docker's wording.
 struct SwarmText {
     let cluster: ClusterState
 
@@ -12,24 +12,24 @@ struct SwarmText {
 
     func joinToken(_ role: NodeRole) -> [Line] {
         guard let command = command(of: .joinToken(role)) else {
-            return [Line("This cluster does not tell its join tokens.", .dim)]
+            return [Line("This cluster does not report its join tokens.", .dim)]
         }
         let lines: [Line] = [
             Line("To add a \(word: role.rawValue) to this swarm, run the following command:"),
             Line(),
             Line("    " + command, .accent),
             Line(),
-            Line("c copies it.", .dim),
+            Line("Press c to copy it.", .dim),
             Line(
-                "Whoever has it can join as a \(word: role.rawValue); :rotate \(role.rawValue) makes it void.",
+                "Anyone with this token can join as a \(word: role.rawValue). To revoke it, run :rotate \(role.rawValue).",
                 .warn
             ),
         ]
         guard isEmbedded else { return lines }
-        return lines + [Line("Here a simulated machine joins with :join \(role.rawValue).", .dim)]
+        return lines + [Line("To add a simulated node, run :join \(role.rawValue).", .dim)]
     }
 
-    /// What a page about joining or unlocking gives to be typed elsewhere.
+    /// Returns the join command or unlock key that a page offers for copying.
     func command(of content: TextPage.Content) -> String? {
         switch content {
         case .joinToken(let role):
@@ -41,7 +41,7 @@ struct SwarmText {
         }
     }
 
-    /// Where new machines are sent: the leader's address, or another manager's.
+    /// The address that new nodes join: the leader's, or another manager's if there is no leader.
     var address: String {
         let managers = cluster.nodeOrder.compactMap { cluster.store.node($0) }
             .filter { $0.manager != nil }
@@ -52,20 +52,20 @@ struct SwarmText {
     func unlockKey() -> [Line] {
         guard let key = cluster.store.cluster.unlockKey else {
             return [
-                Line("No unlock key is set: managers are not locked."),
-                Line(":lock on makes one.", .dim),
+                Line("No unlock key is set because autolock is disabled."),
+                Line("To enable autolock, run :lock on.", .dim),
             ]
         }
         return [
             Line("To unlock a swarm manager after it restarts, run the `docker swarm unlock`"),
             Line("command and provide the following key:"), Line(), Line("    " + key, .accent),
-            Line(), Line("c copies it.", .dim),
+            Line(), Line("Press c to copy it.", .dim),
             Line("Please remember to store this key in a password manager, since without it you"),
             Line("will not be able to restart the manager."), Line(),
             Line(
                 isEmbedded
-                    ? "Here that is :unlock NODE KEY."
-                    : "Here that is skep attach to its engine, and then :unlock KEY.",
+                    ? "In this console, run :unlock NODE KEY."
+                    : "With skep, connect to the manager with skep attach, then run :unlock KEY.",
                 .dim
             ),
         ]

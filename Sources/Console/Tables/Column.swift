@@ -1,7 +1,7 @@
 import Basics
 import Cells
 
-/// Names a column; the same in all tables that have it.
+/// Identifies a column across all tables that have it.
 enum ColumnID: String, Hashable, Sendable, CaseIterable {
     case name, status, availability, manager, tasks, cpus, memory, engine, address, labels
     case mode, replicas, image, ports, stack, age, id, version
@@ -15,20 +15,26 @@ enum ColumnID: String, Hashable, Sendable, CaseIterable {
     case disk = "io"
 }
 
-/// How a column is headed and laid out.
+/// The title and layout of a column.
 struct Column: Sendable {
     let id: ColumnID
     let title: SafeText
     var alignment = TextAlignment.leading
-    /// Wider cells are cut.
+    /// The maximum width.
+    ///
+    /// Wider cells are truncated.
     var maximum = 40
-    /// Narrow screens drop the columns with the highest number first; 0 stays.
+    /// Narrow screens drop the columns with the highest rank first.
+    ///
+    /// Rank 0 is never dropped.
     var rank = 1
-    /// Takes what width is left.
+    /// Whether the column takes the remaining width.
     var isFlexible = false
-    /// Shown in wide tables only.
+    /// Whether the column is shown only in wide mode.
     var isWide = false
-    /// Changes by the passing of time alone, which is no change.
+    /// Whether the column shows an elapsed time.
+    ///
+    /// Its updates do not count as changes to the row.
     var isAge = false
 
     /// The title in the user's language.
@@ -55,7 +61,7 @@ struct Column: Sendable {
     }
 }
 
-/// What a cell shows.
+/// The text and style of a cell.
 struct CellText: Hashable, Sendable {
     var text: SafeText
     var slot: StyleRole
@@ -70,12 +76,14 @@ struct CellText: Hashable, Sendable {
     static let empty = CellText(SafeText())
 }
 
-/// By what rows are sorted: numbers as numbers, names in natural order.
+/// The value by which a row is sorted.
+///
+/// Numbers sort numerically and text sorts in natural order.
 enum SortKey: Sendable {
     case number(Int64)
     case text(String)
 
-    /// Whether it is that of a cell with nothing in it.
+    /// Whether the key belongs to an empty cell.
     fileprivate var isEmpty: Bool {
         if case .text(let text) = self { return text.isEmpty }
         return false
@@ -91,12 +99,14 @@ enum SortKey: Sendable {
     }
 }
 
-/// A column to sort by, and which way.
+/// A sort column and direction.
 struct SortOrder: Hashable, Sendable {
     var column: ColumnID
     var isAscending: Bool
 
-    /// Whether a row with one key comes before a row with another; empty cells come last, always.
+    /// Whether `one` sorts before `other`.
+    ///
+    /// Empty cells sort last in both directions.
     func puts(_ one: SortKey, before other: SortKey) -> Bool {
         if one.isEmpty || other.isEmpty { return !one.isEmpty }
         return isAscending ? SortKey.isLess(one, other) : SortKey.isLess(other, one)
@@ -127,7 +137,8 @@ extension TableKind {
 }
 
 extension SafeText {
-    /// The end of the text, which is what tells `node11` from `node12`, and `web:1` from `web:2`.
+    /// Truncates the start of the text, because the end distinguishes `node11` from `node12` and
+    /// `web:1` from `web:2`.
     func truncatedFront(toWidth width: Int) -> SafeText {
         guard self.width > width, width > 0 else { return self }
         var rest = isASCII ? dropFirst(self.width - width + 1) : self

@@ -5,12 +5,14 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
-    /// Texts that are longer are not handed to the terminal: many drop them in silence.
+    /// The maximum number of bytes to copy.
+    ///
+    /// Many terminals silently drop longer texts.
     static let copyLimit = 74_000
 
     // MARK: - Copying
 
-    /// Gives what is seen, or the names of what is selected, to the terminal's clipboard.
+    /// Copies the page's text, or the names of the selected objects, to the clipboard.
     mutating func copyEffect() -> [ConsoleEffect] {
         guard let text = copyText, !text.isEmpty else {
             toast("there is nothing to copy here", .information)
@@ -19,17 +21,17 @@ extension ConsoleModel {
         return copy(text)
     }
 
-    /// Hands a text to the terminal's clipboard.
+    /// Copies a text to the clipboard through the terminal.
     mutating func copy(_ text: String) -> [ConsoleEffect] {
         let size = text.utf8.count
         guard size <= Self.copyLimit else {
-            toast("\(size) bytes are too many to copy; save writes a file", .warning)
+            toast("too large to copy (\(size) bytes); use :save to write a file", .warning)
             return []
         }
         let lines = text.split(separator: "\n").count
         let words = lines == 1 ? text : Amount.count(lines, "line")
         guard settings.usesClipboard else {
-            toast("not copied: the configuration says clipboard: false", .information)
+            toast("not copied because the configuration sets clipboard: false", .information)
             return []
         }
         toast("copied, if the terminal allows it: \(words)", .information)
@@ -44,7 +46,7 @@ extension ConsoleModel {
             let chosen = marked.isEmpty ? [table.selection].compactMap(\.self) : marked
             return chosen.map { cluster.name(of: $0).string }.joined(separator: "\n")
         case .text(let page) where page.content.isCommand:
-            // It is to be typed elsewhere: without the words around it, and on one line.
+            // The user pastes this into a shell, so copy one line without the surrounding text.
             return cluster.flatMap { SwarmText(cluster: $0).command(of: page.content) }
         case .text(let page): return page.lines.map(\.text.string).joined(separator: "\n")
         case .logs: return visibleLogText
@@ -52,7 +54,7 @@ extension ConsoleModel {
         }
     }
 
-    /// The log lines on the screen, whole.
+    /// The visible log lines, without truncation.
     private var visibleLogText: String? {
         guard case .logs(let page) = pages.top.body, let buffer = logBuffer else { return nil }
         let window = LogWindow(
@@ -67,15 +69,17 @@ extension ConsoleModel {
         }.joined(separator: "\n")
     }
 
-    // MARK: - Taking tables away
+    // MARK: - Export
 
-    /// Writes the table that is seen to a file.
+    /// Writes the current table to a file.
     mutating func export(
         _ form: TableExport.Form,
         call: Command.Call
     ) throws(CommandRefusal) -> [ConsoleEffect] {
         guard let table, let cluster = shownCluster else {
-            throw CommandRefusal("there is no table here to export; :save writes what is shown")
+            throw CommandRefusal(
+                "this screen has no table to export; use :save to write its text to a file"
+            )
         }
         let reader = RowReader(
             cluster: cluster,
@@ -88,9 +92,11 @@ extension ConsoleModel {
         return [.save(SavedText(text), place: call.place(1, or: "skep-\(table.kind.noun).\(form)"))]
     }
 
-    /// Chooses the columns of the table that is seen; none = the usual ones.
+    /// Sets the columns of the current table.
+    ///
+    /// An empty list restores the defaults.
     mutating func chooseColumns(_ words: [String]) throws(CommandRefusal) {
-        guard let table else { throw CommandRefusal("there is no table here") }
+        guard let table else { throw CommandRefusal("this screen has no table") }
         let choice = try ColumnChoice(words, for: table.kind, now: table.columns.map(\.id))
         columnChoices[table.kind.noun] = choice.columns
         memory.columns[table.kind.noun] = choice.columns
@@ -98,14 +104,14 @@ extension ConsoleModel {
     }
 }
 
-/// The columns that a user wants, in order.
+/// The columns that the user chose, in order.
 struct ColumnChoice: Hashable, Sendable {
-    /// `nil` = the usual ones.
+    /// The chosen columns, or `nil` for the defaults.
     let columns: [ColumnID]?
 
-    /// Reads `name status age`, or what to add and take away: `+address -image`.
+    /// Parses a column list such as `name status age`, or changes such as `+address -image`.
     ///
-    /// - Throws: the word that is no column of the table, and what there is.
+    /// - Throws: An error that names the unknown column and lists the available columns.
     init(_ words: [String], for kind: TableKind, now: [ColumnID]) throws(CommandRefusal) {
         guard !words.isEmpty else {
             columns = nil
@@ -117,7 +123,9 @@ struct ColumnChoice: Hashable, Sendable {
             let name = isChange ? String(word.dropFirst()) : word
             guard let id = Self.column(name, of: kind) else {
                 let all = kind.columns.map { $0.title.string.lowercased() }
-                throw CommandRefusal("\(name) is no column here: \(all.joined(separator: ", "))")
+                throw CommandRefusal(
+                    "no such column: \(name) (available: \(all.joined(separator: ", ")))"
+                )
             }
             if word.hasPrefix("-") {
                 chosen.removeAll { $0 == id }
@@ -125,11 +133,11 @@ struct ColumnChoice: Hashable, Sendable {
                 chosen.append(id)
             }
         }
-        guard !chosen.isEmpty else { throw CommandRefusal("one column must stay") }
+        guard !chosen.isEmpty else { throw CommandRefusal("the table needs at least one column") }
         columns = chosen
     }
 
-    /// A column by its heading or by its own name.
+    /// Finds a column by its title or its ID.
     static func column(_ name: String, of kind: TableKind) -> ColumnID? {
         let wanted = name.lowercased()
         return kind.columns.first {

@@ -1,7 +1,7 @@
 import Basics
 
 extension ConsoleModel {
-    /// The table that has the focus, if one has.
+    /// The focused table, if any.
     var table: TablePage? {
         switch pages.top.body {
         case .table(let table): table
@@ -11,7 +11,7 @@ extension ConsoleModel {
         }
     }
 
-    /// Changes the table that has the focus.
+    /// Modifies the focused table.
     mutating func withTable(_ change: (inout TablePage, Int) -> Void) {
         let layout = layout
         switch pages.top.body {
@@ -27,7 +27,7 @@ extension ConsoleModel {
         }
     }
 
-    /// All tables of the screen that is seen, with the heights they are drawn in.
+    /// Calls `change` with each visible table and its height.
     mutating func forEachVisibleTable(_ change: (inout TablePage, Int) -> Void) {
         let layout = layout
         switch pages.top.body {
@@ -45,7 +45,7 @@ extension ConsoleModel {
 
     mutating func forEachTable(_ change: (inout TablePage) -> Void) { pages.forEachTable(change) }
 
-    /// Changes what a table lists, and lists it anew at once.
+    /// Modifies the focused table and marks its rows for an immediate rebuild.
     mutating func changeTable(_ change: (inout TablePage) -> Void) {
         withTable { table, _ in
             change(&table)
@@ -69,7 +69,7 @@ extension ConsoleModel {
         rememberOrder()
     }
 
-    /// The next table of this kind is sorted so too, also after the next start.
+    /// Saves the sort order for tables of this kind, including in future sessions.
     private mutating func rememberOrder() {
         guard let table else { return }
         memory.orders[table.kind.noun] = table.order
@@ -92,11 +92,11 @@ extension ConsoleModel {
         rememberOrder()
     }
 
-    // MARK: - Keeping lists
+    // MARK: - Refreshing rows
 
-    /// Lists anew what is stale and in sight.
+    /// Rebuilds the rows of visible tables that are stale.
     ///
-    /// Huge tables are listed once a second only.
+    /// Rebuilds of large tables are rate-limited.
     mutating func refreshLists() {
         guard ofVisibleTables({ $0.isStale }).contains(true), let cluster = shownCluster else {
             return
@@ -121,8 +121,13 @@ extension ConsoleModel {
             builds.append(list)
         }
         for list in builds { countBuild(of: list) }
-        // The next action would be about other objects than the user thinks.
-        if lost > 0 { toast("\(Amount.count(lost, "mark")) went with the rows", .warning) }
+        // Warn the user, because the next action would apply to different objects than expected.
+        if lost > 0 {
+            toast(
+                "\(Amount.count(lost, "mark")) cleared because the rows are no longer listed",
+                .warning
+            )
+        }
     }
 
     mutating func keepSelectionsInSight() {
@@ -131,7 +136,7 @@ extension ConsoleModel {
 }
 
 extension TablePage {
-    /// Natural, ascending, descending, and natural again.
+    /// Cycles a column through ascending, descending and default order.
     fileprivate mutating func turnOrder(for column: ColumnID) {
         guard let order, order.column == column else {
             order = SortOrder(column: column, isAscending: true)
@@ -140,10 +145,10 @@ extension TablePage {
         self.order = order.isAscending ? SortOrder(column: column, isAscending: false) : nil
     }
 
-    /// The earliest time to list anew.
+    /// The earliest time at which the rows may be rebuilt.
     var nextBuild: WallTime { builtAt.nanoseconds == .min ? builtAt : builtAt + pause }
 
-    /// How long a list is kept at least, by what making it costs.
+    /// The minimum interval between rebuilds, which grows with their cost.
     private var pause: Duration {
         switch list.total + list.hidden {
         case ...200: return .zero

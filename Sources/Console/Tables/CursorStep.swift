@@ -2,25 +2,28 @@ package import Basics
 package import Cells
 import Localization
 
-/// What came of a key that moved the cursor of a table, and did nothing else.
+/// The result of a key press that only moved a table's cursor.
 ///
-/// It is the key that is pressed most, so it has a short way of its own, beside
-/// ``ConsoleTabs/update(_:of:)`` and a whole frame: to the same end, past all that it cannot change.
+/// Cursor keys are the most frequent input, so they have a fast path. It produces the same result
+/// as ``ConsoleTabs/update(_:of:)`` and a full redraw, but skips the work that a cursor move cannot
+/// affect.
 package struct CursorStep: Sendable {
     package let frame: Grid
     package let effects: [TabEffect]
-    /// The console's next wake; `nil` also where that is what it was.
+    /// The console's next wake time, or `nil` if there is none or it is unchanged.
     package let wake: WallTime?
 }
 
 extension ConsoleTabs {
-    /// Takes the short way; `nil`, and nothing has happened, for a key that needs the long one.
+    /// Handles a key on the fast path.
+    ///
+    /// Returns `nil` and changes no state if the key needs a full update.
     ///
     /// - Parameters:
-    ///   - key: what was pressed.
-    ///   - time: when; before ``nextWake``.
-    ///   - memory: of a frame that shows the tabs as they are.
-    /// - Returns: the step.
+    ///   - key: The key that was pressed.
+    ///   - time: The time of the key press, which must be before ``nextWake``.
+    ///   - memory: The drawing cache of a frame that shows the current state of the tabs.
+    /// - Returns: The new frame and the effects.
     package mutating func stepCursor(
         by key: Key,
         at time: WallTime,
@@ -56,7 +59,10 @@ extension ConsoleModel {
         return settings.keymap.action(for: key, on: surface)?.contexts == [.list]
     }
 
-    /// Returns `nil` where nothing follows: the same rows are seen, and no pane shows the selection.
+    /// Moves the cursor.
+    ///
+    /// Returns `nil` if no follow-up is needed because the table did not scroll and no pane shows
+    /// the selection.
     fileprivate mutating func stepCursor(
         by key: Key,
         at time: WallTime,
@@ -72,7 +78,7 @@ extension ConsoleModel {
 }
 
 extension Painter {
-    /// Brings the last frame up to a cursor that has moved.
+    /// Updates the previous frame after a cursor move.
     fileprivate mutating func drawCursorStep() {
         switch model.pages.top.body {
         case .table(let table): redrawTable(table)

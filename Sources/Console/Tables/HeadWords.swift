@@ -4,8 +4,8 @@ import SwarmModel
 import SwarmStore
 
 extension ClusterState {
-    /// What a list is headed with: a service's addresses and ports, a network's subnet, what the
-    /// managers can stand to lose.
+    /// Returns the summary in a table's title: a service's addresses and ports, a network's subnet,
+    /// or the managers' fault tolerance.
     func headWords(of kind: TableKind) -> String {
         switch kind {
         case .tasks(.service(let id)):

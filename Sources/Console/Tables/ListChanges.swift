@@ -1,40 +1,41 @@
 import SwarmModel
 import SwarmStore
 
-/// What a table's list has missed since it was made.
+/// The changes that are not yet reflected in a table's rows.
 enum ListChanges: Sendable {
     case nothing
-    /// Tasks in some places.
+    /// The tasks in some slots changed.
     case places(SlotChanges)
-    /// So much, or something unknown, that it has to be made from scratch.
+    /// The changes are extensive or unknown, so the list must be rebuilt.
     case everything
 }
 
-/// The places in which tasks changed, and how many more tasks there are.
+/// The slots in which tasks changed, and the change in the task count.
 struct SlotChanges: Sendable {
     private(set) var places: Set<ServiceSlot> = []
-    /// How many more tasks there are than there were.
+    /// The change in the number of tasks.
     private(set) var tasks = 0
-    /// How many more of them are history.
+    /// The change in the number of finished tasks.
     private(set) var finished = 0
 
     var isEmpty: Bool { places.isEmpty }
 
-    /// Takes in that a task may stand elsewhere, though nothing became of it.
+    /// Records that a task's row may move even though the task did not change.
     mutating func record(_ task: SwarmTask) { places.insert(ServiceSlot(task)) }
 
-    /// Takes in what became of a task in one scope.
+    /// Records a change to a task within a scope.
     ///
     /// - Parameters:
-    ///   - change: the task before and after.
-    ///   - scope: what the list is about.
-    ///   - always: also if the row can neither come, go nor move.
+    ///   - change: The task before and after the change.
+    ///   - scope: The scope of the list.
+    ///   - always: Whether to record the change even if it cannot add, remove or move a row.
     mutating func record(_ change: Difference<SwarmTask>, in scope: TaskScope, always: Bool) {
         let before = change.before.flatMap { scope.contains($0) ? $0 : nil }
         let after = change.after.flatMap { scope.contains($0) ? $0 : nil }
         let tasks = (after == nil ? 0 : 1) - (before == nil ? 0 : 1)
         let finished = (after?.isHistory == true ? 1 : 0) - (before?.isHistory == true ? 1 : 0)
-        // The node of a task without a slot is its place.
+        // A task without a slot number is identified by its node, so assigning a node moves its
+        // row.
         let moves = before?.place != after?.place
         guard always || moves || tasks != 0 || finished != 0 else { return }
         self.tasks += tasks
@@ -45,7 +46,7 @@ struct SlotChanges: Sendable {
 }
 
 extension TaskScope {
-    /// Whether a list of this scope goes place by place through services.
+    /// Whether lists of this scope are built slot by slot for each service.
     var isByPlace: Bool {
         if case .node = self { return false }
         return true

@@ -3,12 +3,12 @@ import Cells
 import SwarmModel
 import SwarmStore
 
-/// What the rows of a table are drawn from, marks and cursor apart.
+/// The inputs from which a table's rows are drawn, excluding marks and the cursor.
 struct TableContent: Equatable, Sendable {
     private let look: ClusterLook
     private let kind: TableKind
     private let entries: [RowEntry]
-    /// The first one's number in the list.
+    /// The list index of the first entry.
     private let firstRow: Int
     private let isFocused: Bool
     private let columns: [ColumnID]
@@ -16,11 +16,11 @@ struct TableContent: Equatable, Sendable {
     private let shift: Int?
     private let order: SortOrder?
     private let filter: RowFilter
-    /// Those that are seen now.
+    /// The change highlights that are currently visible.
     private let flashes: [ObjectReference: Flash]
-    /// Which figures of use are shown; 0 without any.
+    /// The revision of the usage data that is shown, or 0 if no usage column is shown.
     private let usage: Int
-    /// How far the updates of the listed services are.
+    /// The update progress of the listed services.
     private let rollouts: [RolloutGlance?]
 
     init(
@@ -97,7 +97,7 @@ extension Painter {
         }
     }
 
-    /// Draws the table in focus over itself, after its cursor has moved.
+    /// Redraws the focused table in place after its cursor has moved.
     mutating func redrawTable(_ table: TablePage) {
         guard let drawn = memory.table else { return }
         let (rect, pane) = (drawn.rect, PaneLayout(drawn.rect))
@@ -126,10 +126,10 @@ extension Painter {
         }
     }
 
-    /// Marks the row where the user is by its name and a sign on the frame beside it.
+    /// Draws the cursor by highlighting the row's name and adding a marker on the border.
     ///
-    /// All else keeps its colors: a bar across the row would hide what they say, and two rows would have
-    /// to be written anew for each step.
+    /// The other cells keep their colors. A full-width bar would hide the status colors and require
+    /// rewriting two whole rows for each cursor move.
     private mutating func drawCursor(
         on row: Rect,
         nameWidth: Int,
@@ -146,7 +146,7 @@ extension Painter {
         grid.write("▌", row: row.row, column: row.column - 1, slot: .cursor)
     }
 
-    /// Draws headings and rows; returns how wide the first column is.
+    /// Draws the column titles and rows, and returns the width of the first column.
     private mutating func drawRows(
         _ entries: [RowEntry],
         _ columns: [Column],
@@ -190,7 +190,7 @@ extension Painter {
     private func cells(of entry: RowEntry, columns: [Column], reader: RowReader) -> [CellText] {
         guard let subject = reader.cluster.subject(entry.reference) else {
             var gone = columns.map { _ in CellText.empty }
-            gone[0] = CellText(entry.reference.shortID + " (gone)", .dim)
+            gone[0] = CellText(entry.reference.shortID + " (removed)", .dim)
             return gone
         }
         return columns.map { reader.cell($0.id, of: subject, isHistory: entry.isHistory) }
@@ -202,7 +202,7 @@ extension Painter {
         row: Int,
         in rect: Rect
     ) {
-        // On the frame beside the headings: there are more columns that way.
+        // Markers on the border next to the titles indicate more columns in that direction.
         let more = [(layout.hasLeft, rect.column - 1, "‹"), (layout.hasRight, rect.endColumn, "›")]
         for (isThere, column, sign) in more where isThere {
             grid.write(sign.safe, row: row, column: column, slot: .accent)
@@ -257,7 +257,7 @@ extension Painter {
         }
     }
 
-    /// Shows where a filter's text was found.
+    /// Highlights the filter's matches in a cell.
     private mutating func highlight(
         _ text: SafeText,
         _ filter: RowFilter,
@@ -292,7 +292,7 @@ extension Painter {
             line += Span(" /" + table.filter.text, .match)
         }
         if !table.marks.isEmpty { line += Span(" \(table.marks.count) marked", .mark) }
-        if table.showsOnlyFaulty { line += Span(" only in trouble", .warn) }
+        if table.showsOnlyFaulty { line += Span(" problems only", .warn) }
         if let order = table.order {
             let title = table.kind.columns.first { $0.id == order.column }?.title.string
             let word = order.column.isUsage ? title?.lowercased() : order.column.rawValue
@@ -310,29 +310,31 @@ extension Painter {
     }
 }
 
-/// Which columns fit, and where they are.
+/// The columns that fit on the screen, and their positions.
 struct ColumnLayout {
     struct Place {
-        /// Among all columns of the row.
+        /// The column's index among all columns of the row.
         let index: Int
         let start: Int
         let width: Int
     }
 
     private(set) var places: [(column: Column, place: Place)] = []
-    /// Whether columns are out of sight on that side.
+    /// Whether columns are scrolled out of view on that side.
     private(set) var hasLeft = false
     private(set) var hasRight = false
 
     private static let gap = 2
-    /// Names are left this many cells where columns that matter need room.
+    /// The minimum width of the name column when important columns need space.
     private static let leastName = 24
 
-    /// Columns are as wide as what is in sight; when there are too many, the least important go,
-    /// but for those that the user has chosen.
+    /// Sizes the columns to fit the visible cells.
     ///
-    /// With a `shift`, so many columns after the first one are passed over instead; those that have
-    /// no place are then the last ones, and none is left out between them.
+    /// If they do not all fit, the least important columns are dropped, except those that the user
+    /// chose.
+    ///
+    /// With a `shift`, that many columns after the first are skipped instead. Columns that still do
+    /// not fit are dropped from the right, so the remaining ones are contiguous.
     init(
         columns: [Column],
         rows: [[CellText]],
@@ -347,7 +349,7 @@ struct ColumnLayout {
             rows.reduce(0) { max($0, $1[index].text.width) }
         }
         var widths = zip(columns, contents).map { column, content in
-            // One column of the title's width is kept for the sign of the order.
+            // Reserve one cell after the title for the sort indicator.
             max(column.heading.width + 1, min(column.maximum, content))
         }
         var kept = Array(columns.indices)
@@ -358,7 +360,7 @@ struct ColumnLayout {
             columns[index].isFlexible
                 ? min(widths[index], columns[index].heading.width + 6) : widths[index]
         }
-        // A long name leaves half of the width to what is said of it.
+        // Limit a long name to half the width, to leave room for the other columns.
         let nameWish = widths.first ?? 0
         if !kept.isEmpty, total() > width {
             widths[0] = min(nameWish, max(Self.leastName, width / 2))
@@ -372,7 +374,7 @@ struct ColumnLayout {
         while shift == nil, total() > width, kept.count > 1,
             let victim = kept.dropFirst().max(by: { rank($0) <= rank($1) })
         {
-            // Rather a long name is cut than that what matters is not seen at all.
+            // Truncate a long name rather than drop an important column.
             let spare = widths[0] - Self.leastName
             if rank(victim) <= 1, spare > 0 {
                 widths[0] -= min(spare, total() - width)
@@ -388,7 +390,7 @@ struct ColumnLayout {
             let wish = widths[index] - minimum(index)
             widths[index] = minimum(index) + min(wish, max(0, spare / flexible.count))
         }
-        // Room that is left goes to what would be cut.
+        // Give the remaining width to columns that would be truncated.
         let used = kept.reduce(Self.gap * max(0, kept.count - 1)) { $0 + widths[$1] }
         var room = max(0, width - used)
         for index in kept where contents[index] > widths[index] {

@@ -2,12 +2,12 @@ import Basics
 import Cells
 import SwarmModel
 
-/// Commands about the picture: its columns, its rows in a file, the clipboard.
+/// Console commands for the display: columns, export and the clipboard.
 enum PictureCommands {
     static let all: [Command] = [
         Command(
             "columns [COLUMN …]",
-            "which columns this table has: names, +name -name, or none for the usual ones",
+            "choose the table's columns: names, +name or -name; no arguments restores the defaults",
             arguments: [.column],
             counts: 0...20
         ) { model, call throws(CommandRefusal) in
@@ -16,7 +16,7 @@ enum PictureCommands {
         },
         Command(
             "export csv|json [FILE]",
-            "this table's rows to a file, as filtered and sorted; export! writes over one",
+            "write the filtered and sorted rows to a file; export! overwrites an existing file",
             arguments: [.words(TableExport.Form.allCases.map(\.rawValue)), .text],
             counts: 1...2,
             takesForce: true
@@ -28,7 +28,7 @@ enum PictureCommands {
         },
         Command(
             "copy [name|id|row|screen]",
-            "to the terminal's clipboard (OSC 52)",
+            "copy to the terminal's clipboard (OSC 52)",
             arguments: [.words(["id", "name", "row", "screen"])],
             counts: 0...1
         ) { model, call throws(CommandRefusal) in
@@ -46,14 +46,14 @@ enum PictureCommands {
         },
         Command(
             "fields [NAME …]",
-            "the members of JSON lines that this log shows; a.b looks into an object",
+            "choose the fields to show from JSON log lines; use a.b for nested fields",
             arguments: [.text],
             counts: 0...20
         ) { model, call throws(CommandRefusal) in
             try model.chooseLogFields(call.words)
             return []
         },
-        Command("freeze", "hold the picture still while the cluster goes on; again: go on") {
+        Command("freeze", "freeze or unfreeze the display") {
             model,
             _ throws(CommandRefusal) in
             model.toggleFreeze()
@@ -61,7 +61,7 @@ enum PictureCommands {
         },
         Command(
             "swarm",
-            "settings of the swarm, and its join tokens",
+            "show the swarm's settings and join tokens",
             aliases: ["settings"],
             docker: "docker info"
         ) { model, _ throws(CommandRefusal) in
@@ -69,17 +69,17 @@ enum PictureCommands {
         },
         Command(
             "events",
-            "what has happened, newest first",
+            "show cluster events, newest first",
             docker: "docker events"
         ) { model, _ throws(CommandRefusal) in
             model.openText(.events)
         },
-        Command("messages", "what was said at the bottom, newest first") {
+        Command("messages", "show recent console messages, newest first") {
             model,
             _ throws(CommandRefusal) in
             model.openText(.messages)
         },
-        Command("aliases", "short names of commands, the console's and yours", aliases: ["alias"]) {
+        Command("aliases", "list built-in and custom command aliases", aliases: ["alias"]) {
             model,
             _ throws(CommandRefusal) in
             model.openText(.aliases)
@@ -88,7 +88,7 @@ enum PictureCommands {
 }
 
 extension ConsoleModel {
-    /// The selected row's cells, with tabs between them.
+    /// Returns the selected row's cells, separated by tabs.
     fileprivate func rowText() throws(CommandRefusal) -> String {
         guard let table, let selection = table.selection, let cluster = shownCluster,
             let subject = cluster.subject(selection)

@@ -1,29 +1,31 @@
 import SwarmModel
 
-/// What the user typed to narrow a list.
+/// A table filter that the user typed.
 ///
-/// Each word must be found in some column of a row, but not in an age, which passes; `-r` takes a
-/// regular expression and `-f wds` letters that come in that order, each for one column. `-l key=value` (or `-l key`,
-/// `-l key!=value`, several with commas) is about labels. A `!` before any of them keeps the other
-/// rows instead.
+/// Each word must occur in some column of a row. Age columns are ignored because they keep
+/// changing. `-r` takes a regular expression and `-f wds` a fuzzy pattern, and both must match
+/// within one column. `-l key=value` matches labels, as do `-l key`, `-l key!=value` and
+/// comma-separated lists. A leading `!` inverts the filter.
 struct RowFilter: Hashable, Sendable {
-    /// One thing that must be found in a row.
+    /// A word or pattern that must occur in a row.
     struct Term: Hashable, Sendable {
-        /// As it was typed, without its flag.
+        /// The term as typed, without its flag.
         let text: String
         let search: TextSearch
     }
 
-    /// As it was typed.
+    /// The filter as typed.
     let text: String
     let isInverse: Bool
-    /// Whether it is a regular expression.
+    /// Whether the filter is a regular expression.
     let isExpression: Bool
-    /// What must be found, each in a column of its own or in the same; none for labels.
+    /// The terms, each of which must occur in some column.
+    ///
+    /// Empty for a label filter.
     let terms: [Term]
-    /// What labels must say, all of it.
+    /// The label conditions, all of which must match.
     private let labels: [LabelTerm]
-    /// Why the filter is not in effect, in words.
+    /// The reason why the filter is invalid, if it is.
     let problem: LocalizedText?
 
     private static let flags = ["-l", "-f", "-r"]
@@ -43,7 +45,7 @@ struct RowFilter: Hashable, Sendable {
         case "-l":
             let read = pattern.split(separator: ",").map { LabelTerm(String($0)) }
             if read.contains(nil) {
-                problem = "a label has a name before its ="
+                problem = "a label name is required before ="
             } else {
                 labels = read.compactMap(\.self)
             }
@@ -65,16 +67,18 @@ struct RowFilter: Hashable, Sendable {
 
     static let none = RowFilter()
 
-    /// A filter that is only begun (`!`, `-l`, `-r [`) keeps everything.
+    /// Whether the filter has no conditions.
+    ///
+    /// An incomplete filter (`!`, `-l`, `-r [`) matches every row.
     var isEmpty: Bool { terms.isEmpty && labels.isEmpty }
 
-    /// Whether the user sees it: it is in effect, or something is wrong with it.
+    /// Whether the filter is displayed, because it is either active or invalid.
     var isShown: Bool { !isEmpty || problem != nil }
 
-    /// Whether it looks at labels instead of words.
+    /// Whether the filter matches labels instead of cell text.
     var looksAtLabels: Bool { !labels.isEmpty }
 
-    /// Whether something that is looked for is written as ages are: `12m`.
+    /// Whether any term looks like an age, such as `12m`.
     var looksForAge: Bool {
         !isExpression
             && terms.contains { term in
@@ -83,33 +87,33 @@ struct RowFilter: Hashable, Sendable {
             }
     }
 
-    /// Whether a row with these words stays.
+    /// Whether a row with these cell texts passes the filter.
     func keeps(_ words: [String]) -> Bool {
         isEmpty
             || terms.allSatisfy { term in words.contains { term.search.isFound(in: $0) } }
                 != isInverse
     }
 
-    /// Whether an object with these labels stays.
+    /// Whether an object with these labels passes the filter.
     func keeps(labels: [String: String]) -> Bool {
         isEmpty || self.labels.allSatisfy { $0.holds(of: labels) } != isInverse
     }
 
-    /// Where something that is looked for is in a shown cell, as UTF-8 offsets.
+    /// Returns the UTF-8 ranges of the matches in a cell's text.
     func highlights(in text: String) -> [Range<Int>] {
         isInverse ? [] : terms.flatMap { $0.search.ranges(in: text) }
     }
 }
 
-/// What one label must be: `key`, `key=value` or `key!=value`.
+/// A label condition: `key`, `key=value` or `key!=value`.
 private struct LabelTerm: Hashable, Sendable {
     let key: String
-    /// `nil` = any.
+    /// The value to compare with, or `nil` to match any value.
     let value: String?
-    /// Whether it must be another value, or none.
+    /// Whether the label must be absent or have a different value.
     let isOther: Bool
 
-    /// - Returns: `nil` if there is no name.
+    /// - Returns: `nil` if the key is empty.
     init?(_ text: String) {
         let text = text.drop { $0 == " " }
         let name = text.prefix { $0 != "=" }

@@ -3,22 +3,24 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// One line of a table: which object, and whether it is an old task under its slot.
+/// A table row: its object, and whether it is an earlier task listed under its slot.
 struct RowEntry: Hashable, Sendable {
     let reference: ObjectReference
     var isHistory = false
 }
 
-/// The rows of a table in order, by identity; their cells are made when they are drawn.
+/// The ordered rows of a table.
+///
+/// Rows hold only references, and their cells are built when they are drawn.
 struct RowList: Sendable {
     var entries: [RowEntry] = []
-    /// How many there are before the filter.
+    /// The number of rows before filtering.
     var total = 0
-    /// Finished tasks that are not listed.
+    /// The number of hidden finished tasks.
     var hidden = 0
-    /// How many objects were looked at to make it.
+    /// The number of objects that were examined to build the list.
     var looked = 0
-    /// What a list of tasks needs to follow changes; `nil` if it has to be made from scratch.
+    /// The data for updating a task list incrementally, or `nil` if the list must be rebuilt.
     var places: ListedPlaces?
 
     func index(of reference: ObjectReference) -> Int? {
@@ -26,15 +28,15 @@ struct RowList: Sendable {
     }
 }
 
-/// Tasks as they are listed, and the order of their places.
+/// The rows of a task list and the order of their slots.
 struct ListedPlaces: Sendable {
     let order: SlotOrder
     let rows: TaskRows
 }
 
-/// Makes the list of rows of a table.
+/// Builds the rows of a table.
 ///
-/// O(rows), so it is only done when something asks for it.
+/// This is O(rows), so it runs only on demand.
 struct RowListBuilder {
     let kind: TableKind
     let reader: RowReader
@@ -45,7 +47,7 @@ struct RowListBuilder {
 
     var cluster: ClusterState { reader.cluster }
 
-    /// The list as it is now, by way of the old one where that is shorter.
+    /// Returns the current list, updating the old list incrementally if possible.
     func list(from old: RowList, _ upkeep: ListChanges) -> RowList {
         if case .tasks(let scope) = kind, case .places(let changes) = upkeep,
             let list = TaskListing(self, scope).list(after: changes, from: old)
@@ -57,7 +59,7 @@ struct RowListBuilder {
 
     func list() -> RowList {
         var list = natural()
-        // Tasks were put in their order as they were listed.
+        // Task lists are sorted while they are built.
         if case .tasks = kind { return list }
         if let order { list.entries = sorted(list.entries, by: order) }
         return list
@@ -71,7 +73,9 @@ struct RowListBuilder {
         return filter.isEmpty || filter.keeps(reader.words(of: subject, columns: kind.columns))
     }
 
-    /// Sorted by a column; history no longer stands under its slot then.
+    /// Sorts rows by a column.
+    ///
+    /// Earlier tasks are then no longer grouped under their slot.
     private func sorted(_ entries: [RowEntry], by order: SortOrder) -> [RowEntry] {
         let keyed = entries.enumerated().map { index, entry in
             (

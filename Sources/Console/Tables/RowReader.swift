@@ -4,14 +4,14 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Turns objects into cells, sort keys and words to filter by.
+/// Converts objects to cells, sort keys and text for filtering.
 struct RowReader {
     let cluster: ClusterState
     let rollouts: RolloutTrackers
     let now: Moment
-    /// The network whose addresses are shown; `nil` = all that a task has.
+    /// The network whose addresses are shown, or `nil` to show all addresses of a task.
     var network: NetworkID?
-    /// What was heard of containers' use.
+    /// The latest resource usage of the containers.
     var usage = UsageBook()
 
     init(
@@ -26,7 +26,7 @@ struct RowReader {
         self.usage = usage
     }
 
-    /// The same for a table of one kind.
+    /// Returns a reader configured for the given kind of table.
     func reading(_ kind: TableKind) -> RowReader {
         var reader = self
         if case .tasks(.network(let id)) = kind { reader.network = id }
@@ -62,12 +62,14 @@ struct RowReader {
         }
     }
 
-    /// What a filter looks at: everything that a wide table shows of the object, but its age.
+    /// Returns the text that a filter searches: every cell of the wide table except ages.
     func words(of subject: RowSubject, columns: [Column]) -> [String] {
         columns.filter { !$0.isAge }.map { cell($0.id, of: subject).text.string }
     }
 
-    /// The labels that `-l` looks at; a task has its service's.
+    /// Returns the labels that `-l` matches.
+    ///
+    /// A task uses the labels of its service.
     func labels(of subject: RowSubject) -> [String: String] {
         switch subject {
         case .node(let node): node.spec.labels
@@ -82,7 +84,7 @@ struct RowReader {
         }
     }
 
-    /// The moment from which the object's shown age counts.
+    /// Returns the time from which the object's displayed age is measured.
     func shownMoment(of subject: RowSubject) -> Moment? {
         switch subject {
         case .node(let node): node.meta.createdAt

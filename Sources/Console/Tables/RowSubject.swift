@@ -18,7 +18,7 @@ enum RowSubject: Sendable {
 }
 
 extension ClusterState {
-    /// The object as it is now; `nil` if it is gone.
+    /// Returns the current object, or `nil` if it no longer exists.
     func subject(_ reference: ObjectReference) -> RowSubject? {
         switch reference {
         case .node(let id): store.node(id).map(RowSubject.node)
@@ -34,7 +34,7 @@ extension ClusterState {
         }
     }
 
-    /// The object's version; 0 for what has none, `nil` if it is gone.
+    /// Returns the object's version, 0 for an unversioned object, or `nil` if it no longer exists.
     func version(of reference: ObjectReference) -> UInt64? {
         switch reference {
         case .node(let id): store.node(id)?.meta.version
@@ -54,7 +54,7 @@ extension ClusterState {
 }
 
 extension ObjectReference {
-    /// The id as lists show it; the name for what has no id.
+    /// The short ID that tables show, or the name of an object without an ID.
     var shortID: String {
         switch self {
         case .node(let id): id.short
@@ -69,7 +69,7 @@ extension ObjectReference {
         }
     }
 
-    /// The whole id; the name for what has no id.
+    /// The full ID, or the name of an object without an ID.
     var fullID: String {
         switch self {
         case .node(let id): id.description

@@ -1,11 +1,11 @@
 import Cells
 
-/// Keys of all tables.
+/// Key bindings for all tables.
 enum TableActions {
     static let all: [Action] = [
         Action(
             "filter",
-            "Filter: text in any column but ages; -r regex; -l label=value; -f fuzzy; ! inverts",
+            "Filter by text (ages are ignored); -r regex; -l label=value; -f fuzzy; ! inverts",
             hint: "filter",
             keys: [.character("/")],
             in: [.table]
@@ -13,13 +13,13 @@ enum TableActions {
             $0.openFilter()
             return []
         },
-        Action("columns.left", "Columns to the left", keys: [.left], in: [.table]) {
+        Action("columns.left", "Scroll the columns left", keys: [.left], in: [.table]) {
             $0.withTable { table, _ in table.shiftColumns(by: -1) }
             return []
         },
         Action(
             "columns.right",
-            "Columns to the right; the first one stays",
+            "Scroll the columns right; the first column stays fixed",
             keys: [.right],
             in: [.table]
         ) {
@@ -30,25 +30,30 @@ enum TableActions {
         sort(.age, "A", "age"),
         sort(.status, "S", "status"),
         sort(.stack, "P", "stack"),
-        Action("column.left", "Choose the column to the left", keys: [.shiftLeft], in: [.table]) {
+        Action("column.left", "Select the column to the left", keys: [.shiftLeft], in: [.table]) {
             $0.chooseColumn(by: -1)
             return []
         },
-        Action("column.right", "Choose the column to the right", keys: [.shiftRight], in: [.table])
+        Action("column.right", "Select the column to the right", keys: [.shiftRight], in: [.table])
         {
             $0.chooseColumn(by: 1)
             return []
         },
         Action(
             "sort.chosen",
-            "Sort by the chosen column; again: turn; again: natural order",
+            "Sort by the selected column: ascending, descending, default",
             keys: [.character("O")],
             in: [.table]
         ) {
             $0.sortByChosenColumn()
             return []
         },
-        Action("mark", "Mark, for one action on many", keys: [.character(" ")], in: [.table]) {
+        Action(
+            "mark",
+            "Mark or unmark the row for a bulk action",
+            keys: [.character(" ")],
+            in: [.table]
+        ) {
             $0.withTable { table, height in
                 table.toggleMark()
                 table.move(by: 1, height: height)
@@ -60,15 +65,20 @@ enum TableActions {
             $0.withTable { table, _ in table.markRange() }
             return []
         },
-        Action("mark.none", "No marks", keys: [.control("\\")], in: [.table]) {
+        Action("mark.none", "Clear all marks", keys: [.control("\\")], in: [.table]) {
             $0.withTable { table, _ in table.marks = [] }
             return []
         },
-        Action("wide", "All columns, or the usual ones", keys: [.control("w")], in: [.table]) {
+        Action(
+            "wide",
+            "Show all columns or the default columns",
+            keys: [.control("w")],
+            in: [.table]
+        ) {
             $0.changeTable { $0.toggleWide() }
             return []
         },
-        Action("faulty", "Only rows in trouble", keys: [.control("z")], in: [.table]) {
+        Action("faulty", "Show only rows with problems", keys: [.control("z")], in: [.table]) {
             $0.changeTable { $0.showsOnlyFaulty.toggle() }
             return []
         },

@@ -1,7 +1,7 @@
 import Basics
 import SwarmModel
 
-/// A table as a file: every row that the filter keeps, in the order that is seen, all columns.
+/// Exports all columns of a table's filtered rows, in display order.
 struct TableExport {
     enum Form: String, CaseIterable {
         case csv, json
@@ -32,7 +32,7 @@ struct TableExport {
         }
     }
 
-    /// What a program reads of a cell: the sign before a state is for the eye.
+    /// Removes the decorative symbol before a status, because exports are read by programs.
     private static func plain(_ text: String, _ column: ColumnID) -> String {
         let signed: [ColumnID] = [.status, .state, .standing, .reachability]
         guard signed.contains(column), let sign = text.first, !sign.isLetter, !sign.isNumber,
@@ -46,7 +46,9 @@ struct TableExport {
         return false
     }
 
-    /// RFC 4180: a field with a comma, a quote or a line end stands in quotes.
+    /// Formats a CSV line.
+    ///
+    /// Fields that contain a comma, quote or line break are quoted (RFC 4180).
     private static func line(_ fields: [String]) -> String {
         fields.map { field in
             let isPlain = !field.utf8.contains { [0x22, 0x2C, 0x0A, 0x0D].contains($0) }

@@ -3,10 +3,10 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What a table lists.
+/// The kind of objects that a table lists.
 enum TableKind: Hashable, Sendable {
     case nodes
-    /// The nodes that vote, as raft members.
+    /// The manager nodes, shown as Raft members.
     case managers
     case services(ServiceScope)
     case tasks(TaskScope)
@@ -15,7 +15,7 @@ enum TableKind: Hashable, Sendable {
     case configs
     case secrets
     case volumes(VolumeScope)
-    /// The images that services name.
+    /// The images that services use.
     case images
 }
 
@@ -29,7 +29,7 @@ enum VolumeScope: Hashable, Sendable {
 enum ServiceScope: Hashable, Sendable {
     case all
     case stack(String)
-    /// Those that refer to a network, config, secret, volume or image.
+    /// The services that use a network, config, secret, volume or image.
     case using(ObjectReference)
 }
 
@@ -38,12 +38,12 @@ enum TaskScope: Hashable, Sendable {
     case all
     case service(ServiceID)
     case node(NodeID)
-    /// Those that have an address on it.
+    /// The tasks that have an address on the network.
     case network(NetworkID)
 }
 
 extension TableKind {
-    /// The plural of what is listed.
+    /// The plural name of the listed objects.
     var noun: String {
         switch self {
         case .nodes: "nodes"
@@ -59,7 +59,8 @@ extension TableKind {
         }
     }
 
-    /// What the list is narrowed to, as crumbs and titles say it; `nil` for all.
+    /// Returns the name of the table's scope for breadcrumbs and titles, or `nil` if the table
+    /// lists all objects.
     func scopeName(in cluster: ClusterState?) -> SafeText? {
         switch self {
         case .services(.stack(let name)): name.safe
@@ -72,7 +73,7 @@ extension TableKind {
         }
     }
 
-    /// The object without which the list makes no sense.
+    /// The object that the table is scoped to, and that it depends on.
     var owner: ObjectReference? {
         switch self {
         case .tasks(.service(let id)): .service(id)
@@ -84,7 +85,7 @@ extension TableKind {
         }
     }
 
-    /// Whether finished tasks are listed unless the user hides them.
+    /// Whether finished tasks are listed by default.
     var showsFinishedAtFirst: Bool {
         if case .tasks(.service) = self { return true }
         return false
@@ -92,7 +93,7 @@ extension TableKind {
 }
 
 extension ClusterState {
-    /// What an object is called; its short id, if it is gone.
+    /// Returns an object's name, or its short ID if it no longer exists.
     func name(of reference: ObjectReference) -> SafeText {
         switch reference {
         case .node(let id): nodeName(id)
@@ -107,7 +108,7 @@ extension ClusterState {
         }
     }
 
-    /// The kind of an object in a word: `service`.
+    /// Returns an object's kind, such as `service`.
     static func kindWord(of reference: ObjectReference) -> String {
         switch reference {
         case .node: "node"

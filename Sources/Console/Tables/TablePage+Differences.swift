@@ -2,7 +2,9 @@ import SwarmModel
 import SwarmStore
 
 extension TablePage {
-    /// Notes what the list misses now, which is more seldom something than that cells change.
+    /// Records the differences that require the list to be updated.
+    ///
+    /// Most differences only change cells and need no update.
     mutating func record(_ differences: StoreDifferences, in cluster: ClusterState) {
         if case .tasks(let scope) = kind, scope.isByPlace {
             record(differences, by: scope)
@@ -12,12 +14,12 @@ extension TablePage {
         isStale = isPlain ? changesMembers(differences) : concerns(differences)
     }
 
-    /// Notes that containers which no swarm started came, went or changed: a node's list has them, too.
+    /// Records a change to standalone containers, which a node's task list includes.
     mutating func recordSingleContainers() {
         if case .tasks(.node) = kind { isStale = true }
     }
 
-    /// Whether all rows are shown in their natural order.
+    /// Whether the table is unfiltered and in its default order.
     var isPlain: Bool { order == nil && filter.isEmpty && !showsOnlyFaulty }
 
     private mutating func record(_ differences: StoreDifferences, by scope: TaskScope) {
@@ -27,7 +29,7 @@ extension TablePage {
         case .places(let known): changes = known
         case .nothing: break
         }
-        // Until it is noted again there must be one owner, or all places would be copied.
+        // Keep `changes` uniquely referenced while it is modified, to avoid copying the slot set.
         upkeep = .nothing
         if changesPlaces(differences) {
             upkeep = .everything
@@ -38,7 +40,7 @@ extension TablePage {
         upkeep = changes.isEmpty ? .nothing : .places(changes)
     }
 
-    /// Whether places may be in another order now, or all rows be kept or left for another reason.
+    /// Whether the differences may reorder slots, or change which rows match a label filter.
     private func changesPlaces(_ differences: StoreDifferences) -> Bool {
         differences.nodes.contains { $0.before?.displayName != $0.after?.displayName }
             || differences.services.contains {
@@ -47,7 +49,7 @@ extension TablePage {
             }
     }
 
-    /// Whether rows may come, go or move in the natural order.
+    /// Whether the differences may add, remove or move rows in the default order.
     private func changesMembers(_ differences: StoreDifferences) -> Bool {
         switch kind {
         case .nodes: differences.nodes.contains { $0.before?.displayName != $0.after?.displayName }
@@ -60,7 +62,7 @@ extension TablePage {
         }
     }
 
-    /// Whether anything that the rows show is different.
+    /// Whether the differences affect any data that the rows show.
     private func concerns(_ differences: StoreDifferences) -> Bool {
         switch kind {
         case .managers: !differences.nodes.isEmpty
@@ -87,7 +89,7 @@ extension TaskScope {
 }
 
 extension Difference<SwarmTask> {
-    /// Whether the task comes, goes, moves to another node, or becomes history.
+    /// Whether the task was added, removed, moved to another node or finished.
     fileprivate var changesListing: Bool {
         before == nil || after == nil || before?.nodeID != after?.nodeID
             || before?.isHistory != after?.isHistory
@@ -102,6 +104,6 @@ extension Difference<Service> {
 }
 
 extension SwarmTask {
-    /// Whether it is over and nobody waits for it any more.
+    /// Whether the task has terminated and is no longer desired to run.
     var isHistory: Bool { isDead && desiredState > .running }
 }

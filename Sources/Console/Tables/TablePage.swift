@@ -1,37 +1,46 @@
 import Basics
 import SwarmModel
 
-/// A list of objects: which ones, in which order, and where the user is in it.
+/// The state of a table: its rows, sort order and selection.
 struct TablePage: Sendable {
     let kind: TableKind
-    /// `nil` = the natural order.
+    /// The sort order, or `nil` for the default order.
     var order: SortOrder?
-    /// The column that shift-arrows have chosen; to sort by with shift-o.
+    /// The column selected with Shift and the arrow keys.
+    ///
+    /// Shift-O sorts by it.
     var chosenColumn: ColumnID?
     var filter = RowFilter.none
     var showsFinished: Bool
     var showsOnlyFaulty = false
     var isWide = false
-    /// How many columns after the first one are out of sight to the left.
+    /// The number of columns after the first that are scrolled out of view to the left.
     private(set) var columnShift = 0
-    /// The columns that the user wants instead of the usual ones.
+    /// The columns that the user chose instead of the defaults.
     var columnChoice: [ColumnID]?
     private(set) var list = RowList()
     private(set) var selection: ObjectReference?
-    /// What was selected when the user began to type a filter, and is again where it is listed.
+    /// The selection at the time the user started typing a filter.
+    ///
+    /// It is selected again whenever it matches.
     private var anchor: ObjectReference?
-    /// The row of the selection; rows are only what identities are drawn on.
+    /// The row index of the selection.
+    ///
+    /// The selection follows its object, so the index can change.
     private(set) var index = 0
-    /// The first row that is drawn.
+    /// The index of the first visible row.
     private(set) var top = 0
-    /// What the next action is about, instead of the selection.
+    /// The marked objects.
+    ///
+    /// Actions apply to them instead of the selection.
     var marks: Set<ObjectReference> = []
-    /// How many marks went with their rows, and nobody was told yet.
+    /// The number of marks that were cleared because their rows disappeared, and that have not been
+    /// reported yet.
     private var lostMarks = 0
-    /// Where a range of marks begins.
+    /// The start of the next range of marks.
     private var lastMark: ObjectReference?
     var flashes: [ObjectReference: Flash] = [:]
-    /// What the list misses of the cluster's changes.
+    /// The cluster changes that the list does not reflect yet.
     var upkeep = ListChanges.everything
     var builtAt = WallTime(nanoseconds: 0)
 
@@ -40,9 +49,9 @@ struct TablePage: Sendable {
         showsFinished = kind.showsFinishedAtFirst
     }
 
-    /// Whether the cluster changed after the list was made.
+    /// Whether the cluster changed after the list was built.
     ///
-    /// Set it, and the list is made from scratch.
+    /// Setting this to `true` forces a full rebuild.
     var isStale: Bool {
         get {
             if case .nothing = upkeep { return false }
@@ -53,14 +62,17 @@ struct TablePage: Sendable {
 
     var count: Int { list.entries.count }
 
-    /// Takes a new list over; the selection stays on its object, or goes to the row's next one.
+    /// Replaces the list.
     ///
-    /// The first row of a ranking stays the first.
+    /// The selection stays on its object, or moves to the next row if the object is no longer
+    /// listed.
+    ///
+    /// In a table sorted by usage, a selection on the first row stays on the first row.
     mutating func show(_ list: RowList, height: Int) {
         self.list = list
         pruneMarks()
         if let anchor, list.index(of: anchor) != nil { selection = anchor }
-        // Who looks at the biggest user looks at whoever is the biggest.
+        // Follow the top consumer, whichever object that is now.
         if order?.column.isUsage == true, anchor == nil, index == 0 {
             selection = list.entries.first?.reference
         }
@@ -75,7 +87,9 @@ struct TablePage: Sendable {
 
     mutating func move(by rows: Int, height: Int) { select(row: index + rows, height: height) }
 
-    /// Comes back to the selection while a filter is typed; `false` when that is over.
+    /// Remembers the selection while a filter is being typed.
+    ///
+    /// Pass `false` when typing ends.
     mutating func anchorSelection(_ isTyped: Bool) { anchor = isTyped ? selection : nil }
 
     mutating func select(row: Int, height: Int) {
@@ -93,12 +107,16 @@ struct TablePage: Sendable {
         scroll(height: height)
     }
 
-    // MARK: - Columns out of sight
+    // MARK: - Horizontal scrolling
 
-    /// Whether columns stand in their order and go on out of sight; else the least important go.
+    /// Whether columns that do not fit scroll horizontally.
+    ///
+    /// Otherwise the least important columns are dropped.
     var showsColumnsInOrder: Bool { isWide || columnShift > 0 }
 
-    /// Goes to other columns; the first one stays, and one beside it.
+    /// Scrolls the columns.
+    ///
+    /// The first column and at least one other stay visible.
     mutating func shiftColumns(by step: Int) {
         columnShift = min(max(0, columnShift + step), max(0, columns.count - 2))
     }
@@ -110,19 +128,19 @@ struct TablePage: Sendable {
 
     // MARK: - Marks
 
-    /// The marked objects that are listed, in the list's order.
+    /// The marked objects that are listed, in list order.
     var markedInOrder: [ObjectReference] {
         marks.isEmpty ? [] : list.entries.map(\.reference).filter { marks.contains($0) }
     }
 
-    /// Marks the selection, or takes its mark away.
+    /// Marks or unmarks the selected row.
     mutating func toggleMark() {
         guard let selection else { return }
         if marks.remove(selection) == nil { marks.insert(selection) }
         lastMark = selection
     }
 
-    /// Marks everything from the last mark to the selection.
+    /// Marks all rows from the last mark to the selection.
     mutating func markRange() {
         let start = lastMark.flatMap { list.index(of: $0) } ?? index
         guard !list.entries.isEmpty else { return }
@@ -130,7 +148,7 @@ struct TablePage: Sendable {
         marks.formUnion(list.entries[range].map(\.reference))
     }
 
-    /// Forgets marks of objects that are listed no more.
+    /// Clears the marks of objects that are no longer listed.
     fileprivate mutating func pruneMarks() {
         guard !marks.isEmpty else { return }
         let count = marks.count
@@ -138,32 +156,34 @@ struct TablePage: Sendable {
         lostMarks += count - marks.count
     }
 
-    /// How many marks went with their rows since the last time.
+    /// Returns the number of marks cleared by row removals since the last call.
     mutating func takeLostMarks() -> Int {
         defer { lostMarks = 0 }
         return lostMarks
     }
 
-    /// Keeps the selection in sight.
+    /// Scrolls to keep the selection visible.
     mutating func scroll(height: Int) { top = firstRow(height: height) }
 
-    /// The first row to draw in a window of that height.
+    /// Returns the index of the first visible row for the given height.
     func firstRow(height: Int) -> Int {
         let height = max(1, height)
         let last = max(0, list.entries.count - height)
         return min(max(min(top, index), index - height + 1, 0), last)
     }
 
-    /// The rows that are drawn in a window of that height.
+    /// Returns the visible rows for the given height.
     func visibleEntries(height: Int) -> ArraySlice<RowEntry> {
         let first = firstRow(height: height)
         return list.entries[first..<min(list.entries.count, first + max(0, height))]
     }
 
-    /// The columns that may be shown, narrow screens drop some.
+    /// The columns to show.
+    ///
+    /// Narrow screens drop some of them.
     var columns: [Column] {
         let all = kind.columns
-        // Nodes are asked for what is used, so it is shown to who wants it only.
+        // Usage columns require polling the nodes, so they are shown only on request.
         guard let columnChoice, !isWide else {
             let isWanted = columnChoice?.contains(where: \.isUsage) == true
             return all.filter { (isWide || !$0.isWide) && (isWanted || !$0.id.isUsage) }
@@ -172,7 +192,7 @@ struct TablePage: Sendable {
     }
 }
 
-/// Columns of a row that have just changed.
+/// The recently changed columns of a row, which are highlighted briefly.
 struct Flash: Hashable, Sendable {
     var columns: Set<ColumnID>
     var until: WallTime

@@ -1,17 +1,21 @@
-/// How the user has arranged tables: what the next start begins with.
+/// The user's table layouts, which are restored in the next session.
 ///
-/// It is written to a file of the program's own, never to the user's configuration.
+/// They are saved in a state file, never in the user's configuration.
 package struct ViewMemory: Hashable, Sendable {
-    /// By the noun of a table; one that is missing is in its natural order.
+    /// The sort orders by table name.
+    ///
+    /// Tables without an entry use their default order.
     var orders: [String: SortOrder] = [:]
-    /// Columns that were chosen while the console ran, by the noun of a table.
+    /// The columns chosen in the console, by table name.
     var columns: [String: [ColumnID]] = [:]
 
     package init() {}
 
-    /// Reads what ``text`` has written; `nil` if a line is none that it writes.
+    /// Parses the format that ``text`` writes.
     ///
-    /// Columns that this version does not know are left out.
+    /// Returns `nil` if a line is malformed.
+    ///
+    /// Unknown columns are ignored.
     package init?(_ text: String) {
         for line in text.split(separator: "\n") where !line.hasPrefix("#") {
             let words = line.split(separator: " ").map { String($0) }
@@ -24,13 +28,13 @@ package struct ViewMemory: Hashable, Sendable {
             case "columns":
                 let known = words.dropFirst(2).compactMap { ColumnID(rawValue: $0) }
                 if !known.isEmpty { columns[words[0]] = known }
-            // A later version has more to say of a table.
+            // Ignore settings written by a newer version.
             default: continue
             }
         }
     }
 
-    /// The memory as a file's text, a line for each thing.
+    /// The content of the state file, with one setting per line.
     package var text: String {
         var text = "# skep views 1: how tables are arranged. skep writes this file by itself.\n"
         for noun in orders.keys.sorted() {

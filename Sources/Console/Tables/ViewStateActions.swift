@@ -1,11 +1,11 @@
 import Cells
 
-/// Keys about the picture itself: holding it, copying it, taking it away.
+/// Key bindings that freeze or copy the display.
 enum ViewStateActions {
     static let all: [Action] = [
         Action(
             "freeze",
-            "Hold the picture still while the cluster goes on; again: go on",
+            "Freeze or unfreeze the display",
             keys: [.character("F")],
             in: [.table, .deck, .rollout, .text, .logs]
         ) {
@@ -14,7 +14,7 @@ enum ViewStateActions {
         },
         Action(
             "copy",
-            "Copy the names, marked ones if any, or the text (OSC 52)",
+            "Copy the marked or selected names, or the text (OSC 52)",
             keys: [.character("C")],
             in: [.table, .text, .logs]
         ) { $0.copyEffect() },

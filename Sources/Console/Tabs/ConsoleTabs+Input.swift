@@ -1,7 +1,7 @@
 import Basics
 import Cells
 
-// Keys and the mouse, and what they do to the tabs themselves.
+// Routes keyboard and mouse input, and handles tab requests.
 extension ConsoleTabs {
     mutating func handle(_ event: InputEvent) -> [TabEffect] {
         switch event {
@@ -21,14 +21,17 @@ extension ConsoleTabs {
         return send(id, message)
     }
 
-    /// A press on the bar shows a tab, one in the other half of a split gives it the keys first.
+    /// Handles a mouse event.
+    ///
+    /// A click on the bar switches tabs, and a click in the other half of a split focuses that half
+    /// first.
     private mutating func handle(_ event: MouseEvent) -> [TabEffect] {
         if hasBar, event.place.row == 0 {
             guard event.action == .press else { return [] }
             let bar = TabBar(tabs: summaries, width: size.columns)
             return bar.index(at: event.place.column).map { show($0) } ?? []
         }
-        // What began in one half is that half's until the button is up.
+        // A drag belongs to the half in which it started until the button is released.
         let under = places.first {
             $0.rect.contains(row: event.place.row, column: event.place.column)
         }
@@ -57,20 +60,20 @@ extension ConsoleTabs {
         case .show(let index): return show(index)
         case .named(let name):
             guard let index = index(named: name) else {
-                toast("no tab is called \(name): there are \(tabs.count)")
+                toast("no such tab: \(name) (open tabs: \(tabs.count))")
                 return []
             }
             return show(index)
         case .step(let count):
             guard tabs.count > 1 else {
-                toast("there is one tab: :attach HOST or CONTEXT opens another")
+                toast("only one tab is open; open another with :attach HOST or CONTEXT")
                 return []
             }
             return show((shown + count % tabs.count + tabs.count) % tabs.count)
         case .split: return toggleSplit()
         case .plan(let call, let name, let line):
             guard let index = index(named: name), tabs[index].id != asker else {
-                toast("no other tab is called \(name): :attach HOST or CONTEXT opens one")
+                toast("no other tab is named \(name); open one with :attach HOST or CONTEXT")
                 return []
             }
             let id = tabs[index].id
@@ -84,7 +87,7 @@ extension ConsoleTabs {
     }
 
     private mutating func open(_ target: String, for asker: TabID) -> [TabEffect] {
-        // It may be far away, or answer nobody.
+        // Show a toast, because the cluster may be slow or unreachable.
         if let index = tabs.firstIndex(where: { $0.id == asker }) {
             tabs[index].model.toast("opening \(target) …", .information)
         }
@@ -100,7 +103,7 @@ extension ConsoleTabs {
 
     mutating func show(_ index: Int) -> [TabEffect] {
         guard tabs.indices.contains(index) else {
-            toast("there is no tab \(index + 1)")
+            toast("no such tab: \(index + 1)")
             return []
         }
         guard index != shown else { return [] }
@@ -116,7 +119,7 @@ extension ConsoleTabs {
         if count > 0, asksToClose != id {
             asksToClose = id
             let words = LocalizedText(counting: count, "operation", "operations")
-            toast("\(words) in flight: again closes all the same")
+            toast("\(words) in progress; repeat the command to close the tab anyway")
             return []
         }
         guard tabs.count > 1 else { return [.quit] }
@@ -129,11 +132,13 @@ extension ConsoleTabs {
 
     private mutating func toggleSplit() -> [TabEffect] {
         guard tabs.count > 1 else {
-            toast("there is one tab: :attach HOST or CONTEXT opens another")
+            toast("only one tab is open; open another with :attach HOST or CONTEXT")
             return []
         }
         if !wantsSplit, size.columns < Self.splitWidth {
-            toast("side by side needs \(Self.splitWidth) columns, and there are \(size.columns)")
+            toast(
+                "split view needs \(Self.splitWidth) columns, but the terminal has \(size.columns)"
+            )
             return []
         }
         wantsSplit.toggle()

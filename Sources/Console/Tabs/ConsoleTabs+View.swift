@@ -2,15 +2,15 @@ import Basics
 package import Cells
 import Localization
 
-/// Draws what several tabs look like: a bar above, and one console or two below it.
+/// Draws the tab bar with one or two consoles below it.
 ///
-/// A single tab has no bar and looks as a console alone does.
+/// A single tab is drawn without a bar.
 package func view(_ tabs: ConsoleTabs, size: Size) -> Grid {
     var memory = DrawingMemory()
     return view(tabs, size: size, keeping: &memory)
 }
 
-/// The same, with parts of the last frame where they would be drawn alike.
+/// Draws the tabs, reusing unchanged parts of the previous frame.
 package func view(_ tabs: ConsoleTabs, size: Size, keeping memory: inout DrawingMemory) -> Grid {
     memory.beginFrame()
     let frame = Wording.$language.withValue(tabs.language) {
@@ -62,9 +62,9 @@ private func picture(
 }
 
 extension ConsoleTabs {
-    /// Columns that two consoles side by side need.
+    /// The minimum terminal width for two consoles side by side.
     static let splitWidth = 160
-    /// Rows below which a bar would take too much.
+    /// The minimum terminal height for showing the tab bar.
     private static let barHeight = 8
 
     var hasBar: Bool { tabs.count > 1 && size.rows >= Self.barHeight }
@@ -73,7 +73,7 @@ extension ConsoleTabs {
         tabs.enumerated().map { TabSummary($1, isShown: $0 == shown) }
     }
 
-    /// Where the tabs are that can be seen, from left to right.
+    /// The positions of the visible tabs, from left to right.
     var places: [(index: Int, rect: Rect)] {
         let body = Rect(size).splitTop(hasBar ? 1 : 0).rest
         guard let other = partner else { return [(shown, body)] }
@@ -83,14 +83,16 @@ extension ConsoleTabs {
         return zip([shown, other].sorted(), [left, right]).map { ($0, $1) }
     }
 
-    /// The other half of a split: the tab before, else the next one.
+    /// The tab in the other half of a split: the previously shown tab, or else the next tab.
     private var partner: Int? {
         guard wantsSplit, tabs.count > 1, size.columns >= Self.splitWidth else { return nil }
         let last = tabs.firstIndex { $0.id == before }
         return last.flatMap { $0 == shown ? nil : $0 } ?? (shown + 1) % tabs.count
     }
 
-    /// Tells each tab whether it is seen, and the size that it has now: if not, the whole.
+    /// Updates each tab's visibility and size.
+    ///
+    /// Hidden tabs get the full size.
     mutating func fit() -> [TabEffect] {
         let whole = Rect(size).splitTop(hasBar ? 1 : 0).rest.size
         let places = places

@@ -2,65 +2,65 @@ package import Basics
 package import Cells
 import Localization
 
-/// Names one tab for as long as the console runs.
+/// Identifies a tab for the lifetime of the console.
 package struct TabID: Hashable, Comparable, Sendable {
     package let number: Int
     package init(number: Int) { self.number = number }
     package static func < (left: Self, right: Self) -> Bool { left.number < right.number }
 }
 
-/// What a tab key or command is about.
+/// A request from a tab key or command.
 package enum TabRequest: Hashable, Sendable {
-    /// The tab of a number, counted from 0.
+    /// Shows the tab with the given zero-based index.
     case show(Int)
-    /// The tab of a cluster's name, or of a number as the bar shows it.
+    /// Shows the tab with the given cluster name or displayed number.
     case named(String)
-    /// So many tabs to the right; round and round.
+    /// Moves the given number of tabs to the right, wrapping around.
     case step(Int)
     case close
-    /// The tab that is shown and the one before it side by side, or one alone again.
+    /// Toggles the split view of the current and the previous tab.
     case split
-    /// Another cluster: an engine's address, a docker context, or a cluster of skep's own.
+    /// Opens a tab for an engine address, a Docker context or one of skep's built-in clusters.
     case attach(String)
-    /// The same in this tab's place, which is left once the other is open.
+    /// Opens another cluster, which replaces this tab once it is open.
     case exchange(String)
-    /// The tab of a name or number, with the plan of a stack for its cluster.
+    /// Shows the tab with the given name or number, and plans a stack on its cluster.
     case plan(StackCall, in: String, line: SafeText)
 }
 
-/// What several tabs want done.
+/// A side effect that the tabs request.
 package enum TabEffect: Hashable, Sendable {
-    /// What one tab's console wants.
+    /// An effect from one tab's console.
     case console(ConsoleEffect, TabID)
-    /// Find that cluster and open a tab on it, or tell that tab why not.
+    /// Connects to a cluster and opens a tab for it, or reports the error to the requesting tab.
     case open(String, asker: TabID)
-    /// Let go of a tab's session.
+    /// Closes a tab's session.
     case end(TabID)
-    /// Put the theme of the tab that is shown in place.
+    /// Applies the theme of the focused tab.
     case wear(theme: String)
     case quit
 }
 
-/// One cluster in the console.
+/// A tab, which shows one cluster.
 package struct ConsoleTab: Sendable {
     package let id: TabID
     package internal(set) var model: ConsoleModel
 }
 
-/// Several consoles in one terminal, each with a cluster, screens and looks of its own.
+/// Several consoles in one terminal, each with its own cluster, screens and theme.
 ///
-/// A value as ``ConsoleModel`` is: messages in, effects out. Every tab takes in what its cluster
-/// tells; keys go to the one in focus.
+/// Like ``ConsoleModel``, this is a value that receives messages and returns effects. Every tab
+/// receives its cluster's updates, and the focused tab receives the keys.
 package struct ConsoleTabs: Sendable {
     package internal(set) var tabs: [ConsoleTab] = []
     var shown = 0
-    /// The tab that was shown before, for the other half of a split.
+    /// The previously shown tab, which is the other half of a split.
     var before: TabID?
     var wantsSplit = false
-    /// The tab whose closing has been asked for once although something is in flight.
+    /// The tab that the user has tried to close once while operations are in progress.
     var asksToClose: TabID?
     var asksToQuit = false
-    /// The tabs that are left as soon as what they have asked for is open.
+    /// The tabs that will be replaced once the clusters they requested are open.
     var leaving: Set<TabID> = []
     var size: Size
     private var worn: String
@@ -71,12 +71,14 @@ package struct ConsoleTabs: Sendable {
         worn = theme
     }
 
-    /// Opens a tab and shows it: at the end of the bar, or in the place of one that is left for it.
+    /// Opens and shows a tab.
+    ///
+    /// The tab is appended, unless it replaces the requesting tab.
     ///
     /// - Parameters:
-    ///   - settings: what it begins with.
-    ///   - asker: the tab that has asked for it.
-    /// - Returns: the tab, and what is to be done about it.
+    ///   - settings: The initial settings.
+    ///   - asker: The tab that made the request.
+    /// - Returns: The ID of the new tab and the effects to perform.
     package mutating func open(
         _ settings: ConsoleSettings,
         for asker: TabID? = nil
@@ -98,42 +100,42 @@ package struct ConsoleTabs: Sendable {
         return (id, fit() + dress())
     }
 
-    /// Shows the first tab, when several were opened to begin with.
+    /// Shows the first tab, after several tabs were opened at startup.
     package mutating func showFirst() -> [TabEffect] { show(0) + dress() }
 
-    /// Something of the tab that takes the keys, which is too large to be copied for it on every key.
+    /// Reads a value from the focused tab, which is too large to copy on every key press.
     private func ofFocused<Value>(_ read: (ConsoleTab) -> Value) -> Value? {
         tabs.indices.contains(shown) ? read(tabs[shown]) : nil
     }
 
     package var focusedID: TabID? { ofFocused { $0.id } }
     package var focusedTheme: String? { ofFocused { $0.model.settings.themeName } }
-    /// What the terminal's window is called.
+    /// The title of the terminal window.
     package var windowTitle: SafeText { ofFocused { $0.model.windowTitle } ?? "skep" }
 
-    /// The earliest time at which some tab's picture changes by itself.
+    /// The earliest time at which any tab needs to be redrawn without input.
     package var nextWake: WallTime? { tabs.indices.compactMap { tabs[$0].model.nextWake }.min() }
 
-    /// Whether what a tab takes in can be seen in its own picture.
+    /// Whether the given tab is visible.
     package func isSeen(_ id: TabID?) -> Bool {
         guard let id else { return true }
         return places.contains { tabs[$0.index].id == id }
     }
 
-    /// Stands for what the bar says: the same number while it says the same.
+    /// A hash of the tab bar's content, for detecting changes.
     package var barStamp: Int { hasBar ? summaries.hashValue : 0 }
 
-    /// Takes something in that has happened to a tab, or to the terminal.
+    /// Processes a message for a tab or for the terminal.
     ///
     /// - Parameters:
-    ///   - message: what has happened; the time is everybody's.
-    ///   - id: whose it is; a tab that is closed needs it no more.
-    /// - Returns: what is to be done about it.
+    ///   - message: The message. Time updates go to all tabs.
+    ///   - id: The target tab. Messages for closed tabs are ignored.
+    /// - Returns: The effects to perform.
     package mutating func update(_ message: ConsoleMessage, of id: TabID? = nil) -> [TabEffect] {
         Wording.$language.withValue(language) { handle(message, of: id) }
     }
 
-    /// What belongs to no tab is said in the language of the one in focus.
+    /// The language of the focused tab, which is also used for text outside the tabs.
     var language: Language { ofFocused { $0.model.settings.language } ?? .english }
 
     private mutating func handle(_ message: ConsoleMessage, of id: TabID?) -> [TabEffect] {
@@ -143,7 +145,7 @@ package struct ConsoleTabs: Sendable {
         default:
             guard let id else { return [] }
             if case .themeWanted(let name) = message, id != focusedID {
-                // It is put on when its tab is shown.
+                // The theme is applied when the tab is shown.
                 if let index = tabs.firstIndex(where: { $0.id == id }) {
                     tabs[index].model.settings.themeName = name
                 }
@@ -154,7 +156,7 @@ package struct ConsoleTabs: Sendable {
         }
     }
 
-    /// Tells one tab, and passes on what it wants.
+    /// Sends a message to one tab and forwards its effects.
     mutating func send(_ id: TabID, _ message: ConsoleMessage) -> [TabEffect] {
         guard let index = tabs.indices.first(where: { tabs[$0].id == id }) else { return [] }
         let toasts = tabs[index].model.toasts.toasts
@@ -169,7 +171,7 @@ package struct ConsoleTabs: Sendable {
         }
     }
 
-    /// What failed in a tab that nobody sees is said in the one that is seen.
+    /// Shows the errors of a hidden tab in the visible tab.
     private mutating func passOn(from index: Int, since toasts: [Toast]) {
         let name = tabs[index].name
         for toast in tabs[index].model.toasts.toasts where toast.severity == .failure {
@@ -178,7 +180,9 @@ package struct ConsoleTabs: Sendable {
         }
     }
 
-    /// One tab's quitting is everybody's, unless that would cut something off unasked.
+    /// Quits all tabs.
+    ///
+    /// Ctrl-C asks for confirmation if other tabs have operations in progress.
     private mutating func quit(after message: ConsoleMessage, asker: TabID) -> [TabEffect] {
         let others = tabs.filter { $0.id != asker }.map(\.model.operations.inFlight).reduce(0, +)
         guard case .input(.key(.control("c"))) = message, others > 0, !asksToQuit else {
@@ -186,7 +190,7 @@ package struct ConsoleTabs: Sendable {
         }
         asksToQuit = true
         let words = LocalizedText(counting: others, "operation", "operations")
-        toast("\(words) in flight in other tabs: ^c again quits all the same")
+        toast("\(words) in progress in other tabs; press ^c again to quit anyway")
         return []
     }
 
@@ -195,7 +199,7 @@ package struct ConsoleTabs: Sendable {
         tabs[shown].model.toast(words, .warning)
     }
 
-    /// Puts the theme of the tab in focus in place, if another one is.
+    /// Applies the focused tab's theme if a different theme is active.
     mutating func dress() -> [TabEffect] {
         guard let theme = focusedTheme, theme != worn else { return [] }
         worn = theme

@@ -1,18 +1,18 @@
 import Basics
 import Cells
 
-/// Keys that go from one cluster to another.
+/// Key bindings that switch between tabs.
 enum TabActions {
     static let all: [Action] = [
-        Action("tab.next", "The next tab", keys: [.function(6)], in: [.global]) { _ in
+        Action("tab.next", "Next tab", keys: [.function(6)], in: [.global]) { _ in
             [.tab(.step(1))]
         },
-        Action("tab.previous", "The tab before", keys: [.function(7)], in: [.global]) { _ in
+        Action("tab.previous", "Previous tab", keys: [.function(7)], in: [.global]) { _ in
             [.tab(.step(-1))]
         },
         Action(
             "tab.number",
-            "The tab of that number",
+            "Switch to the tab with that number",
             keys: "123456789".map { .alt($0) },
             in: [.global]
         ) { model in

@@ -2,22 +2,24 @@ import Basics
 import Cells
 import ClusterSession
 
-/// What the bar says of one tab.
+/// The content of one tab's entry in the bar.
 struct TabSummary: Hashable, Sendable {
     let name: SafeText
     let badge: Span
-    /// What is wrong with the cluster; `nil` while nothing is.
+    /// The cluster's most serious problem, or `nil` if there is none.
     let alarm: Span?
     let isShown: Bool
 }
 
 extension ConsoleTab {
-    /// What the cluster is called.
+    /// The cluster's name.
     var name: SafeText { model.cluster?.snapshot.source.shortName.safe ?? "?" }
 }
 
 extension ClusterSource {
-    /// What it is called where there is little room: of a socket's path the file's name does.
+    /// A short name for narrow spaces.
+    ///
+    /// A socket path is shortened to its file name.
     var shortName: String {
         guard !isEmbedded, name.hasPrefix("unix://"), let last = name.split(separator: "/").last
         else { return name }
@@ -40,14 +42,14 @@ extension TabSummary {
         alarm = Self.alarm(of: tab.model)
     }
 
-    /// The worst that can be said of a cluster in two words.
+    /// Returns a short label for the cluster's most serious problem.
     private static func alarm(of model: ConsoleModel) -> Span? {
         if case .lost(let since, _) = model.connection {
             return Span("✗ lost \(Age.text(model.now - since))", .bad)
         }
-        // The past may be looked at; an alarm is about the present.
+        // Use the current state, even while the user is viewing the history.
         guard let cluster = model.past?.present ?? model.cluster else {
-            return Span("no answer yet", .dim)
+            return Span("no response yet", .dim)
         }
         if cluster.isWithoutSwarm { return nil }
         if !cluster.snapshot.managers.hasQuorum { return Span("✗ NO QUORUM", .bad) }
@@ -58,12 +60,14 @@ extension TabSummary {
     }
 }
 
-/// The line above the consoles: a number, a name, a badge and an alarm for each tab.
+/// The tab bar, which shows a number, name, badge and alert for each tab.
 struct TabBar {
     let line: Line
     private var ends: [Int] = []
 
-    /// Says as much of each tab as the width allows, of alarms longest.
+    /// Shows as much of each tab as fits.
+    ///
+    /// Alerts are the last part to be dropped.
     init(tabs: [TabSummary], width: Int) {
         let forms = [
             Form(name: 60, badge: true, alarm: true), Form(name: 24, badge: true, alarm: true),
@@ -83,11 +87,11 @@ struct TabBar {
         self.line = line
     }
 
-    /// Which tab is at a column.
+    /// Returns the index of the tab at a screen column.
     func index(at column: Int) -> Int? { ends.firstIndex { column < $0 } }
 
     private struct Form {
-        /// How much of a name there is room for.
+        /// The maximum width of the name.
         let name: Int
         let badge: Bool
         let alarm: Bool

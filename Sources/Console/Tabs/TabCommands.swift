@@ -1,18 +1,18 @@
 import ClusterSession
 
-/// Commands about several clusters in one console.
+/// Console commands for tabs.
 enum TabCommands {
     static let all: [Command] = [
         Command(
             "attach HOST|CONTEXT|local|demo",
-            "another cluster in a tab of its own",
+            "open another cluster in a new tab",
             docker: "docker context use CONTEXT",
             arguments: [.cluster],
             counts: 1...1
         ) { _, call throws(CommandRefusal) in [.tab(.attach(call.word(0)))] },
         Command(
             "tab [N|NAME|next|previous|close]",
-            "the tab of that number or name; the next one if none is named",
+            "switch to a tab by number or name (default: the next tab)",
             arguments: [.words(["next", "previous", "close"])],
             counts: 0...1
         ) { _, call throws(CommandRefusal) in
@@ -23,6 +23,6 @@ enum TabCommands {
             default: [.tab(.named(call.word(0)))]
             }
         },
-        Command("split", "two tabs side by side, or one alone again") { _, _ in [.tab(.split)] },
+        Command("split", "toggle showing two tabs side by side") { _, _ in [.tab(.split)] },
     ]
 }

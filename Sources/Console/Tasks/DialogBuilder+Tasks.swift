@@ -16,25 +16,25 @@ extension DialogBuilder {
         )
         contents.action = .command(.removeContainer(id))
         guard task.isLive, task.state >= .starting else {
-            contents.refusal = "its state is \(task.state.word): there is no running container"
+            contents.refusal = "the task has no running container (state: \(task.state.word))"
             return contents
         }
-        contents.say("The container on \(node) ends at once, without a chance to finish.")
+        contents.say("The container on \(node) is killed immediately, without a graceful shutdown.")
         let policy = store.service(task.serviceID)?.spec.task.restart ?? RestartPolicy()
         if policy.condition == .none {
             contents.isDestructive = true
             contents.confirmName = name
-            contents.warn("restart condition is none: the slot stays empty")
+            contents.warn("the restart condition is none, so the task will not be replaced")
         } else if case let unreplaced = UnreplacedTasks([task], in: store),
             !unreplaced.usedUp.isEmpty
         {
             unreplaced.warn(&contents)
         } else {
             let delay = GoDuration.format(policy.effectiveDelay)
-            contents.say("Another task takes its place after the restart delay of \(delay).")
+            contents.say("A replacement task starts after the restart delay of \(delay).")
         }
         if store.service(task.serviceID)?.spec.mode.replicas == 1 {
-            contents.warn("it is the only replica: the service is down until then")
+            contents.warn("this is the only replica, so the service is down until it is replaced")
         }
         return contents
     }

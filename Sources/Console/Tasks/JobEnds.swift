@@ -3,23 +3,27 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// What became of a job's tasks that failed.
+/// The outcome of a job's failed tasks.
 ///
-/// Where the restart policy has nothing left for a task, the job itself fills the place as soon as
-/// another task of it ends; only the last one to fail leaves its place empty.
+/// When a task has no restarts left, the job refills its slot as soon as another of its tasks ends.
+/// Only the last task to fail leaves its slot empty.
 ///
 /// - Source: JOB-2, JOB-5, JOB-8.
 struct JobEnds {
-    /// How many places stay empty until the job is changed.
+    /// The number of slots that stay empty until the job is updated.
     private(set) var failed = 0
-    /// Why nothing comes there.
+    /// The reason why those slots are not refilled.
     private(set) var reason: RestartEnd?
-    /// Whether tasks go on failing, and none has ended well meanwhile.
+    /// Whether tasks keep failing, with no successful completion in between.
     private(set) var isFailing = false
-    /// Tasks that are wanted on a node that is down: nobody replaces them (JOB-2).
+    /// The number of desired tasks on nodes that are down.
+    ///
+    /// Swarm does not replace them (JOB-2).
     private(set) var cutOff = 0
 
-    /// One end may be chance.
+    /// The minimum number of consecutive failures.
+    ///
+    /// A single failure may be a coincidence.
     private static let least = 2
 
     /// O(tasks of the job).
@@ -54,7 +58,7 @@ struct JobEnds {
             && task.nodeID.flatMap { store.node($0) }?.status.state == .down
     }
 
-    /// Whether a job's task was given up, but the job will fill its place.
+    /// Whether the job will refill the slot of a task that has no restarts left.
     static func fillsAnew(_ task: SwarmTask, in store: Store) -> Bool {
         guard task.jobIteration != nil else { return false }
         return store.tasks(of: task.serviceID).contains {
@@ -63,9 +67,9 @@ struct JobEnds {
     }
 
     static let fillsAnewWords: LocalizedText =
-        "its restarts are used up; the job fills its place when another task of it ends"
+        "no restarts left; the job replaces this task when another of its tasks ends"
     static let cutOffWords: LocalizedText =
-        "Swarm replaces no task of a job on a node that is down: its return or an update helps"
+        "Swarm does not replace job tasks on a node that is down; restore the node or update the job"
     static let neverBegunWords: LocalizedText =
-        "Swarm does not look for nodes again: only an update (r) runs the job"
+        "Swarm does not retry scheduling this job; force an update (r) to run it"
 }

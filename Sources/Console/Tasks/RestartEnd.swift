@@ -6,39 +6,43 @@ import SwarmStore
 extension RestartEnd {
     package var words: LocalizedText {
         switch self {
-        case .complete: "it is complete: its restart policy asks for no more"
+        case .complete: "completed, and the restart policy does not require a restart"
         case .attemptsUsed(let count):
-            "\(count) of \(count) restarts used: nothing comes until the service is updated"
-        case .never: "its restart policy is none: nothing comes until the service is updated"
+            "\(count) of \(count) restart attempts used; no new task starts until the service is updated"
+        case .never:
+            "the restart condition is none; no new task starts until the service is updated"
         }
     }
 }
 
 extension RestartPolicy {
-    /// Whether its limit is never reached: each attempt has left the window before the next (RST-15).
+    /// Whether the attempt limit is never reached, because each attempt leaves the window before
+    /// the next one (RST-15).
     var neverAddsUp: Bool {
         guard maxAttempts > 0, let window, window > .zero else { return false }
         return window <= effectiveDelay
     }
 
     static let neverAddsUpWords: LocalizedText =
-        "which never adds up: the window is no longer than the delay"
+        "a limit that is never reached because the window is no longer than the delay"
 }
 
-/// Places of a service where the last task has ended and nothing comes any more.
+/// The slots of a service whose last task has ended and will not be replaced.
 struct EndedSlots: Sendable {
     private(set) var complete = 0
     private(set) var failed = 0
-    /// Whether a job fails again and again: its places are filled as long as a task of it ends.
+    /// Whether a job keeps failing.
+    ///
+    /// Its slots are refilled whenever one of its tasks ends.
     private(set) var isFailingJob = false
-    /// Tasks of a job that stay on a node that is down.
+    /// The number of job tasks that remain on nodes that are down.
     private(set) var cutOff = 0
-    /// Of the first that failed; else of the first that is complete.
+    /// The reason for the first failed slot, or else for the first completed slot.
     private(set) var reason: RestartEnd?
 
     init() {}
 
-    /// O(tasks of the service), but O(1) where the policy never ends.
+    /// O(tasks of the service), or O(1) if the policy always restarts tasks.
     init(of service: Service, in store: Store) {
         if service.spec.mode.isJob {
             let job = JobEnds(of: service, in: store)
@@ -52,7 +56,7 @@ struct EndedSlots: Sendable {
         for place in store.places(of: service.id) {
             let tasks = store.tasks(of: service.id, in: place)
             guard let last = tasks.last, !tasks.contains(where: { $0.desiredState <= .running }),
-                // A global service's task also stops where its node is not wanted any more.
+                // A global service's task is also shut down when its node is no longer eligible.
                 service.spec.mode != .global || last.state != .shutdown,
                 !store.isGivenUp(place, by: service),
                 let end = RestartEnd(last)

@@ -3,7 +3,7 @@ import Cells
 import ClusterSession
 import SwarmModel
 
-/// How a container looks that no swarm started.
+/// The symbol and style of a standalone container.
 struct SingleAppearance {
     let sign: SafeText
     let slot: StyleRole
@@ -26,7 +26,9 @@ struct SingleAppearance {
 }
 
 extension RowReader {
-    /// A container of the node's own among its tasks; the last column says that it is none.
+    /// Returns a cell for a standalone container in a node's task list.
+    ///
+    /// The error column identifies it as standalone.
     func cell(_ column: ColumnID, of container: SingleContainerInfo) -> CellText {
         let look = SingleAppearance(container)
         return switch column {
@@ -46,8 +48,8 @@ extension RowReader {
 
     private static func mark(of container: SingleContainerInfo) -> String {
         container.state == "exited" && container.exitCode != 0
-            ? localized("no task of the swarm; exit code \(container.exitCode)")
-            : localized("no task of the swarm")
+            ? localized("standalone container, exit code \(container.exitCode)")
+            : localized("standalone container")
     }
 
     func sortKey(_ column: ColumnID, of container: SingleContainerInfo) -> SortKey {
@@ -69,13 +71,13 @@ extension Describer {
         let state = container.state + (hasEnded ? " (\(container.exitCode))" : "")
         let health = container.health.isEmpty ? "" : ", " + container.health
         text.field("Status", look.sign.string + " " + state + health, look.slot)
-        text.field("", "no task of the swarm: docker run made it on this node")
+        text.field("", "standalone container, started with docker run on this node")
         text.field("Node", cluster.nodeName(container.node).string)
         text.field("Image", container.image)
         text.field("Command", container.command.joined(separator: " "))
         text.list("Addresses", container.addresses)
         text.list("Ports", container.ports)
-        text.section("Object")
+        text.section("Metadata")
         text.field("ID", container.id.description)
         text.field("Created", date(container.createdAt))
         return text.lines

@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// One place of one service.
+/// Identifies a slot of a service.
 struct ServiceSlot: Hashable, Sendable {
     let service: ServiceID
     let place: TaskSlot
@@ -18,13 +18,15 @@ struct ServiceSlot: Hashable, Sendable {
     }
 }
 
-/// The natural order of places as numbers, so that no names need be compared to find one.
+/// Maps slots to numbers in their default order, so that lookups need no name comparisons.
 ///
-/// It holds until a service or a node comes, goes or is called otherwise.
+/// The mapping is valid until a service or node is added, removed or renamed.
 struct SlotOrder: Sendable {
     private struct Service {
         let rank: UInt64
-        /// Whether its nodes come by name; those of a service that is gone come by id.
+        /// Whether the service's nodes are ordered by name.
+        ///
+        /// For a removed service, they are ordered by ID.
         let hasNamedNodes: Bool
     }
 
@@ -35,11 +37,11 @@ struct SlotOrder: Sendable {
     private var namedNodes: [NodeID: UInt64] = [:]
     private var nodes: [NodeID: UInt64] = [:]
 
-    /// O(services), and O(nodes log nodes) where a service is not a replicated one.
+    /// O(services), plus O(nodes log nodes) if any service is not replicated.
     ///
     /// - Parameters:
-    ///   - services: in their order.
-    ///   - cluster: whose they are.
+    ///   - services: The services, in display order.
+    ///   - cluster: The cluster that contains the services.
     init(_ services: [ServiceID], in cluster: ClusterState) {
         var all: Set<NodeID> = []
         for (rank, id) in services.enumerated() {
@@ -58,7 +60,7 @@ struct SlotOrder: Sendable {
         for (rank, entry) in named.enumerated() { namedNodes[entry.node] = UInt64(rank) }
     }
 
-    /// Where a place comes; `nil` if the order does not know its service or its node.
+    /// Returns a slot's position in the order, or `nil` if its service or node is unknown.
     func rank(of place: ServiceSlot) -> UInt64? {
         guard let service = services[place.service] else { return nil }
         let start = service.rank << Self.serviceShift

@@ -2,7 +2,7 @@ import Cells
 import SwarmModel
 import SwarmStore
 
-/// Keys of tasks.
+/// Key bindings for tasks.
 enum TaskActions {
     static let all: [Action] = [
         Action(
@@ -15,7 +15,7 @@ enum TaskActions {
         ) { $0.describeSelection() },
         Action(
             "task.logs",
-            "Logs of the task",
+            "Show the task's logs",
             hint: "logs",
             keys: [.character("l")],
             in: [.tasks],
@@ -25,7 +25,7 @@ enum TaskActions {
         ),
         Action(
             "task.previousLogs",
-            "Logs of the slot's task before",
+            "Show the logs of the slot's previous task",
             hint: "previous",
             keys: [.character("p")],
             in: [.tasks],
@@ -33,23 +33,26 @@ enum TaskActions {
             refusal: { situation in
                 guard let task = situation.task else { return situation.whyNoTask }
                 return situation.cluster?.predecessor(of: task) == nil
-                    ? "no task of this slot was before it" : nil
+                    ? "this slot has no previous task" : nil
             },
             perform: { $0.openPreviousLogs() }
         ),
         Action(
             "task.node",
-            "Its node",
+            "Go to the task's node",
             hint: "node",
             keys: [.character("o")],
             in: [.tasks],
             docker: "docker node ps NODE",
-            refusal: { $0.whyNoTask ?? ($0.task?.nodeID == nil ? "it has no node yet" : nil) },
+            refusal: {
+                $0.whyNoTask
+                    ?? ($0.task?.nodeID == nil ? "the task is not assigned to a node yet" : nil)
+            },
             perform: { $0.openNodeOfTask() }
         ),
         Action(
             "task.service",
-            "Its service",
+            "Go to the task's service",
             hint: "service",
             keys: [.character("J")],
             in: [.tasks],
@@ -71,7 +74,7 @@ enum TaskActions {
         },
         Action(
             "task.kill",
-            "Kill its container",
+            "Kill the task's container",
             hint: "kill",
             keys: [.control("d")],
             in: [.tasks],
@@ -86,7 +89,7 @@ enum TaskActions {
 }
 
 extension ClusterState {
-    /// The task that was in the slot before this one; `nil` if none is remembered.
+    /// Returns the previous task in the same slot, or `nil` if the task history has none.
     func predecessor(of task: SwarmTask) -> SwarmTask? {
         let slot = store.tasks(of: task.serviceID, in: task.place)
         guard let index = slot.firstIndex(where: { $0.id == task.id }), index > 0 else {

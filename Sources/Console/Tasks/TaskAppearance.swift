@@ -3,7 +3,7 @@ import Cells
 import SwarmModel
 import SwarmStore
 
-/// How a task's state looks: a sign, a word and a meaning.
+/// The symbol, text and style of a task's state.
 struct TaskAppearance: Sendable {
     let sign: SafeText
     let word: String
@@ -34,7 +34,7 @@ struct TaskAppearance: Sendable {
         }
     }
 
-    /// Whether somebody should look at the task.
+    /// Whether the task needs attention.
     static func isFaulty(_ task: SwarmTask) -> Bool {
         switch task.state {
         case .failed, .rejected, .orphaned: true

@@ -1,12 +1,12 @@
 import ClusterSession
 import SwarmModel
 
-/// Commands about single tasks.
+/// Console commands for individual tasks.
 enum TaskCommands {
     static let all: [Command] = [
         Command(
             "exec TASK [COMMAND …]",
-            "a command in a task's container; a shell if none is named",
+            "run a command in a task's container (default: a shell)",
             docker: "docker exec -it CONTAINER COMMAND",
             arguments: [.task, .text],
             counts: 1...30
@@ -17,8 +17,14 @@ enum TaskCommands {
             let task = try model.resolver().task(call.word(0))
             let words = Array(call.words.dropFirst())
             if words.isEmpty { return [.openTerminal(task.id, ["sh"])] }
-            // What it has written is to be read before the console is there again.
-            return [.openTerminal(task.id, words, end: localized("it has ended; a key goes back"))]
+            // Wait for a key so that the user can read the output before the console returns.
+            return [
+                .openTerminal(
+                    task.id,
+                    words,
+                    end: localized("the command has exited; press any key to return")
+                )
+            ]
         }
     ]
 }

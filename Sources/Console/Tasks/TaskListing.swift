@@ -3,10 +3,10 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Lists tasks place by place, the newest of each first, and those before it as its history.
+/// Lists tasks by slot, with the newest task first and the earlier tasks below it.
 ///
-/// Filters as it goes, so that a hundred thousand tasks are looked at once; after that a list
-/// follows the places that changed.
+/// Filtering happens during the same pass, so 100,000 tasks are examined only once. Later updates
+/// examine only the slots that changed.
 struct TaskListing {
     private let scope: TaskScope
     private let reader: RowReader
@@ -18,7 +18,7 @@ struct TaskListing {
     private var rows = TaskRows()
     private var total = 0
     private var hidden = 0
-    /// Whether the order of all places is known.
+    /// Whether every slot has a known position in the order.
     private var knowsPlaces = true
 
     private var cluster: ClusterState { reader.cluster }
@@ -33,13 +33,15 @@ struct TaskListing {
         matcher = builder.filter.isEmpty ? nil : TaskMatcher(builder.filter, in: builder.cluster)
     }
 
-    /// The whole list, from scratch; O(tasks), sorted O(tasks log tasks).
+    /// Builds the full list.
+    ///
+    /// O(tasks), or O(tasks log tasks) if it is sorted.
     func list() -> RowList {
         var listing = self
         let services = services
         let places = SlotOrder(services, in: cluster)
         if case .node(let id) = scope {
-            // Places on networks, which containers of the node's own have, are no tasks to look at.
+            // Skip the network attachment tasks of standalone containers.
             let tasks = cluster.store.tasks(on: id).filter { !$0.isServiceless }
             listing.add(tasks.sorted(by: Self.comesBefore), places)
         } else {
@@ -53,9 +55,11 @@ struct TaskListing {
         return list
     }
 
-    /// The list after changes in some places; `nil` if it has to be made from scratch.
+    /// Updates the list for the changed slots.
     ///
-    /// O(changes log rows), but for a copy of the rows.
+    /// Returns `nil` if the list must be rebuilt.
+    ///
+    /// O(changes log rows), plus one copy of the rows.
     func list(after changes: SlotChanges, from old: RowList) -> RowList? {
         guard let listed = old.places else { return nil }
         var changed: [(rank: UInt64, place: ServiceSlot)] = []
@@ -82,20 +86,20 @@ struct TaskListing {
         return list
     }
 
-    /// The services that the list goes through, in order.
+    /// The services whose tasks are listed, in order.
     private var services: [ServiceID] {
         switch scope {
         case .service(let id): return [id]
         case .node: return []
         case .all, .network: break
         }
-        // By name, then those that are gone but still have tasks.
+        // Existing services by name, followed by removed services that still have tasks.
         let known = Set(cluster.serviceOrder)
         return cluster.serviceOrder
             + cluster.store.servicesWithTasks.filter { !known.contains($0) }
     }
 
-    /// A service's tasks place by place: slots by number, a global service's nodes by name.
+    /// Returns a service's tasks ordered by slot number, or by node name for a global service.
     private func tasks(of id: ServiceID) -> [SwarmTask] {
         let store = cluster.store
         guard store.service(id)?.isReplicated == false else {
@@ -107,7 +111,9 @@ struct TaskListing {
             .flatMap { store.tasks(of: id, in: $0).filter(scope.contains) }
     }
 
-    /// Adds tasks that come place by place, oldest first; newest first in each (LIF-60).
+    /// Adds tasks that are grouped by slot, oldest first.
+    ///
+    /// Each slot is listed newest first (LIF-60).
     private mutating func add(_ tasks: [SwarmTask], _ order: SlotOrder) {
         rows.reserve(rows.count + tasks.count, isSorted: self.order != nil)
         var start = 0
@@ -115,7 +121,7 @@ struct TaskListing {
             let place = ServiceSlot(tasks[start])
             var end = start + 1
             while end < tasks.count, ServiceSlot(tasks[end]) == place { end += 1 }
-            // Where there is no order of places, that of the rows is what they are added in.
+            // Slots without a known position keep their insertion order.
             let rank = order.rank(of: place)
             knowsPlaces = knowsPlaces && rank != nil
             addPlace(tasks[start..<end], rank: rank ?? UInt64(start))
@@ -124,7 +130,7 @@ struct TaskListing {
     }
 
     private mutating func addPlace(_ tasks: ArraySlice<SwarmTask>, rank: UInt64) {
-        // The tasks of a global job share their slot, but none came in another one's place.
+        // The tasks of a global job share a slot, but they do not replace each other.
         let standAlone =
             order != nil || tasks.first.map { cluster.store.shownPlace(of: $0) != $0.place } == true
         var isFirst = true
@@ -136,7 +142,7 @@ struct TaskListing {
             total += 1
             if keeps(task) {
                 rows.append(
-                    // Sorted rows stand alone: what came before is not under its place then.
+                    // In a sorted table, earlier tasks are not grouped under their slot.
                     RowEntry(reference: .task(task.id), isHistory: !isFirst && !standAlone),
                     rank: TaskRows.Rank(place: rank, created: task.meta.createdAt),
                     key: order.map { reader.sortKey($0.column, of: task) }
@@ -151,7 +157,7 @@ struct TaskListing {
         return matcher?.keeps(task) ?? true
     }
 
-    /// Containers that no swarm started come last.
+    /// Appends the node's standalone containers after its tasks.
     private func addSingleContainers(of node: NodeID, to list: inout RowList) {
         for container in cluster.snapshot.singleContainers where container.node == node {
             let look = SingleAppearance(container)
@@ -181,9 +187,9 @@ struct TaskListing {
 }
 
 extension ClusterState {
-    /// The places of a service: slots by number, nodes by name.
+    /// Returns a service's slots ordered by number, or by node name.
     ///
-    /// O(places log places).
+    /// O(slots log slots).
     func places(of id: ServiceID) -> [TaskSlot] {
         let places = store.places(of: id)
         guard case .node? = places.last else { return places }

@@ -2,7 +2,8 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Finds the tasks that a filter keeps, without making cells for a hundred thousand of them.
+/// Matches tasks against a filter without building their cells, which would be too slow for 100,000
+/// tasks.
 struct TaskMatcher {
     private let filter: RowFilter
     private let cluster: ClusterState
@@ -16,7 +17,7 @@ struct TaskMatcher {
         }
     }
 
-    /// Whether the task's row stays.
+    /// Whether the task passes the filter.
     mutating func keeps(_ task: SwarmTask) -> Bool {
         guard !filter.looksAtLabels else {
             let labels = cluster.store.service(task.serviceID)?.spec.labels ?? [:]
@@ -29,9 +30,9 @@ struct TaskMatcher {
     }
 }
 
-/// Finds one word, or one pattern, in any column of a task.
+/// Searches for one word or pattern in all columns of a task.
 ///
-/// What tasks have in common is looked at once: service, node, image and state words.
+/// Results are cached for values that tasks share: the service, node, image and state.
 private struct TermMatcher {
     private let search: TextSearch
     private let cluster: ClusterState
@@ -39,9 +40,9 @@ private struct TermMatcher {
     private var nodes: [NodeID: Bool] = [:]
     private var specs: [ObjectIdentifier: Bool] = [:]
     private var states: [TaskState: Bool] = [:]
-    /// Whether the text may be part of an id: small letters and digits only.
+    /// Whether the text could be part of an ID, which has only lowercase letters and digits.
     private let mayBeID: Bool
-    /// Whether the text may be part of an address: it has a digit, a dot or a colon.
+    /// Whether the text could be part of an address, because it contains a digit, dot or colon.
     private let mayBeAddress: Bool
 
     init(_ term: RowFilter.Term, isExpression: Bool, in cluster: ClusterState) {

@@ -1,9 +1,9 @@
 import Basics
 import SwarmModel
 
-/// Rows of tasks with what their order is made of.
+/// Task rows with the data that determines their order.
 struct TaskRows: Sendable {
-    /// Where a row stands in the natural order: place by place, the newest task of each first.
+    /// A row's position in the default order: by slot, and newest first within a slot.
     struct Rank: Sendable {
         let place: UInt64
         let created: Moment
@@ -11,7 +11,9 @@ struct TaskRows: Sendable {
 
     private(set) var entries: [RowEntry] = []
     private(set) var ranks: [Rank] = []
-    /// What the rows are sorted by; empty in the natural order.
+    /// The sort keys of the rows.
+    ///
+    /// Empty in the default order.
     private(set) var keys: [SortKey] = []
 
     var count: Int { entries.count }
@@ -38,7 +40,7 @@ struct TaskRows: Sendable {
 // MARK: - Order
 
 extension TaskRows {
-    /// Whether a row comes before a row of others, by the keys and then naturally.
+    /// Whether a row sorts before a row of `others`, by sort key and then by the default order.
     private func comes(_ row: Int, before other: Int, of others: TaskRows, _ order: SortOrder?)
         -> Bool
     {
@@ -55,7 +57,9 @@ extension TaskRows {
         return left > right
     }
 
-    /// The same rows, sorted; O(n log n).
+    /// Returns the rows sorted.
+    ///
+    /// O(n log n).
     func sorted(by order: SortOrder) -> TaskRows {
         var rows = TaskRows()
         rows.reserve(count, isSorted: true)
@@ -65,7 +69,10 @@ extension TaskRows {
         return rows
     }
 
-    /// The first row from `start` on that comes after a row of others, or is it; O(log n).
+    /// Returns the first index from `start` whose row does not sort before the given row of
+    /// `others`.
+    ///
+    /// O(log n).
     private func place(of row: Int, of others: TaskRows, from start: Int, _ order: SortOrder?)
         -> Int
     {
@@ -82,7 +89,7 @@ extension TaskRows {
         return low
     }
 
-    /// The rows of some places, whose ranks ascend.
+    /// Returns the indices of the rows in the given slots, whose ranks must be ascending.
     private func rows(in places: [UInt64], _ order: SortOrder?) -> [Int] {
         guard order == nil else {
             let places = Set(places)
@@ -104,15 +111,15 @@ extension TaskRows {
         return rows
     }
 
-    /// These rows with others in the stead of all that there are of some places.
+    /// Returns a copy in which all rows of the given slots are replaced.
     ///
     /// O(n) copies and O(k log n) comparisons.
     ///
     /// - Parameters:
-    ///   - places: their ranks, ascending.
-    ///   - fresh: all rows that there are of the places now, in the order of these.
-    ///   - order: what these are sorted by; `nil` = the natural order.
-    /// - Returns: all rows in order.
+    ///   - places: The ranks of the slots, ascending.
+    ///   - fresh: The current rows of those slots, sorted like these rows.
+    ///   - order: The sort order, or `nil` for the default order.
+    /// - Returns: The merged rows, in order.
     func replacing(_ places: [UInt64], by fresh: TaskRows, _ order: SortOrder?) -> TaskRows {
         let dropped = rows(in: places, order)
         var merged = TaskRows()

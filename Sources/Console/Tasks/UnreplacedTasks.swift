@@ -2,15 +2,18 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Of replicas that are about to end, those for which the restart policy brings no other.
+/// The services whose restart policy will not replace tasks that are about to stop.
 ///
-/// Swarm asks the policy whatever has ended a task: a drain and a lost node, too.
+/// Swarm applies the restart policy regardless of why a task stopped, including drains and node
+/// failures.
 ///
 /// - Source: RST-3, RST-10 to RST-17.
 struct UnreplacedTasks: Sendable {
-    /// Services whose policy replaces nothing.
+    /// The services whose restart condition is `none`.
     private(set) var never: Set<String> = []
-    /// Those with a place that has had all its restarts; a new leader has forgotten them.
+    /// The services with a slot that has used all its restart attempts.
+    ///
+    /// A leader election resets the count.
     private(set) var usedUp: Set<String> = []
 
     init(_ tasks: [SwarmTask], in store: Store) {
@@ -29,12 +32,12 @@ struct UnreplacedTasks: Sendable {
     func warn(_ contents: inout DialogContent) {
         if !never.isEmpty {
             contents.warn(
-                "not replaced, as the restart condition is none: \(Amount.list(never.sorted()))"
+                "not replaced because the restart condition is none: \(Amount.list(never.sorted()))"
             )
         }
         if !usedUp.isEmpty {
             contents.warn(
-                "probably not replaced, as the restarts are used up: \(Amount.list(usedUp.sorted()))"
+                "probably not replaced because no restart attempts are left: \(Amount.list(usedUp.sorted()))"
             )
         }
     }

@@ -2,11 +2,12 @@ import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// What keeps a task or an update waiting where Swarm itself says nothing.
+/// Explains why a task or update is waiting when Swarm reports no reason.
 ///
-/// Swarm behaves so, and skep with it; only the words are skep's own.
+/// The behavior is Swarm's, and skep reproduces it. Only the explanations come from skep.
 package enum WaitReason {
-    /// Why a task waits; `nil` if it does not, or if its error says why.
+    /// Returns the reason why a task is waiting, or `nil` if it is not waiting or its error already
+    /// gives the reason.
     package static func reason(_ task: SwarmTask, in store: Store) -> String? {
         guard task.desiredState <= .complete, let service = store.service(task.serviceID) else {
             return nil
@@ -19,7 +20,9 @@ package enum WaitReason {
         }
     }
 
-    /// A rollback does not ask whether the ports of the earlier spec are still free.
+    /// Reports a port conflict.
+    ///
+    /// A rollback does not check whether the ports of the previous spec are still free.
     private static func takenPort(of service: Service, in store: Store) -> String? {
         let wanted = (service.spec.endpoint?.ports ?? [])
             .filter { $0.publishMode == .ingress && $0.publishedPort != 0 }
@@ -33,23 +36,26 @@ package enum WaitReason {
             }
             guard let port else { continue }
             return localized(
-                "port \(port.publishedPort)/\(port.transport.rawValue) belongs to \(other.name)"
+                "port \(port.publishedPort)/\(port.transport.rawValue) is in use by \(other.name)"
             )
         }
         return nil
     }
 
-    /// Those on which a task needs an address: its own, and the routing mesh for a published port.
+    /// Returns the networks on which a task needs an address, including the ingress network for
+    /// published ports.
     static func networks(of task: SwarmTask, in store: Store) -> [Network] {
         let own = task.spec.value.networks.compactMap { store.network($0.target) }
         let usesIngress = store.service(task.serviceID)?.spec.endpoint?.usesIngress == true
         return own + (usesIngress ? [store.ingressNetwork].compactMap(\.self) : [])
     }
 
-    /// Swarm tells only its own log that a network is full.
+    /// Reports a missing address.
+    ///
+    /// Swarm reports an exhausted network only in the daemon log.
     private static func address(for task: SwarmTask, in store: Store) -> String? {
         let names = networks(of: task, in: store).filter { !$0.spec.isNodeLocal }.map(\.name)
-        return names.isEmpty ? nil : localized("waits for an address on \(Amount.list(names))")
+        return names.isEmpty ? nil : localized("waiting for an IP address on \(Amount.list(names))")
     }
 
     private static func laterSpec(_ task: SwarmTask, of service: Service) -> String? {
@@ -57,5 +63,5 @@ package enum WaitReason {
     }
 
     static let passedOverWords: LocalizedText =
-        "the service was changed since: Swarm places it no more, only a forced update (r) does"
+        "Swarm no longer schedules this task because the service has changed; force an update (r)"
 }

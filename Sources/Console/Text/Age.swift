@@ -1,12 +1,14 @@
 import Basics
 
-/// Durations for people: one unit, as short as it can be.
+/// Formats durations compactly, with a single unit.
 enum Age {
     private static let minute: Int64 = 60
     private static let hour: Int64 = 3_600
     private static let day: Int64 = 86_400
 
-    /// `42s`, `12m`, `5h`, `3d`; negative durations read as `0s`.
+    /// Formats a duration as `42s`, `12m`, `5h` or `3d`.
+    ///
+    /// Negative durations become `0s`.
     static func text(_ duration: Duration) -> String {
         let seconds = max(0, duration.components.seconds)
         if seconds < minute { return "\(seconds)s" }
@@ -15,7 +17,7 @@ enum Age {
         return "\(seconds / day)d"
     }
 
-    /// How long ``text(_:)`` stays as it is.
+    /// Returns the time until the result of ``text(_:)`` changes.
     static func staysFor(_ duration: Duration) -> Duration {
         let seconds = max(0, duration.components.seconds)
         let unit =
@@ -30,7 +32,7 @@ enum Age {
         return "\(tenths / 10).\(tenths % 10)"
     }
 
-    /// Milliseconds of what is short: `20ms`, `0.5ms`; seconds from one on: `1.2s`.
+    /// Formats a short duration as `20ms` or `0.5ms`, and a duration of a second or more as `1.2s`.
     static func milliseconds(_ duration: Duration) -> String {
         let tenths = max(0, duration.nanoseconds) / 100_000
         if tenths >= 10_000 { return "\(tenths / 10_000).\(tenths / 1_000 % 10)s" }
@@ -86,7 +88,7 @@ enum Age {
     private static func pair(_ number: Int64) -> String { number < 10 ? "0\(number)" : "\(number)" }
 }
 
-/// Amounts for people.
+/// Formats sizes, counts and lists for display.
 enum Amount {
     /// `512B`, `1.5K`, `8.0G`.
     static func bytes(_ count: Int64) -> String {
@@ -103,7 +105,7 @@ enum Amount {
             ? "\(tenths / 10)\(units[unit])" : "\(tenths / 10).\(tenths % 10)\(units[unit])"
     }
 
-    /// Billionths of a core as cores: `0.5`, `4`.
+    /// Formats nano-CPUs as cores, such as `0.5` or `4`.
     static func cores(_ nanoCPUs: Int64) -> String {
         let hundredths = nanoCPUs / 10_000_000
         if hundredths % 100 == 0 { return "\(hundredths / 100)" }
@@ -111,12 +113,14 @@ enum Amount {
         return "\(hundredths / 100).\(hundredths / 10 % 10)\(hundredths % 10)"
     }
 
-    /// `1 task`, `3 tasks`.
+    /// Formats a count, such as `1 task` or `3 tasks`.
     static func count(_ number: Int, _ noun: String, _ plural: String? = nil) -> String {
         localized(LocalizedText(counting: number, noun, plural ?? noun + "s"))
     }
 
-    /// `a, b and c`, cut after `limit` with how many more there are.
+    /// Formats a list as `a, b and c`.
+    ///
+    /// Names beyond `limit` are replaced by their count.
     static func list(_ names: [String], limit: Int = 6) -> String {
         if names.count > limit {
             let head = names.prefix(limit).joined(separator: ", ")

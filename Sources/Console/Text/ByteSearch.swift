@@ -1,4 +1,4 @@
-/// Looks for one text in many others, without regard to the case of ASCII letters.
+/// A substring search that ignores the case of ASCII letters.
 struct ByteSearch: Hashable, Sendable {
     private let needle: [UInt8]
 
@@ -6,17 +6,19 @@ struct ByteSearch: Hashable, Sendable {
 
     var isEmpty: Bool { needle.isEmpty }
 
-    /// Whether the text is in there; an empty one is in everything.
+    /// Whether `text` contains the search string.
+    ///
+    /// An empty search string always matches.
     func isFound(in text: String) -> Bool { firstOffset(in: text, from: 0) != nil }
 
-    /// Whether the letters come in this order, with others between them.
+    /// Whether `text` contains the search characters in order, possibly with gaps.
     func isScattered(in text: String) -> Bool {
         var next = needle[...]
         for byte in text.utf8 where Self.folded(byte) == next.first { next.removeFirst() }
         return next.isEmpty
     }
 
-    /// UTF-8 offsets of all places that do not overlap, ascending.
+    /// Returns the UTF-8 ranges of all non-overlapping matches, in ascending order.
     func ranges(in text: String) -> [Range<Int>] {
         guard !needle.isEmpty else { return [] }
         var found: [Range<Int>] = []

@@ -10,7 +10,7 @@ struct Description {
 
     private static let nameWidth = 18
 
-    /// What the page says, in one sentence before all else, and below it what helps.
+    /// Adds a one-sentence summary at the top of the page, followed by optional advice.
     mutating func answer(_ words: LocalizedText, _ slot: StyleRole, help: LocalizedText = "") {
         let sign: SafeText =
             switch slot {
@@ -48,7 +48,9 @@ struct Description {
         for (index, value) in values.enumerated() { field(index == 0 ? name : "", value) }
     }
 
-    /// Under a name that is the same in every language; one too long for its column has a line alone.
+    /// Adds a list whose name is not translated.
+    ///
+    /// A name that is too long for its column gets its own line.
     mutating func list(named name: String, _ values: [String]) {
         let isLong = name.count >= Self.nameWidth
         if isLong { lines.append(Line("  " + name, .dim)) }
@@ -66,14 +68,16 @@ struct Description {
 
     mutating func line(_ line: Line) { lines.append(line) }
 
-    /// All lines, none wider than that: what is longer goes on below, a value in its column.
+    /// Returns the lines wrapped to `width`.
+    ///
+    /// Wrapped values stay aligned with their column.
     func lines(width: Int) -> [Line] {
         lines.flatMap { line in
             line.wrapped(toWidth: width, indent: Self.isField(line) ? Self.nameWidth + 2 : nil)
         }
     }
 
-    /// The same of fields and sentences alone: rows of a table stay as they are.
+    /// Wraps fields and sentences to `width`, and leaves table rows unchanged.
     static func fitting(_ lines: [Line], width: Int) -> [Line] {
         lines.flatMap { (line: Line) -> [Line] in
             if isField(line) { return line.wrapped(toWidth: width, indent: nameWidth + 2) }

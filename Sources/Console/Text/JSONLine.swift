@@ -2,7 +2,7 @@ import Basics
 import Cells
 import SwarmModel
 
-/// One line of indented JSON, with its key told from its value.
+/// Highlights the key in a line of indented JSON.
 enum JSONLine {
     static func line(_ text: String) -> Line {
         guard let colon = keyEnd(text) else { return Line(text) }
@@ -10,7 +10,7 @@ enum JSONLine {
         return [Span(key, .accent), Span(String(text[colon...]), .text)]
     }
 
-    /// Where the key's closing quote ends; `nil` for a line without a key.
+    /// Returns the index after the key's closing quote, or `nil` if the line has no key.
     private static func keyEnd(_ text: String) -> String.Index? {
         let body = text.drop { $0 == " " }
         guard body.first == "\"" else { return nil }

@@ -2,14 +2,14 @@ import Basics
 import Cells
 
 extension Line {
-    /// Cuts a line that is too wide into several, between words where it can.
+    /// Wraps the line, breaking between words where possible.
     ///
-    /// Its parts keep their meanings.
+    /// The spans keep their styles.
     ///
     /// - Parameters:
-    ///   - width: how wide the lines may be.
-    ///   - indent: the blanks that further lines begin with; as many as the first, if `nil`.
-    /// - Returns: the lines, at least one.
+    ///   - width: The maximum line width.
+    ///   - indent: The indent of continuation lines, or `nil` to match the first line.
+    /// - Returns: At least one line.
     func wrapped(toWidth width: Int, indent: Int? = nil) -> [Line] {
         guard self.width > width, width > 0 else { return [self] }
         let blanks = indent ?? text.string.prefix { $0 == " " }.count
@@ -29,7 +29,7 @@ extension Line {
         return lines
     }
 
-    /// Adds a part of a word; where that alone is too wide it is cut.
+    /// Appends part of a word, and breaks it if it is too wide for a line.
     private mutating func append(
         _ span: Span,
         _ width: Int,
@@ -48,7 +48,9 @@ extension Line {
         if !rest.isEmpty { self += Span(rest, span.slot, span.attributes) }
     }
 
-    /// A word with the blanks before it; it may have several parts.
+    /// A word and the spaces before it.
+    ///
+    /// A word can consist of several spans.
     private struct Word {
         var gap = Line()
         var body = Line()
@@ -76,7 +78,7 @@ extension Line {
 }
 
 extension String {
-    /// The text cut where blanks begin and end.
+    /// The text split into runs of spaces and runs of other characters.
     fileprivate var runs: [Substring] {
         var runs: [Substring] = []
         var rest = self[...]

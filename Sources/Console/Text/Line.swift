@@ -1,7 +1,7 @@
 import Basics
 import Cells
 
-/// A piece of a line with one meaning.
+/// A run of text in a single style.
 struct Span: Hashable, Sendable {
     var text: SafeText
     var slot: StyleRole
@@ -14,20 +14,23 @@ struct Span: Hashable, Sendable {
         self.attributes = attributes
     }
 
-    // Generic, since a literal would else be taken for a string.
+    // Creates a span that is not translated. It is generic so that literals do not resolve to
+    // `String`.
     @_disfavoredOverload
     init(_ text: some StringProtocol, _ slot: StyleRole = .text, _ attributes: CellAttributes = [])
     {
         self.init(String(text).safe, slot, attributes)
     }
 
-    /// A literal is a text of our own, and is said in the user's language.
+    /// Creates a span in the user's language.
+    ///
+    /// String literals use this initializer.
     init(_ phrase: LocalizedText, _ slot: StyleRole = .text, _ attributes: CellAttributes = []) {
         self.init(phrase.safe, slot, attributes)
     }
 }
 
-/// A line of text in several meanings.
+/// A line of styled text.
 struct Line: Hashable, Sendable, ExpressibleByArrayLiteral {
     var spans: [Span]
 
@@ -56,12 +59,12 @@ struct Line: Hashable, Sendable, ExpressibleByArrayLiteral {
 
     var width: Int { spans.reduce(0) { $0 + $1.text.width } }
     var isEmpty: Bool { spans.allSatisfy(\.text.isEmpty) }
-    /// The words alone, for searching and saving.
+    /// The text without styles, for searching and saving.
     var text: SafeText { spans.map(\.text).joined() }
 }
 
 extension Grid {
-    /// Writes a line; returns the column after it.
+    /// Writes a line and returns the column after its end.
     @discardableResult
     mutating func write(_ line: Line, row: Int, column: Int, in clip: Rect) -> Int {
         var column = column

@@ -1,13 +1,15 @@
 import Basics
 import Cells
 
-/// One line that the user types, with a cursor.
+/// A single-line text input with a cursor.
 struct LineEditor: Hashable, Sendable {
     private(set) var characters: [Character]
-    /// From 0 to the number of characters.
+    /// The cursor position, from 0 to the number of characters.
     private(set) var cursor: Int
 
-    /// More than anybody types; a longer paste is cut.
+    /// The maximum number of characters.
+    ///
+    /// Longer pastes are truncated.
     private let lengthLimit: Int
 
     init(_ text: String = "") {
@@ -20,7 +22,9 @@ struct LineEditor: Hashable, Sendable {
     var isEmpty: Bool { characters.isEmpty }
     var isAtEnd: Bool { cursor == characters.count }
 
-    /// Takes a key; returns false if it means nothing to a line of text.
+    /// Handles a key.
+    ///
+    /// Returns `false` if it is not an editing key.
     mutating func handle(_ key: Key) -> Bool {
         switch key {
         case .character(let character): insert([character])
@@ -55,7 +59,7 @@ struct LineEditor: Hashable, Sendable {
         cursor = word.count
     }
 
-    /// What is seen of the text in `width` columns, and where the cursor stands in it.
+    /// Returns the text that is visible in `width` columns, and the cursor's position in it.
     func window(width: Int) -> (text: SafeText, cursor: Int) {
         let head = String(characters[..<cursor]).safe
         let whole = text.safe

@@ -1,10 +1,10 @@
 package import Basics
 import Localization
 
-/// A text of the console's own, in English, with the values in it kept apart.
+/// A translatable English message whose interpolated values are stored separately.
 ///
-/// A literal with values in it is one: `"node \(name) is gone"` has the key `node %@ is gone`, by
-/// which the other languages find their own words and put the value where it belongs.
+/// For example, the literal `"node \(name) is down"` has the key `node %@ is down`. The key selects
+/// the translation, which determines where the value is inserted.
 package struct LocalizedText: Sendable {
     fileprivate enum Argument: Sendable {
         case value(String)
@@ -21,7 +21,7 @@ package struct LocalizedText: Sendable {
     /// The English text with `%@` for each value.
     private let key: String
     private let arguments: [Argument]
-    /// The text with its values.
+    /// The English text with its values inserted.
     package let english: String
 
     private init(key: String, arguments: [Argument], english: String) {
@@ -30,27 +30,28 @@ package struct LocalizedText: Sendable {
         self.english = english
     }
 
-    /// A text without values that is known as a string only.
+    /// Creates a message without values from a runtime string.
     package init(_ constant: String) {
         self.init(key: constant, arguments: [], english: constant)
     }
 
-    /// A word that other languages find by another one, such as a column by its title.
+    /// Creates a word that is translated under a different key, such as a column name under its
+    /// title.
     init(_ english: String, foundBy key: String) {
         self.init(key: key, arguments: [], english: english)
     }
 
-    /// A name that somebody has given, which is the same in every language.
+    /// Creates a message from a user-defined name, which is not translated.
     package init(named name: some CustomStringConvertible) {
         self.init(key: "%@", arguments: [.value(name.description)], english: name.description)
     }
 
-    /// A text that was made elsewhere, by its words with `%@` for each value.
+    /// Creates a message from another module's template, which has `%@` for each value.
     ///
     /// - Parameters:
-    ///   - words: the key.
-    ///   - word: the first value, if that is a word of the console's own.
-    ///   - names: the other values, which are the same in every language.
+    ///   - words: The translation key.
+    ///   - word: The first value, if it is a translatable word.
+    ///   - names: The remaining values, which are not translated.
     package init(words: String, word: String?, names: [String]) {
         let first = word.map { Argument.phrase(LocalizedText($0)) }
         let arguments = [first].compactMap(\.self) + names.map { .value($0) }
@@ -61,9 +62,9 @@ package struct LocalizedText: Sendable {
         self.init(key: words, arguments: arguments, english: english)
     }
 
-    /// A number of things: `1 task`, `3 tasks`.
+    /// Creates a count, such as `1 task` or `3 tasks`.
     ///
-    /// Its key is `%@ task`, whatever the number, since other languages count otherwise.
+    /// The key is always the singular, `%@ task`, because plural rules differ between languages.
     init(counting number: Int, _ one: String, _ many: String) {
         self.init(
             key: "%@ " + one,
@@ -72,7 +73,7 @@ package struct LocalizedText: Sendable {
         )
     }
 
-    /// One phrase that is written in several pieces.
+    /// Joins the pieces of a single message.
     package static func + (left: LocalizedText, right: LocalizedText) -> LocalizedText {
         LocalizedText(
             key: left.key + right.key,
@@ -81,19 +82,19 @@ package struct LocalizedText: Sendable {
         )
     }
 
-    /// The text in the language of the work in hand; in English where that has no words for it.
+    /// The text in the current language, or in English if there is no translation.
     package var localized: String {
         guard Wording.language != .english else { return english }
         return Wording.text(key, arguments.map(\.localized))
     }
 
-    /// The same, fit for a cell.
+    /// The localized text, sanitized for display.
     package var safe: SafeText { localized.safe }
 
     var isEmpty: Bool { english.isEmpty }
 }
 
-/// A phrase in the language of the work in hand.
+/// Returns a message in the current language.
 package func localized(_ phrase: LocalizedText) -> String { phrase.localized }
 
 extension LocalizedText: CustomStringConvertible {
@@ -101,7 +102,7 @@ extension LocalizedText: CustomStringConvertible {
 }
 
 extension LocalizedText: Hashable {
-    /// Phrases are the same when they read the same.
+    /// Compares messages by their English text.
     package static func == (left: LocalizedText, right: LocalizedText) -> Bool {
         left.english == right.english
     }
@@ -119,7 +120,7 @@ extension LocalizedText: ExpressibleByStringInterpolation {
         )
     }
 
-    /// Collects what stands in a literal.
+    /// Collects the text and values of a string literal.
     package struct StringInterpolation: StringInterpolationProtocol {
         fileprivate var key = ""
         fileprivate var arguments: [Argument] = []
@@ -142,7 +143,7 @@ extension LocalizedText: ExpressibleByStringInterpolation {
             append(.phrase(phrase), english: phrase.english)
         }
 
-        /// A value that is a word of the console's own, such as `node`.
+        /// Appends a value that is itself translated, such as `node`.
         package mutating func appendInterpolation(word: String) {
             appendInterpolation(LocalizedText(word))
         }
@@ -156,11 +157,11 @@ extension LocalizedText: ExpressibleByStringInterpolation {
 }
 
 extension String {
-    /// A text of the console's own that is known as a value only, in the user's language.
+    /// The translation of a runtime string into the user's language.
     var localized: String { LocalizedText(self).localized }
 }
 
 extension SafeText {
-    /// A text of the console's own that is known as a value only, in the user's language.
+    /// The translation of a runtime string into the user's language.
     var localized: SafeText { Wording.language == .english ? self : string.localized.safe }
 }

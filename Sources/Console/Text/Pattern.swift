@@ -1,34 +1,34 @@
-/// A regular expression that is matched in time linear to the text, whatever it says.
+/// A regular expression that always matches in time linear in the length of the text.
 ///
-/// Letters, `.`, `[a-z]`, `[^a-z]`, `\d \w \s \b`, `^ $`, groups, `|` and `* + ? {2,4}`; ASCII
-/// letters match in either case. There are no captures and no references back, so that no pattern
-/// can hold the console up.
+/// It supports literals, `.`, `[a-z]`, `[^a-z]`, `\d \w \s \b`, `^ $`, groups, `|` and `* + ?
+/// {2,4}`. ASCII letters match in either case. Captures and backreferences are not supported, so no
+/// pattern can block the console.
 struct Pattern: Hashable, Sendable {
-    /// One step of the program that a pattern becomes.
+    /// An instruction of the compiled pattern.
     enum Step: Hashable, Sendable {
         case byte(ByteSet)
-        /// Goes on at both places; the first is tried first.
+        /// Continues at both targets, trying the first target first.
         case split(Int, Int)
         case jump(Int)
         case start, end, boundary
         case match
     }
 
-    /// What is wrong with a pattern, in words.
+    /// An error in a pattern.
     struct Problem: Error, Hashable {
         let words: LocalizedText
     }
 
-    /// The most steps a pattern may become.
+    /// The maximum number of instructions in a compiled pattern.
     static let stepLimit = 2_000
 
     private let steps: [Step]
-    /// The bytes that a match can begin with; `nil` if it can be empty.
+    /// The bytes that can start a match, or `nil` if the pattern matches the empty string.
     private let first: ByteSet?
 
     /// Compiles a pattern.
     ///
-    /// - Throws: what is wrong with it.
+    /// - Throws: A ``Problem`` if the pattern is invalid or too long.
     init(_ text: String) throws(Problem) {
         var parser = PatternParser(text)
         let node = try parser.parse()
@@ -41,7 +41,7 @@ struct Pattern: Hashable, Sendable {
         first = Self.firstBytes(of: steps)
     }
 
-    /// Whether the pattern is somewhere in the text.
+    /// Whether the pattern matches anywhere in the text.
     func isFound(in text: String) -> Bool {
         let found = text.utf8.withContiguousStorageIfAvailable { isFound(in: $0) }
         if let found { return found }
@@ -50,7 +50,7 @@ struct Pattern: Hashable, Sendable {
         return copy.utf8.withContiguousStorageIfAvailable { isFound(in: $0) } ?? false
     }
 
-    /// UTF-8 offsets of all matches that do not overlap: the first, and there the longest.
+    /// Returns the UTF-8 ranges of all non-overlapping, leftmost-longest matches.
     func ranges(in text: String) -> [Range<Int>] {
         let bytes = Array(text.utf8)
         return bytes.withUnsafeBufferPointer { bytes in
@@ -82,9 +82,10 @@ struct Pattern: Hashable, Sendable {
         run(bytes, from: start, isAnchored: true)
     }
 
-    /// Follows all ways through the program at once.
+    /// Runs all paths through the program in parallel.
     ///
-    /// - Returns: the end of the longest match if anchored, else that of the first one found.
+    /// - Returns: The end of the longest match if anchored, and otherwise the end of the first
+    ///   match found.
     private func run(
         _ bytes: UnsafeBufferPointer<UInt8>,
         from start: Int,
@@ -112,7 +113,7 @@ struct Pattern: Hashable, Sendable {
         return last
     }
 
-    /// Notes the steps that read a byte, from one step on.
+    /// Adds the byte-matching instructions that are reachable from `step` without consuming input.
     private func follow(
         _ step: Int,
         at offset: Int,
@@ -159,7 +160,7 @@ struct Pattern: Hashable, Sendable {
     }
 }
 
-/// The steps that a match may be at.
+/// The set of active instructions during a match.
 private struct Ways {
     var list: [Int] = []
     var isMatch = false
@@ -168,7 +169,9 @@ private struct Ways {
 
     init(count: Int) { marks = [UInt32](repeating: 0, count: count) }
 
-    /// False if the step was entered already.
+    /// Marks an instruction as visited.
+    ///
+    /// Returns `false` if it was already visited.
     mutating func enter(_ step: Int) -> Bool {
         guard marks[step] != round else { return false }
         marks[step] = round
@@ -194,14 +197,14 @@ struct ByteSet: Hashable, Sendable {
 
     mutating func formUnion(_ other: ByteSet) { bits |= other.bits }
 
-    /// The ASCII characters that are not in there.
+    /// The ASCII characters that are not in the set.
     var invertedASCII: ByteSet {
         var set = ByteSet()
         for byte in UInt8(0)...127 where !contains(byte) { set.insert(byte) }
         return set
     }
 
-    /// The same with both cases of every letter.
+    /// The set extended with both cases of each letter.
     var withoutCase: ByteSet {
         var set = self
         for byte in UInt8(ascii: "a")...UInt8(ascii: "z") {
@@ -219,7 +222,7 @@ struct ByteSet: Hashable, Sendable {
     static let word = ByteSet(0x30...0x39, 0x41...0x5A, 0x61...0x7A, 0x5F...0x5F)
     static let space = ByteSet(0x20...0x20, 0x09...0x0D)
     static let ascii = ByteSet(0...0x7F)
-    /// First bytes of characters beyond ASCII, and the bytes that follow them.
+    /// The leading and continuation bytes of multibyte UTF-8 characters.
     static let leading = ByteSet(0xC0...0xFF)
     static let following = ByteSet(0x80...0xBF)
 }

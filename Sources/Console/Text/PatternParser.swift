@@ -1,8 +1,8 @@
-/// A pattern as its parts hang together.
+/// The syntax tree of a pattern.
 indirect enum PatternNode: Hashable, Sendable {
     case empty
     case byte(ByteSet)
-    /// One character beyond ASCII, or one of a set of ASCII characters.
+    /// A non-ASCII character, or a character from a set of ASCII characters.
     case character(ByteSet)
     case sequence([PatternNode])
     case either([PatternNode])
@@ -11,18 +11,18 @@ indirect enum PatternNode: Hashable, Sendable {
     case start, end, boundary
 }
 
-/// Reads a pattern.
+/// Parses a pattern.
 struct PatternParser {
     private var rest: Substring.UnicodeScalarView
 
-    /// The most repetitions that `{…}` may ask for.
+    /// The maximum repeat count in `{…}`.
     private static let repeatLimit = 100
 
     init(_ text: String) { rest = Substring(text).unicodeScalars }
 
     mutating func parse() throws(Pattern.Problem) -> PatternNode {
         let node = try alternatives()
-        guard rest.isEmpty else { throw Pattern.Problem(words: "there is a ) too many") }
+        guard rest.isEmpty else { throw Pattern.Problem(words: "unmatched )") }
         return node
     }
 
@@ -54,7 +54,7 @@ struct PatternParser {
                 guard let counts = counts() else { return node }
                 guard counts.least <= counts.most ?? counts.least,
                     max(counts.least, counts.most ?? 0) <= Self.repeatLimit
-                else { throw Pattern.Problem(words: "a count in { } is at most 100") }
+                else { throw Pattern.Problem(words: "a repeat count in { } must be at most 100") }
                 var nodes = Array(repeating: node, count: counts.least)
                 if let most = counts.most {
                     nodes += Array(repeating: .optional(node), count: most - counts.least)
@@ -70,7 +70,9 @@ struct PatternParser {
         return node
     }
 
-    /// Reads `{2}`, `{2,}` or `{2,4}`; `nil` for a brace that is only a brace.
+    /// Parses `{2}`, `{2,}` or `{2,4}`.
+    ///
+    /// Returns `nil` for a literal brace.
     private mutating func counts() -> (least: Int, most: Int?)? {
         guard let close = rest.firstIndex(of: "}") else { return nil }
         let inside = String(rest[rest.index(after: rest.startIndex)..<close])
@@ -93,14 +95,14 @@ struct PatternParser {
         case "(":
             if rest.starts(with: "?:".unicodeScalars) { rest.removeFirst(2) }
             let inside = try alternatives()
-            guard rest.popFirst() == ")" else { throw Pattern.Problem(words: "a ) is missing") }
+            guard rest.popFirst() == ")" else { throw Pattern.Problem(words: "missing closing )") }
             return inside
         case "[": return try set()
         case ".": return .either([.byte(.ascii), .character(ByteSet())])
         case "^": return .start
         case "$": return .end
         case "\\": return try escaped()
-        case "*", "+", "?": throw Pattern.Problem(words: "nothing stands before \(scalar)")
+        case "*", "+", "?": throw Pattern.Problem(words: "nothing to repeat before \(scalar)")
         case "{": return Self.literal(scalar)
         default: return Self.literal(scalar)
         }
@@ -108,7 +110,7 @@ struct PatternParser {
 
     private mutating func escaped() throws(Pattern.Problem) -> PatternNode {
         guard let scalar = rest.popFirst() else {
-            throw Pattern.Problem(words: "it ends with a single \\")
+            throw Pattern.Problem(words: "the pattern ends with an unescaped \\")
         }
         switch scalar {
         case "d": return .byte(.digits)
@@ -142,7 +144,7 @@ struct PatternParser {
             }
             let low = scalar == "\\" ? rest.popFirst() ?? scalar : scalar
             guard low.isASCII else {
-                throw Pattern.Problem(words: "only ASCII characters can stand in [ ]")
+                throw Pattern.Problem(words: "only ASCII characters are supported in [ ]")
             }
             var high = low
             let next = rest.dropFirst().first
@@ -151,11 +153,11 @@ struct PatternParser {
                 high = next
             }
             guard high.isASCII, low.value <= high.value else {
-                throw Pattern.Problem(words: "\(low)-\(high) is not a range")
+                throw Pattern.Problem(words: "invalid range \(low)-\(high)")
             }
             set.insert(UInt8(low.value)...UInt8(high.value))
         }
-        throw Pattern.Problem(words: "a ] is missing")
+        throw Pattern.Problem(words: "missing closing ]")
     }
 
     private static func named(_ scalar: Unicode.Scalar) -> ByteSet? {
@@ -174,12 +176,12 @@ struct PatternParser {
     }
 }
 
-/// Lays the parts of a pattern out as steps.
+/// Compiles a pattern's syntax tree into instructions.
 struct PatternCompiler {
     private(set) var steps: [Pattern.Step] = []
 
     mutating func add(_ node: PatternNode) {
-        // A pattern that is too long is refused afterwards; it need not be laid out to its end.
+        // Stop early, because a pattern over the limit is rejected anyway.
         guard steps.count <= Pattern.stepLimit else { return }
         switch node {
         case .empty: break

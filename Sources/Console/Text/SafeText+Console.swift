@@ -1,7 +1,7 @@
 import Basics
 
 extension String {
-    /// The text made safe to be shown.
+    /// The text sanitized for display.
     var safe: SafeText { SafeText(sanitizing: self) }
 }
 

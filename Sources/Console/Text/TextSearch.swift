@@ -1,4 +1,4 @@
-/// What somebody looks for in many texts: words, letters in an order, or a regular expression.
+/// A substring, fuzzy or regular expression search.
 struct TextSearch: Hashable, Sendable {
     private enum Means: Hashable, Sendable {
         case words(ByteSearch)
@@ -7,22 +7,24 @@ struct TextSearch: Hashable, Sendable {
     }
 
     private let means: Means
-    /// Why a regular expression cannot be used, in words; nothing is then looked for.
+    /// The reason why the regular expression is invalid.
+    ///
+    /// The search is then empty.
     let problem: LocalizedText?
 
-    /// Looks for words, without regard to the case of ASCII letters.
+    /// Creates a substring search that ignores the case of ASCII letters.
     init(words: String) {
         means = .words(ByteSearch(words))
         problem = nil
     }
 
-    /// Looks for letters in this order, with others between them.
+    /// Creates a fuzzy search for characters in order, possibly with gaps.
     init(scattered letters: String) {
         means = .scattered(ByteSearch(letters))
         problem = nil
     }
 
-    /// Looks for what a regular expression says.
+    /// Creates a regular expression search.
     init(pattern: String) {
         do throws(Pattern.Problem) {
             means = pattern.isEmpty ? .words(ByteSearch("")) : .pattern(try Pattern(pattern))
@@ -33,7 +35,7 @@ struct TextSearch: Hashable, Sendable {
         }
     }
 
-    /// What was typed after `/`: words, or a regular expression after `-r`.
+    /// Parses the text typed after `/`: a substring, or a regular expression after `-r`.
     init(typed text: String) {
         if text.hasPrefix("-r ") {
             self.init(pattern: String(text.dropFirst(3)))
@@ -42,7 +44,7 @@ struct TextSearch: Hashable, Sendable {
         }
     }
 
-    /// Whether nothing is looked for.
+    /// Whether the search is empty.
     var isEmpty: Bool {
         switch means {
         case .words(let search), .scattered(let search): search.isEmpty
@@ -50,13 +52,15 @@ struct TextSearch: Hashable, Sendable {
         }
     }
 
-    /// Whether it is a regular expression, which takes longer.
+    /// Whether the search is a regular expression, which is slower.
     var isPattern: Bool {
         if case .pattern = means { return true }
         return false
     }
 
-    /// Whether it is in the text; nothing is in every text.
+    /// Whether the text matches.
+    ///
+    /// An empty search matches every text.
     func isFound(in text: String) -> Bool {
         switch means {
         case .words(let search): search.isFound(in: text)
@@ -65,7 +69,9 @@ struct TextSearch: Hashable, Sendable {
         }
     }
 
-    /// Where it is, as UTF-8 offsets that do not overlap, ascending; nowhere for loose letters.
+    /// Returns the non-overlapping UTF-8 ranges of the matches, in ascending order.
+    ///
+    /// A fuzzy search returns no ranges.
     func ranges(in text: String) -> [Range<Int>] {
         switch means {
         case .words(let search): search.ranges(in: text)

@@ -4,15 +4,15 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// Raw views of what is no object of the swarm.
+// Raw JSON views of data other than swarm objects.
 extension ConsoleModel {
-    /// Whether the swarm's JSON is written from the snapshot, and no engine is asked for it.
+    /// Whether the swarm's JSON is generated from the snapshot instead of loaded from an engine.
     var writesSwarm: Bool {
         if case .simulated? = cluster?.snapshot.source { return true }
         return false
     }
 
-    /// The lines of a raw view; `nil` for one that stays as it was loaded.
+    /// Returns the lines of a raw view, or `nil` if the view keeps the lines that were loaded.
     func rawLines(of raw: RawText) -> [Line]? {
         guard let cluster else { return nil }
         let reader = RawReader(cluster: cluster)
@@ -27,7 +27,9 @@ extension ConsoleModel {
         }
     }
 
-    /// Takes what an engine tells of its swarm; tokens that are not to be seen are cut at once.
+    /// Shows the swarm JSON that the engine returned.
+    ///
+    /// Hidden tokens are shortened before they are stored.
     mutating func handle(swarm text: String?) {
         for index in pages.path.indices {
             guard case .text(var page) = pages.path[index].body,
@@ -36,14 +38,14 @@ extension ConsoleModel {
             page.isLoading = false
             page.lines =
                 text.map { RawReader.lines(reveals ? $0 : RawReader.hidingTokens(in: $0)) }
-                ?? [Line("the cluster does not tell it", .bad)]
+                ?? [Line("the cluster did not return this data", .bad)]
             pages.path[index].body = .text(page)
         }
     }
 
     // MARK: - Events
 
-    /// The event under the cursor; `nil` elsewhere than on a list of events.
+    /// The event under the cursor, or `nil` if no event list is focused.
     var chosenEvent: ClusterEvent? {
         let index: Int? =
             switch pages.top.body {
@@ -60,10 +62,10 @@ extension ConsoleModel {
         chosenEvent.map { openText(.raw(.event($0))) } ?? []
     }
 
-    /// Opens all events, the newest at the end as `docker events` prints them.
+    /// Opens all events as JSON, oldest first, as `docker events` prints them.
     mutating func openRawEvents() -> [ConsoleEffect] { openText(.raw(.events)) }
 
-    /// Opens what the chosen event's object belongs to: a task's service, a service's stack.
+    /// Opens the parent of the selected event's object: a task's service or a service's stack.
     mutating func openOwnerOfEvent() -> [ConsoleEffect] {
         guard let cluster, let subject = chosenEvent?.subject else { return [] }
         switch subject {
@@ -84,11 +86,11 @@ extension ConsoleModel {
 }
 
 extension ActionContext {
-    /// Why nothing can be asked of the chosen event's object; `nil` when it can.
+    /// The reason why the selected event's object is unavailable, or `nil` if it is available.
     var whyNoSubject: LocalizedText? {
-        guard let event else { return "no event is chosen" }
+        guard let event else { return "no event is selected" }
         guard cluster?.exists(event.subject) == true else {
-            return "the \(word: ClusterState.kindWord(of: event.subject)) is gone"
+            return "the \(word: ClusterState.kindWord(of: event.subject)) no longer exists"
         }
         return nil
     }
@@ -98,19 +100,20 @@ extension ActionContext {
         return switch event?.subject {
         case .task: nil
         case .service(let id):
-            cluster?.store.service(id)?.stack == nil ? "it belongs to no stack" : nil
-        default: "a node belongs to nothing else"
+            cluster?.store.service(id)?.stack == nil
+                ? "the service does not belong to a stack" : nil
+        default: "a node has no parent object"
         }
     }
 
     var whyNoNodeOfEvent: LocalizedText? {
         if let reason = whyNoSubject { return reason }
         guard nodeOfEvent == nil else { return nil }
-        if case .task? = event?.subject { return "it has no node yet" }
-        return "a service is on no one node"
+        if case .task? = event?.subject { return "the task is not assigned to a node yet" }
+        return "a service is not tied to a single node"
     }
 
-    /// The node that the chosen event is about, or whose task.
+    /// The node of the selected event, or the node of the event's task.
     fileprivate var nodeOfEvent: NodeID? {
         switch event?.subject {
         case .task(let id): cluster?.store.task(id)?.nodeID

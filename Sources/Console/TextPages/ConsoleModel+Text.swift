@@ -8,7 +8,7 @@ extension ConsoleModel {
     mutating func openText(_ content: TextPage.Content) -> [ConsoleEffect] {
         pages.pushText(TextPage(content))
         arrive()
-        // What is told last matters most.
+        // Start at the end, where the newest entries are.
         if content == .operations || content == .raw(.events) { moveTextToEnd() }
         return loadJSONIfNeeded()
     }
@@ -21,7 +21,7 @@ extension ConsoleModel {
         selection.map { openText(.json($0)) } ?? []
     }
 
-    /// From the words about an object to its JSON and back.
+    /// Switches between an object's description and its JSON.
     mutating func switchText() -> [ConsoleEffect] {
         guard case .text(let page) = pages.top.body else { return [] }
         switch page.content {
@@ -33,7 +33,7 @@ extension ConsoleModel {
         case .raw(.operations): replaceText(.operations)
         case .aliases: replaceText(.raw(.aliases))
         case .raw(.aliases): replaceText(.aliases)
-        // They were opened on top of what they are about.
+        // These pages were pushed on top of the event list, so return to it.
         case .raw(.event), .raw(.events): return goBack()
         case .help, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey, .events, .messages,
             .lessons, .plugin, .whatIf, .why, .safeDrain, .rebalance, .checks, .forwards,
@@ -53,7 +53,12 @@ extension ConsoleModel {
             return []
         }
         guard past == nil else {
-            page.lines = [Line("the engine tells of now only: F8 goes back there", .warn)]
+            page.lines = [
+                Line(
+                    "JSON is available only for the current state; press F8 to return to it",
+                    .warn
+                )
+            ]
             pages.top.body = .text(page)
             return []
         }
@@ -62,7 +67,7 @@ extension ConsoleModel {
         return [effect]
     }
 
-    /// What brings the JSON of a page that the console cannot write itself.
+    /// Returns the effect that loads a page's JSON, or `nil` if the console generates the JSON.
     private func loading(of content: TextPage.Content) -> ConsoleEffect? {
         switch content {
         case .json(.image), .json(.container): nil
@@ -81,7 +86,8 @@ extension ConsoleModel {
                 continue
             }
             page.isLoading = false
-            page.lines = text.map { RawReader.lines($0) } ?? [Line("it is gone", .bad)]
+            page.lines =
+                text.map { RawReader.lines($0) } ?? [Line("the object no longer exists", .bad)]
             pages.path[index].body = .text(page)
         }
     }
@@ -89,7 +95,7 @@ extension ConsoleModel {
     mutating func openHelp(commandsFirst: Bool = false) {
         if case .text(let open) = pages.top.body, open.content == .help {
             _ = pages.pop()
-            // The key that opened it closes it.
+            // Pressing the same key again closes the help.
             if open.commandsFirst == commandsFirst { return arrive() }
         }
         let surface = surface
@@ -115,7 +121,7 @@ extension ConsoleModel {
 
     mutating func moveTextToEnd() { _ = move(.bottom) }
 
-    /// Writes a page about something that changes anew.
+    /// Rebuilds the current text page if it shows changing data.
     mutating func refreshText() {
         guard case .text(var page) = pages.top.body else { return }
         switch page.content {
@@ -137,7 +143,7 @@ extension ConsoleModel {
                 width: layout.logArea.columns
             )
         case .plan(let id):
-            // The newest step stays in sight, unless the user has gone elsewhere.
+            // Keep the newest step visible unless the user has scrolled away.
             let end = max(0, page.lines.count - layout.textHeight)
             let follows = plans[id]?.hasBegun == true && page.top >= end
             page.lines =
@@ -230,13 +236,13 @@ extension ConsoleModel {
             page.lines =
                 cluster.image(named: name)
                 .map { RawReader.lines(RawReader(cluster: cluster).image($0)) }
-                ?? [Line("it is gone", .bad)]
+                ?? [Line("the object no longer exists", .bad)]
         case .json(.container(let id, _)):
             guard let cluster else { return }
             page.lines =
                 cluster.singleContainer(id)
                 .map { RawReader.lines(RawReader(cluster: cluster).container($0)) }
-                ?? [Line("it is gone", .bad)]
+                ?? [Line("the object no longer exists", .bad)]
         case .raw(let raw):
             guard let lines = rawLines(of: raw) else { return }
             page.lines = lines
@@ -246,12 +252,12 @@ extension ConsoleModel {
         pages.top.body = .text(page)
     }
 
-    /// Lines that are too wide for the page, cut between words.
+    /// Wraps lines to the page width at word boundaries.
     private func wrapped(_ lines: [Line], indent: Int? = nil) -> [Line] {
         lines.flatMap { $0.wrapped(toWidth: layout.logArea.columns, indent: indent) }
     }
 
-    /// Writes what is on the screen to a file, and says so if that takes a while.
+    /// Writes the screen's content to a file, and shows a toast if that will take a while.
     mutating func save(to place: SaveDestination? = nil) -> [ConsoleEffect] {
         if let count = logBuffer?.count, count >= Self.manyLines {
             toast("saving \(count) lines …", .information)
@@ -261,7 +267,7 @@ extension ConsoleModel {
 
     private static let manyLines = 100_000
 
-    /// What a file of this screen is called, if the user does not say it.
+    /// The default file name for the current screen.
     var savedName: String {
         if case .logs = pages.top.body { return "skep-logs.txt" }
         let words = surface.title.lowercased().split { !$0.isLetter && !$0.isNumber }

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// An object in words, section by section.
+/// Renders the description of an object in sections.
 struct Describer {
     let cluster: ClusterState
     let rollouts: RolloutTrackers
@@ -27,18 +27,20 @@ struct Describer {
         }
     }
 
-    private static var gone: [Line] { [Line("It is gone.", .bad)] }
+    private static var gone: [Line] { [Line("The object no longer exists.", .bad)] }
 
-    /// A date with seconds.
+    /// Formats a date and time, including seconds.
     func date(_ moment: Moment) -> String {
         Age.date(nanoseconds: cluster.snapshot.wallTime(of: moment).nanoseconds)
     }
 }
 
 extension Describer {
-    /// What only commands and other tools need of an object: it stands last.
+    /// Adds the object's metadata.
+    ///
+    /// It comes last because it is mainly useful for commands and other tools.
     func meta(_ meta: ObjectMeta, id: String, into text: inout Description) {
-        text.section("Object")
+        text.section("Metadata")
         text.field("ID", id)
         text.field("Version", "\(meta.version)")
         text.field("Created", date(meta.createdAt))
@@ -49,7 +51,7 @@ extension Describer {
         let names = cluster.usage.users(of: reference).compactMap { store.service($0)?.name }
         text.section("Used by")
         if names.isEmpty {
-            text.line(Line("  no service", .dim))
+            text.line(Line("  no services", .dim))
         } else {
             text.list("services", names)
         }

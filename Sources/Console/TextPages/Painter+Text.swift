@@ -30,7 +30,9 @@ extension Painter {
         }
     }
 
-    /// Signs at the ends of a line that goes on beyond them; left and right go there.
+    /// Marks the ends of a line that extends beyond the view.
+    ///
+    /// The arrow keys scroll horizontally.
     private mutating func markCuts(_ width: Int, left: Int, row: Int, in area: Rect) {
         if width > area.columns {
             grid.write("…", row: row, column: area.endColumn - 1, slot: .dim, in: area)
@@ -82,7 +84,7 @@ extension Painter {
         case .operations: localized("operations").safe
         case .zones: localized("zones").safe
         case .joinToken(let role):
-            localized(role == .manager ? "join token of managers" : "join token of workers").safe
+            localized(role == .manager ? "manager join token" : "worker join token").safe
         case .unlockKey: localized("unlock key").safe
         case .swarm: localized("swarm").safe
         case .events: localized("events").safe
@@ -96,20 +98,20 @@ extension Painter {
             localized("requests to \(target(of: id))").safe
         case .safeDrain(let id): localized("safe drain of \(name(of: .node(id)))").safe
         case .rebalance: localized("rebalance").safe
-        case .checks: localized("checks of the swarm").safe
+        case .checks: localized("swarm checks").safe
         case .reach(.shells): localized("shells left running").safe
-        case .reach(.everyNode): localized("ways to the nodes").safe
-        case .reach(.node(let id)): localized("ways to \(name(of: .node(id)))").safe
+        case .reach(.everyNode): localized("node connections").safe
+        case .reach(.node(let id)): localized("connections to \(name(of: .node(id)))").safe
         case .forwards: localized("forwarded ports").safe
         case .storage(.disks(let node)):
-            node.map { localized("disk of \(name(of: .node($0)))").safe }
-                ?? localized("disks of the nodes").safe
+            node.map { localized("disk usage of \(name(of: .node($0)))").safe }
+                ?? localized("disk usage of all nodes").safe
         case .storage(.pull): localized("pull").safe
         case .storage(.prune): localized("prune").safe
         case .whatIf(let id): localized("what if: \(model.whatIfs[id]?.title ?? "")").safe
         case .why(let question):
             title(of: question)
-        case .plan(let id): localized("plan of stack \(model.plans[id]?.name ?? "")").safe
+        case .plan(let id): localized("plan for stack \(model.plans[id]?.name ?? "")").safe
         }
     }
 

@@ -4,14 +4,14 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What has a raw view although it is no object of the swarm.
+/// The data, other than swarm objects, that has a raw JSON view.
 enum RawText: Hashable, Sendable {
-    /// The swarm's settings, with its tokens written out or not.
+    /// The swarm's settings, with the tokens shown or hidden.
     case swarm(reveals: Bool)
     case event(ClusterEvent)
     case events, operations, aliases
 
-    /// What the title calls it.
+    /// The name used in the page title.
     var noun: String {
         switch self {
         case .swarm: "swarm"
@@ -23,13 +23,15 @@ enum RawText: Hashable, Sendable {
     }
 }
 
-/// Writes as JSON what the console itself knows; engines write the rest.
+/// Generates JSON for data that the console holds.
+///
+/// The JSON of other objects comes from the engine.
 struct RawReader {
     let cluster: ClusterState
 
     // MARK: - The swarm
 
-    /// The swarm as `GET /swarm` has it, from the snapshot.
+    /// Builds the response of `GET /swarm` from the snapshot.
     func swarm() -> JSONValue? {
         let swarm = cluster.store.cluster
         let body = EngineCluster(swarm, epoch: cluster.snapshot.epoch)
@@ -42,7 +44,7 @@ struct RawReader {
         return json
     }
 
-    /// The lines of a swarm's JSON with no more of its tokens than tells one from another.
+    /// Returns a swarm's JSON with each token shortened to just enough to identify it.
     static func hidingTokens(in text: String) -> String {
         guard let json = try? JSONValue(bytes: Array(text.utf8)),
             let hidden = try? OrderedJSON.indented(hidingTokens(in: json))
@@ -50,7 +52,7 @@ struct RawReader {
         return hidden
     }
 
-    /// Whatever looks like a token is one, wherever it stands.
+    /// Shortens every string that looks like a token or unlock key, in any field.
     static func hidingTokens(in value: JSONValue) -> JSONValue {
         switch value {
         case .string(let text) where text.hasPrefix("SWMTKN-") || text.hasPrefix("SWMKEY-"):
@@ -66,7 +68,7 @@ struct RawReader {
 
     // MARK: - Containers
 
-    /// All that the console knows of a container that no swarm started.
+    /// Returns the known fields of a standalone container.
     func container(_ container: SingleContainerInfo) -> JSONValue {
         let wall = { cluster.snapshot.wallTime(of: $0).rfc3339 }
         return [
@@ -83,9 +85,9 @@ struct RawReader {
 
     // MARK: - Images
 
-    /// All that the swarm knows of an image: who names it, and where that runs.
+    /// Returns the services that use an image, and the tasks and nodes that run it.
     ///
-    /// O(tasks of the services that name it).
+    /// O(tasks of the services that use the image).
     func image(_ image: ImageSummary) -> JSONValue {
         let tasks = image.services.flatMap { cluster.store.tasks(of: $0.id) }
             .filter { $0.isLive && $0.image == image.reference }
@@ -124,9 +126,10 @@ struct RawReader {
 
     // MARK: - Events
 
-    /// An event in the shape of `docker events --format '{{json .}}'`.
+    /// Returns an event in the format of `docker events --format '{{json .}}'`.
     ///
-    /// The engine tells nothing of tasks: those have the type `task`, and their state as action.
+    /// The engine emits no task events, so skep gives them the type `task` and uses their state as
+    /// the action.
     func event(_ event: ClusterEvent) -> JSONValue {
         let time = cluster.snapshot.wallTime(of: event.moment).nanoseconds
         let attributes = event.attributes.sorted { $0.key < $1.key }
@@ -143,9 +146,9 @@ struct RawReader {
         ]
     }
 
-    // MARK: - The console's own
+    // MARK: - Console data
 
-    /// What was asked of the cluster, oldest first.
+    /// Returns the operations sent to the cluster, oldest first.
     static func operations(_ operations: [Operation]) -> JSONValue {
         .array(operations.map(operation))
     }
@@ -169,7 +172,8 @@ struct RawReader {
         ]
     }
 
-    /// The short names of commands: the user's with their lines, the console's with their command.
+    /// Returns the user's aliases with their command lines, and the built-in aliases with their
+    /// commands.
     static func aliases(_ own: [CommandAlias]) -> JSONValue {
         var builtIn: [JSONValue.Member] = []
         for command in CommandRegistry.all {
@@ -183,17 +187,17 @@ struct RawReader {
 }
 
 extension RawReader {
-    /// A value over many lines, as `docker inspect` prints it.
+    /// Formats a value as indented lines, as `docker inspect` does.
     static func lines(_ value: JSONValue) -> [Line] {
         lines((try? OrderedJSON.indented(value)) ?? "")
     }
 
-    /// A value on one line.
+    /// Formats a value on a single line.
     static func line(_ value: JSONValue) -> Line {
         Line((try? OrderedJSON.compact(value)) ?? "")
     }
 
-    /// The lines of a JSON text, with its keys in their colour.
+    /// Splits JSON text into lines and highlights the keys.
     static func lines(_ text: String) -> [Line] {
         text.split(separator: "\n", omittingEmptySubsequences: false)
             .map { JSONLine.line(String($0)) }

@@ -1,6 +1,6 @@
 import Cells
 
-/// Keys of pages of text.
+/// Key bindings for text pages.
 enum TextActions {
     static let all: [Action] = [
         Action("text.search", "Search", hint: "search", keys: [.character("/")], in: [.text]) {
@@ -10,11 +10,11 @@ enum TextActions {
         Action("text.next", "Next match", keys: [.character("n")], in: [.text]) {
             $0.goToMatch(forward: true)
         },
-        Action("text.previous", "Match before", keys: [.character("N")], in: [.text]) {
+        Action("text.previous", "Previous match", keys: [.character("N")], in: [.text]) {
             $0.goToMatch(forward: false)
         },
-        Action("text.left", "To the left", keys: [.left], in: [.text]) { $0.shiftText(by: -10) },
-        Action("text.right", "To the right", keys: [.right], in: [.text]) { $0.shiftText(by: 10) },
+        Action("text.left", "Scroll left", keys: [.left], in: [.text]) { $0.shiftText(by: -10) },
+        Action("text.right", "Scroll right", keys: [.right], in: [.text]) { $0.shiftText(by: 10) },
         Action(
             "text.json",
             "Raw JSON",
@@ -32,24 +32,24 @@ enum TextActions {
         ) { $0.switchText() },
         Action(
             "text.describe",
-            "Described in words",
-            hint: "words",
+            "Show the description",
+            hint: "describe",
             keys: [.character("y"), .character("d")],
             in: [.json],
             docker: "docker inspect --pretty ID"
         ) { $0.switchText() },
         Action(
             "output.stop",
-            "End the plugin, with all that it has started",
+            "Stop the plugin and its child processes",
             hint: "stop",
             keys: [.control("k")],
             in: [.output],
-            refusal: { $0.isPluginAtWork ? nil : "it has ended" },
+            refusal: { $0.isPluginAtWork ? nil : "the plugin is not running" },
             perform: { $0.stopPlugin() }
         ),
         Action(
             "work.stop",
-            "Stop what is under way after the step that is being carried out",
+            "Stop the operation after the current step",
             hint: "stop",
             keys: [.control("k")],
             in: [.atWork],
@@ -69,14 +69,14 @@ enum TextActions {
         ),
         Action(
             "plan.again",
-            "Plan it again, from the files as they are now",
+            "Plan again from the current files",
             hint: "plan again",
             keys: [.character("r")],
             in: [.plan, .deployed]
         ) { $0.planAgain() },
         Action(
             "plan.renew",
-            "Plan it with new configs and secrets in the place of changed ones",
+            "Plan with new versions of the changed configs and secrets",
             keys: [.character("v")],
             in: [.plan],
             refusal: { $0.plan?.whyNotRenewed },
@@ -84,7 +84,7 @@ enum TextActions {
         ),
         Action(
             "plan.takeBack",
-            "Take back what was made before the deployment failed",
+            "Revert the changes made before the deployment failed",
             keys: [.character("u")],
             in: [.deployed],
             risk: .destroy,
@@ -94,7 +94,7 @@ enum TextActions {
         ),
         Action(
             "plan.services",
-            "Services of the stack",
+            "Show the stack's services",
             hint: "services",
             keys: [.enter],
             in: [.deployed],

@@ -2,12 +2,12 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Text to scroll and search in.
+/// A page of scrollable, searchable text.
 struct TextPage: Sendable {
     enum Content: Hashable, Sendable {
         case describe(ObjectReference)
         case json(ObjectReference)
-        /// The same of what is no object.
+        /// The JSON of data that is not a swarm object.
         case raw(RawText)
         case help
         case operations
@@ -19,26 +19,26 @@ struct TextPage: Sendable {
         case why(PlacementQuestion)
         case safeDrain(NodeID)
         case rebalance
-        /// All that stands out in the swarm.
+        /// The problems that the swarm checks found.
         case checks
         case reach(ReachTopic)
-        /// Ports of tasks' containers that are open on this machine.
+        /// The container ports that are forwarded to this machine.
         case forwards
-        /// Images, volumes and disks of the nodes.
+        /// The nodes' images, volumes and disk usage.
         case storage(StorageView)
         case joinToken(NodeRole)
         case unlockKey
-        /// The swarm's settings, with its tokens written out or not.
+        /// The swarm's settings, with the tokens shown or hidden.
         case swarm(reveals: Bool)
         case plugin(OperationID)
         case events
         case aliases
         case lessons
         case messages
-        /// Docker lines and what they wrote.
+        /// The Docker commands that the user ran, and their output.
         case docker
 
-        /// Whether it is about something to be typed elsewhere.
+        /// Whether the page shows a command or key to paste into a shell.
         var isCommand: Bool {
             switch self {
             case .joinToken, .unlockKey: true
@@ -53,15 +53,15 @@ struct TextPage: Sendable {
     var left = 0
     var search = TextSearch(words: "")
     var searchText = ""
-    /// The line that `n` has last gone to.
+    /// The line of the current search match.
     var found: Int?
-    /// The line that enter is about, on a page of events.
+    /// The selected line, on pages that have a cursor.
     var cursor: Int?
-    /// Events that were there when the page was last written, forgotten ones too.
+    /// The total number of events at the last refresh, including discarded events.
     var eventsSeen = 0
-    /// Whether the lines are still to come.
+    /// Whether the lines are still loading.
     var isLoading = false
-    /// Of a page of help: whether it begins with the commands.
+    /// Whether a help page lists the commands first.
     var commandsFirst = false
 
     init(_ content: Content) {
@@ -69,7 +69,9 @@ struct TextPage: Sendable {
         if content == .events || content == .forwards { cursor = 0 }
     }
 
-    /// Keeps the cursor on its event when newer ones have come on top; on the newest it stays.
+    /// Keeps the cursor on its event when newer events are added above it.
+    ///
+    /// A cursor on the first row stays there.
     mutating func follow(events count: Int, height: Int) {
         if let row = cursor, row > 0 {
             cursor = row + count - eventsSeen
@@ -91,12 +93,14 @@ struct TextPage: Sendable {
         top = min(max(0, top + rows), max(0, lines.count - max(1, height)))
     }
 
-    /// Lines with the searched text, ascending.
+    /// The indices of the lines that match the search, ascending.
     var matches: [Int] {
         search.isEmpty ? [] : lines.indices.filter { search.isFound(in: lines[$0].text.string) }
     }
 
-    /// Goes to the next (or previous) match after the last one; returns false if there is none.
+    /// Moves to the next or previous match.
+    ///
+    /// Returns `false` if there are no matches.
     mutating func goToMatch(forward: Bool, height: Int) -> Bool {
         let all = matches
         guard let first = all.first, let last = all.last else { return false }

@@ -4,17 +4,17 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The cluster as it was when the picture was held.
+/// The cluster state at the time the display was frozen.
 struct FrozenScreen: Sendable {
     let cluster: ClusterState
     let rollouts: RolloutTrackers
     let wall: WallTime
-    /// How many changes of objects have come since, and are not seen.
+    /// The number of object changes since the display was frozen.
     var unseen = 0
 }
 
 extension ConsoleModel {
-    /// Holds the picture still, or lets it go on.
+    /// Freezes or unfreezes the display.
     mutating func toggleFreeze() {
         if frozen == nil, let cluster {
             frozen = FrozenScreen(cluster: cluster, rollouts: rollouts, wall: now)
@@ -28,7 +28,7 @@ extension ConsoleModel {
         }
     }
 
-    /// What lists are made of: the cluster now, or as it was when the picture was held.
+    /// The cluster state that tables show: the frozen state, or else the current state.
     var shownCluster: ClusterState? { frozen?.cluster ?? cluster }
     var shownRollouts: RolloutTrackers { frozen?.rollouts ?? past?.rollouts ?? rollouts }
 }

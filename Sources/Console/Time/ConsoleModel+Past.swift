@@ -4,19 +4,20 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// Looking at the past, read only, while the present goes on.
+// Read-only browsing of the history while the cluster keeps running.
 extension ConsoleModel {
-    static let pastReason: LocalizedText = "this is the past: F8 goes back to now"
+    static let pastReason: LocalizedText =
+        "you are viewing the history; press F8 to return to the present"
 
-    /// The events up to the moment that is shown.
+    /// The events up to the displayed time.
     var shownEvents: [ClusterEvent] {
         guard let past else { return events.events }
         return events.events.filter { $0.moment <= past.moment }
     }
 
-    // MARK: - There and back
+    // MARK: - Navigation
 
-    /// Goes to the newest snapshot before now, or back to the present.
+    /// Shows the most recent earlier snapshot, or returns to the present.
     mutating func togglePast() -> [ConsoleEffect] {
         if replay != nil { return togglePlaying() }
         if past == nil { return stepInPast(by: -1) }
@@ -24,7 +25,7 @@ extension ConsoleModel {
         return []
     }
 
-    /// Shows the snapshot so many before or after the one that is shown.
+    /// Moves the given number of snapshots backward or forward.
     mutating func stepInPast(by steps: Int) -> [ConsoleEffect] {
         if replay != nil { return [.seek(.changes(steps))] }
         showSeen(by: steps)
@@ -34,15 +35,15 @@ extension ConsoleModel {
     private mutating func showSeen(by steps: Int) {
         guard let cluster else { return }
         let shown = past?.moment ?? cluster.snapshot.now
-        // From the present, the newest one that was kept may be the present itself.
+        // The newest stored snapshot may be the present, so search from just before it.
         let index = pastBook.index(at: past == nil ? shown - .nanoseconds(1) : shown)
-        guard let index else { return toast("nothing was seen before this", .information) }
+        guard let index else { return toast("no earlier history", .information) }
         let target = past == nil ? index + steps + 1 : index + steps
         if target >= pastBook.count { return leavePast() }
         show(pastBook.moments[max(0, target)])
     }
 
-    /// Shows the moment of the event before or after the one that is shown.
+    /// Moves to the time of the previous or next event.
     mutating func stepToEvent(forward: Bool) -> [ConsoleEffect] {
         if replay != nil { return [.seek(.event(forward: forward))] }
         showEvent(forward: forward)
@@ -56,14 +57,14 @@ extension ConsoleModel {
         let order =
             forward ? moments.filter { $0 > shown } : moments.filter { $0 < shown }.reversed()
         for moment in order {
-            // The first snapshot that can show what happened.
+            // The first snapshot that includes the event.
             guard let seen = pastBook.moments.first(where: { $0.snapshot.now >= moment }) else {
                 continue
             }
             let then = seen.snapshot.now
             if forward ? then > shown : then < shown { return show(seen) }
         }
-        if forward { leavePast() } else { toast("no event was seen before this", .information) }
+        if forward { leavePast() } else { toast("no earlier events", .information) }
     }
 
     private mutating func show(_ seen: PastMoment) {
@@ -87,7 +88,7 @@ extension ConsoleModel {
         arrive()
     }
 
-    /// Lets logs end at the moment that is shown.
+    /// Hides log lines that are newer than the displayed time.
     private mutating func cutLogs() {
         for index in pages.path.indices {
             guard case .logs(var page) = pages.path[index].body else { continue }
@@ -105,9 +106,11 @@ extension ConsoleModel {
         arrive()
     }
 
-    // MARK: - The present behind it
+    // MARK: - Tracking the present
 
-    /// Takes a snapshot in while the past is shown; returns false if it is not.
+    /// Records a new snapshot while the history is shown.
+    ///
+    /// Returns `false` if the caller must handle the snapshot as usual.
     mutating func takeBehindPast(_ snapshot: ClusterSnapshot) -> Bool {
         guard var view = past else { return false }
         guard snapshot.era == view.present.snapshot.era else {
@@ -126,7 +129,7 @@ extension ConsoleModel {
         return true
     }
 
-    /// Begins anew on another time line.
+    /// Resets the console's state for a snapshot from a different timeline.
     mutating func takeOtherEra(_ snapshot: ClusterSnapshot) {
         past = nil
         cutLogs()
@@ -144,29 +147,29 @@ extension ConsoleModel {
         arrive()
     }
 
-    // MARK: - Another time line
+    // MARK: - Branching
 
-    /// Asks whether the moment that is shown is to become the present.
+    /// Asks for confirmation to continue the simulation from the displayed time.
     mutating func askToBranch() -> [ConsoleEffect] {
         guard let moment = past?.moment else { return [] }
         leavePast()
         return ask(.branch(moment, asked: clusterNow, isForgotten: settings.isForgotten))
     }
 
-    /// Why the moment that is shown cannot become the present; `nil` if it can.
+    /// The reason why the simulation cannot branch at the displayed time, or `nil` if it can.
     var whyNoBranch: LocalizedText? {
         if replay != nil {
-            return "a recording holds what was shown, not a cluster that could go on"
+            return "a recording contains only snapshots, so it cannot be resumed as a cluster"
         }
-        guard let view = past else { return "F8 goes to the past first" }
+        guard let view = past else { return "press F8 to open the history first" }
         let snapshot = view.present.snapshot
         if settings.isReadOnly { return "this console is read-only" }
         if case .served = snapshot.source {
-            return "the clock is that of the skep that runs this cluster"
+            return "only the skep process that runs this cluster can control its clock"
         }
         guard snapshot.source.isEmbedded, let earliest = snapshot.earliest else {
-            return "a live cluster's time is everybody's"
+            return "the clock of a live cluster cannot be changed"
         }
-        return view.moment < earliest ? "that is too long ago: it can be looked at only" : nil
+        return view.moment < earliest ? "this point is too far back and can only be viewed" : nil
     }
 }

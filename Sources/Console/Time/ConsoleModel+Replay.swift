@@ -2,23 +2,25 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-// A recording in the place of a cluster: the keys of the past go about in the whole of it.
+// Playback of a recording. The history keys navigate the whole recording.
 extension ConsoleModel {
-    /// Where in a recording the console is; `nil` on a cluster that there is.
+    /// The playback position, or `nil` if the console is connected to a cluster.
     var replay: ReplayStatus? { cluster?.snapshot.replay }
 
-    /// Lets a recording go on, or stops it.
+    /// Plays or pauses the recording.
     func togglePlaying() -> [ConsoleEffect] {
         guard let clock = cluster?.snapshot.clock, let replay else { return [] }
         return [.setClock(ClockState(isPaused: replay.isPlaying, speed: clock.speed))]
     }
 
-    /// Reads where to go: `90s`, `1:30`, `+10s`, `-1m`, `50%`, `start`, `end`, or `12:03:05` as a
-    /// time of the day when it was recorded.
+    /// Parses a seek target: `90s`, `1:30`, `+10s`, `-1m`, `50%`, `start`, `end`, or a time of day
+    /// during the recording such as `12:03:05`.
     ///
-    /// - Throws: what would do instead.
+    /// - Throws: An error that lists the accepted formats.
     func readSeek(_ word: String) throws(CommandRefusal) -> ReplaySeek {
-        guard let replay else { throw CommandRefusal("this is no recording: skep replay FILE") }
+        guard let replay else {
+            throw CommandRefusal("no recording is open; open one with skep replay FILE")
+        }
         switch word {
         case "start": return .to(.zero)
         case "end": return .to(replay.length)
@@ -34,7 +36,9 @@ extension ConsoleModel {
             return .wall(time)
         }
         guard let span = Self.span(rest) else {
-            throw CommandRefusal("say when: 90s, 1:30, +10s, -1m, 50%, 12:03:05, start or end")
+            throw CommandRefusal(
+                "invalid time; use 90s, 1:30, +10s, -1m, 50%, 12:03:05, start or end"
+            )
         }
         switch sign {
         case "+": return .by(span)
@@ -58,7 +62,8 @@ extension ConsoleModel {
         return .seconds(number * (unit ?? 1))
     }
 
-    /// A time of the day (UTC) on the day of another, or on the day after it.
+    /// Returns the given UTC time of day on the day of `start`, or on the next day if it is earlier
+    /// than `start`.
     private static func timeOfDay(_ fields: [Int?], after start: WallTime) -> WallTime? {
         let limits = [24, 60, 60]
         let numbers = zip(fields, limits).compactMap { field, limit in

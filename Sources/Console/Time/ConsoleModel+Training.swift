@@ -2,12 +2,16 @@ import Basics
 import Cells
 import ClusterSession
 
-/// The training bar: one prefix for what only a simulated cluster can do.
+/// The training bar, which groups the controls of a simulated cluster under one prefix key.
 struct TrainingBar: Sendable {
-    /// The clock as it was last asked for; the cluster may take a moment to follow.
+    /// The most recently requested clock state.
+    ///
+    /// The cluster may take a moment to apply it.
     var clock: ClockState
 
-    /// The paces that keys go through; others can be typed.
+    /// The speeds that the keys step through.
+    ///
+    /// The `speed` command accepts other values.
     static let speeds = [0.1, 0.25, 0.5, 1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1_000]
 
     static func faster(than speed: Double) -> Double {
@@ -25,14 +29,17 @@ extension ConsoleModel {
             let isServed = cluster?.snapshot.source.isSimulated == true
             toast(
                 isServed
-                    ? "the clock is that of the skep that runs this cluster"
-                    : "only a simulated cluster has a clock to be set",
+                    ? "only the skep process that runs this cluster can control its clock"
+                    : "only a simulated cluster's clock can be changed",
                 .warning
             )
             return
         }
         guard !snapshot.hasRealReplicas else {
-            return toast("the replicas run for real: their time is the wall's", .warning)
+            return toast(
+                "this cluster has real replicas and runs in real time, so its clock cannot be changed",
+                .warning
+            )
         }
         layer = .training(TrainingBar(clock: snapshot.clock))
     }
@@ -77,7 +84,7 @@ extension ConsoleModel {
 }
 
 extension ConsoleModel {
-    /// One step of a clock that stands still from then on.
+    /// Advances the clock by one step and leaves it paused.
     private mutating func step(_ step: ClockStep, _ bar: TrainingBar) -> [ConsoleEffect] {
         var clock = bar.clock
         clock.isPaused = true
@@ -87,15 +94,15 @@ extension ConsoleModel {
 }
 
 extension Painter {
-    /// The bar in the place of the hints.
+    /// Draws the training bar in place of the key hints.
     mutating func drawTrainingBar(_ bar: TrainingBar, in rect: Rect) {
         let pace: LocalizedText = bar.clock.isPaused ? "paused" : "×\(Self.pace(bar.clock.speed))"
         var line: Line = [Span(" clock \(pace) ", .bannerTraining), Span(" ")]
         let clockKeys: [(SafeText, LocalizedText)] = [
-            ("space", bar.clock.isPaused ? "run" : "pause"), ("<>", "pace"), ("n", "next event"),
+            ("space", bar.clock.isPaused ? "run" : "pause"), ("<>", "speed"), ("n", "next event"),
             ("s", "second"), ("esc", "close"),
         ]
-        // A recording goes as it went.
+        // A recording cannot be changed, so omit these actions.
         let actions: [(SafeText, LocalizedText)] =
             model.replay == nil
             ? [("f", "fault"), ("h", "heal"), ("r", "request"), ("j", "join")] : []

@@ -4,17 +4,17 @@ import ClusterSession
 import SwarmModel
 
 extension Painter {
-    /// Says loudly that this is not the present.
+    /// A prominent banner that shows that the history is being viewed.
     var pastBanner: [Line] {
         guard let past = model.past, let cluster = model.cluster else { return [] }
         let time = Age.timeOfDay(
             nanoseconds: cluster.snapshot.wallTime(of: past.moment).nanoseconds
         )
         let ago = past.present.now(at: model.now) - past.moment
-        return [Line(" THE PAST: \(time), \(Age.text(ago)) ago ", .bannerProduction)]
+        return [Line(" HISTORY: \(time), \(Age.text(ago)) ago ", .bannerProduction)]
     }
 
-    /// The time line: where the events were, and which moment is shown.
+    /// Draws the timeline with the events and the displayed time.
     mutating func drawTimeline(in rect: Rect) {
         if !rect.isEmpty, let replay = model.replay { return drawReplayLine(replay, in: rect) }
         guard !rect.isEmpty, let past = model.past, let first = model.pastBook.first else { return }
@@ -54,7 +54,7 @@ extension Painter {
     }
 }
 
-/// Moments on a line of cells.
+/// A timeline drawn as a row of cells.
 struct Timeline {
     let line: Line
 

@@ -3,7 +3,7 @@ import Cells
 import ClusterSession
 
 extension Painter {
-    /// Says loudly that this is no cluster but a recording of one.
+    /// Returns a prominent header that identifies the cluster as a recording.
     func replayIdentity(_ replay: ReplayStatus, called name: String) -> Line {
         let sign = replay.isPlaying ? "▶" : "Ⅱ"
         let pace = replay.speed == 1 ? "" : " ×\(Self.pace(replay.speed))"
@@ -14,7 +14,7 @@ extension Painter {
         ]
     }
 
-    /// `1:05`, or `1:02:03` from an hour on.
+    /// Formats a duration as `1:05`, or as `1:02:03` for an hour or more.
     private static func clock(_ time: Duration) -> String {
         let seconds = max(0, time.components.seconds)
         func two(_ number: Int64) -> String { number < 10 ? "0\(number)" : "\(number)" }
@@ -23,13 +23,13 @@ extension Painter {
         return "\(seconds / 3_600):\(two(seconds / 60 % 60)):\(rest)"
     }
 
-    /// The whole recording as a line: where something happened, and where it is now.
+    /// Draws the recording's progress bar with its events and the playback position.
     mutating func drawReplayLine(_ replay: ReplayStatus, in rect: Rect) {
         grid.fill(rect)
         var keys: Line = [
             Span(" F8", .key), Span(replay.isPlaying ? " pause " : " play ", .keyText),
             Span("< >", .key), Span(" step ", .keyText), Span("{ }", .key),
-            Span(" event ", .keyText), Span("F9", .key), Span(" pace ", .keyText),
+            Span(" event ", .keyText), Span("F9", .key), Span(" speed ", .keyText),
         ]
         if !replay.typed.isEmpty, rect.columns >= 100 {
             let words = replay.typed.suffix(20)
@@ -45,7 +45,7 @@ extension Painter {
     }
 }
 
-/// A recording on a line of cells.
+/// A recording's progress bar drawn as a row of cells.
 struct ReplayLine {
     let line: Line
 

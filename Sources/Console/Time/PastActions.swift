@@ -1,34 +1,34 @@
 import Cells
 
-/// Keys that look at the past.
+/// Key bindings for browsing the history.
 enum PastActions {
     static let all: [Action] = [
         Action(
             "past",
-            "Into the past, and back to now; plays recordings",
+            "Open or close the history; play or pause a recording",
             keys: [.function(8)],
             in: [.global]
         ) {
             $0.togglePast()
         },
-        Action("past.older", "What was seen before", keys: [.character("<")], in: [.global]) {
+        Action("past.older", "Previous snapshot", keys: [.character("<")], in: [.global]) {
             $0.stepInPast(by: -1)
         },
         Action(
             "past.newer",
-            "What was seen next",
+            "Next snapshot",
             keys: [.character(">")],
             in: [.global],
             refusal: isThere
         ) {
             $0.stepInPast(by: 1)
         },
-        Action("past.event", "The event before", keys: [.character("{")], in: [.global]) {
+        Action("past.event", "Previous event", keys: [.character("{")], in: [.global]) {
             $0.stepToEvent(forward: false)
         },
         Action(
             "past.nextEvent",
-            "The next event",
+            "Next event",
             keys: [.character("}")],
             in: [.global],
             refusal: isThere
@@ -37,12 +37,12 @@ enum PastActions {
         },
         Action(
             "past.branch",
-            "Branch here: the moment that is shown becomes the present",
+            "Branch: continue the simulation from the displayed time",
             keys: [.character("B")],
             in: [.global]
         ) { model in
             if let reason = model.whyNoBranch {
-                model.toast("branch: \(reason)".safe, .warning)
+                model.toast("cannot branch: \(reason)".safe, .warning)
                 return []
             }
             return model.askToBranch()
@@ -50,6 +50,6 @@ enum PastActions {
     ]
 
     private static let isThere: @Sendable (ActionContext) -> LocalizedText? = {
-        $0.isPast ? nil : "this is now already"
+        $0.isPast ? nil : "you are already viewing the present"
     }
 }

@@ -2,19 +2,21 @@ import Basics
 import ClusterSession
 import SwarmStore
 
-/// A snapshot that was seen, and how far the rollouts were then.
+/// A stored snapshot and the rollout progress at that time.
 struct PastMoment: Sendable {
     var snapshot: ClusterSnapshot
     var rollouts: RolloutTrackers
 }
 
-/// Snapshots that were seen, so that the past can be looked at: a bounded number of cheap copies.
+/// A bounded history of snapshots, which are cheap to copy.
 struct SnapshotHistory: Sendable {
-    /// Snapshots kept at most; when there are more, the one that is missed least is let go.
+    /// The maximum number of snapshots.
+    ///
+    /// Beyond this limit, the least useful snapshot is discarded.
     static let limit = 96
-    /// The shortest time between two, by the cluster's own clock.
+    /// The minimum interval between snapshots, in cluster time.
     private static let spacing = Duration.milliseconds(250)
-    /// The same of a huge cluster.
+    /// The minimum interval for very large clusters.
     private static let hugeSpacing = Duration.seconds(1)
 
     private(set) var moments: [PastMoment] = []
@@ -22,7 +24,8 @@ struct SnapshotHistory: Sendable {
     var first: ClusterSnapshot? { moments.first?.snapshot }
     var count: Int { moments.count }
 
-    /// Keeps a snapshot unless it shows nothing new, or one was kept just now.
+    /// Stores a snapshot, unless it is older than the last stored snapshot or follows it too
+    /// closely.
     mutating func record(_ snapshot: ClusterSnapshot, rollouts: RolloutTrackers) {
         let moment = PastMoment(snapshot: snapshot, rollouts: rollouts)
         if let last = moments.last?.snapshot {
@@ -31,7 +34,7 @@ struct SnapshotHistory: Sendable {
             }
             if last.era == snapshot.era {
                 if last.now > snapshot.now { return }
-                // What is asked in the very moment belongs to it: the clock may stand still.
+                // A paused clock gives several snapshots the same time, so keep the latest.
                 if last.now == snapshot.now {
                     moments[moments.count - 1] = moment
                     return
@@ -45,16 +48,16 @@ struct SnapshotHistory: Sendable {
         Thinning.thin(&moments, to: Self.limit, moment: \.snapshot.now, store: \.snapshot.store)
     }
 
-    /// The last snapshot that is not after a moment.
+    /// Returns the index of the last snapshot at or before the given time.
     func index(at moment: Moment) -> Int? { moments.lastIndex { $0.snapshot.now <= moment } }
 }
 
-/// The past that is looked at, while the present goes on behind it.
+/// The state of the history view, including the present state that keeps updating behind it.
 struct PastView: Sendable {
-    /// The moment that is shown.
+    /// The displayed time.
     var moment: Moment
-    /// The rollouts as they were then.
+    /// The rollout progress at the displayed time.
     var rollouts: RolloutTrackers
-    /// The cluster as it really is.
+    /// The current state of the cluster.
     var present: ClusterState
 }

@@ -1,17 +1,17 @@
 import ClusterSession
 
-/// Commands about the clock, and about recordings.
+/// Console commands for the simulation clock and recordings.
 enum TimeCommands {
     static let all: [Command] = [
         Command(
             "seek TIME|+TIME|-TIME|N%|start|end",
-            "another place of a recording",
+            "jump to a position in a recording",
             arguments: [.words(["start", "end", "+30s", "-30s"])],
             counts: 1...1
         ) { model, call throws(CommandRefusal) in [.seek(try model.readSeek(call.word(0)))] },
         Command(
             "speed N|pause|run",
-            "the pace of a simulated cluster's clock",
+            "set the simulation speed",
             arguments: [.words(["1", "2", "4", "8", "pause", "run"])],
             counts: 1...1
         ) { model, call throws(CommandRefusal) in
@@ -22,7 +22,9 @@ enum TimeCommands {
             case "run": clock.isPaused = false
             default:
                 guard let speed = Double(call.word(0)), (0.1...1_000).contains(speed) else {
-                    throw CommandRefusal("a pace is a number from 0.1 to 1000, pause or run")
+                    throw CommandRefusal(
+                        "invalid speed: expected a number from 0.1 to 1000, pause or run"
+                    )
                 }
                 clock = ClockState(isPaused: false, speed: speed)
             }

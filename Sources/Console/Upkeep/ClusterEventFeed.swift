@@ -4,15 +4,16 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-/// What happens in a cluster, one event after the other.
+/// Derives a stream of events from cluster snapshots.
 ///
-/// A value: snapshots in, events out. The first snapshot gives none.
+/// The first snapshot is the baseline and produces no events.
 package struct ClusterEventFeed: Sendable {
     package struct Event: Sendable {
-        /// `12:03:07 node node3 is down`, in UTC.
+        /// The event as text with a UTC time, such as `12:03:07 node node3 is down`.
         package let words: SafeText
         package let isBad: Bool
-        /// In the shape of `docker events --format '{{json .}}'`, and the words as `Message`.
+        /// The event in the format of `docker events --format '{{json .}}'`, with its text in
+        /// `Message`.
         package let json: JSONValue
     }
 
@@ -21,7 +22,7 @@ package struct ClusterEventFeed: Sendable {
 
     package init() {}
 
-    /// What has happened since the last snapshot.
+    /// Returns the events since the previous snapshot.
     package mutating func read(_ snapshot: ClusterSnapshot, at now: WallTime) -> [Event] {
         guard var next = cluster else {
             cluster = ClusterState(snapshot, receivedAt: now)
@@ -51,7 +52,7 @@ package struct ClusterEventFeed: Sendable {
         return events + managers + contact
     }
 
-    /// What is about the cluster as a whole: docker's events have nothing like it.
+    /// Creates an event about the whole cluster, which has no equivalent in `docker events`.
     private static func event(
         _ words: SafeText,
         _ isBad: Bool,
@@ -69,7 +70,7 @@ package struct ClusterEventFeed: Sendable {
                 ],
                 "scope": "swarm", "time": .number("\(time / 1_000_000_000)"),
                 "timeNano": .number("\(time)"),
-                // The words begin with the time of day.
+                // Strip the leading time of day.
                 "Message": .string(String(words.string.drop { $0 != " " }.dropFirst())),
             ]
         )

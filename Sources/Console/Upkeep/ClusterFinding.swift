@@ -1,34 +1,34 @@
-/// Something in a cluster that is not as it should be, and why.
+/// A problem or notable condition in a cluster, and its cause.
 package struct ClusterFinding: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable, CaseIterable {
-        /// The cluster does not answer.
+        /// The cluster is unreachable.
         case contact
-        /// The managers cannot decide anything.
+        /// The swarm has no quorum.
         case quorum
-        /// They can, but not without one more of them.
+        /// The swarm has a quorum, but tolerates no further manager failure.
         case managers
-        /// A node is lost.
+        /// A node is down or unreachable.
         case node
-        /// A node takes no tasks, as somebody wants it.
+        /// A node was deliberately paused or drained.
         case availability
-        /// A service has fewer replicas than it is to have, or they end again and again.
+        /// A service has fewer replicas than desired, or its tasks keep exiting.
         case replicas
-        /// An update stopped, or went back.
+        /// An update is paused or stalled, or was rolled back.
         case rollout
-        /// A safe drain was left half done.
+        /// A safe drain is unfinished.
         case drain
-        /// A rebalance of a service was left half done.
+        /// A rebalance of a service is unfinished.
         case rebalance
         /// A service has a temporary change that needs attention.
         case marker
         /// A maintenance run is in progress or was interrupted.
         case maintenance
-        /// What to be wary of with the engine attached to.
+        /// A warning about the attached engine.
         case caution
     }
 
     package enum Severity: String, Hashable, Comparable, Sendable {
-        /// It is so because somebody wants it, or it heals by itself.
+        /// The condition is intentional or resolves without intervention.
         case note
         case warning, failure
 
@@ -45,17 +45,19 @@ package struct ClusterFinding: Hashable, Sendable {
 
     package let kind: Kind
     package private(set) var severity: Severity
-    /// Whether an active maintenance run causes it on purpose.
+    /// Whether an active maintenance run causes the condition on purpose.
     package private(set) var isPlanned = false
-    /// The object's id; empty for what is about the cluster as a whole.
+    /// The object's ID, or an empty string for a finding about the whole cluster.
     package var id = ""
-    /// What people call the object.
+    /// The object's name.
     package var name = ""
-    /// `1/3 running, 2 missing`.
+    /// The message in English, such as `1/3 running, 2 missing`.
     package var words: String { text.english }
-    /// The same in the user's language.
+    /// The translatable message.
     package let text: LocalizedText
-    /// Why, as far as the cluster tells; may be empty.
+    /// The cause as far as the cluster reports it.
+    ///
+    /// May be empty.
     package var reason = ""
 
     package init(
@@ -76,7 +78,7 @@ package struct ClusterFinding: Hashable, Sendable {
 
     mutating func markAsPlanned() { (isPlanned, severity) = (true, .note) }
 
-    /// A finding in words that somebody else has chosen.
+    /// Creates a finding from a message that is not translated.
     @_disfavoredOverload
     package init(
         _ kind: Kind,

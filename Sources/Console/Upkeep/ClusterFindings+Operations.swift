@@ -22,14 +22,14 @@ extension ClusterFinding {
         if marker.kind == .rebalance {
             return finding(
                 .rebalance,
-                "is being rebalanced, or that was left half done",
-                "skep rebalance finishes it, skep cleanup cancels it"
+                "rebalance is in progress or was interrupted",
+                "run skep rebalance to finish it, or skep cleanup to cancel it"
             )
         }
         if store.hasLeftoverMarker(service) {
             return finding(
                 .marker,
-                "has a leftover temporary change by skep (\(marker.kind.rawValue))",
+                "has a leftover temporary change made by skep (\(marker.kind.rawValue))",
                 "run skep cleanup to restore its constraints and update config"
             )
         }
@@ -37,8 +37,11 @@ extension ClusterFinding {
         case .supervise:
             return finding(
                 .marker,
-                "is updating with Swarm's automatic rollback turned off",
-                "keep a console or skep wait \(service.name) running, which rolls back on failure"
+                "is updating with Swarm's automatic rollback disabled",
+                """
+                keep a console or skep wait \(service.name) running so that skep can roll back \
+                on failure
+                """
             )
         case .rollback:
             return finding(

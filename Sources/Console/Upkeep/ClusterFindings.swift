@@ -5,18 +5,18 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// All that is not as it should be in a cluster at one moment, the worst first.
+/// All findings for a cluster at one point in time, most severe first.
 package struct ClusterFindings: Sendable {
     package private(set) var all: [ClusterFinding] = []
-    /// `3 of 3 nodes ready`, `3 managers, 3 reachable, survives 1 loss` and the like: how it stands as
-    /// a whole.
+    /// The overall status, such as `3 of 3 nodes ready` and `3 managers, 3 reachable, tolerates 1
+    /// failure`.
     package let summary: [String]
 
     private let cluster: ClusterState
 
     /// - Parameters:
-    ///   - snapshot: the cluster.
-    ///   - now: the wall time.
+    ///   - snapshot: The cluster state.
+    ///   - now: The current real time.
     package init(_ snapshot: ClusterSnapshot, at now: WallTime) {
         self.init(ClusterState(snapshot, receivedAt: now))
     }
@@ -50,18 +50,18 @@ package struct ClusterFindings: Sendable {
             .map(\.element)
     }
 
-    /// Those about one service.
+    /// Returns the findings for a service.
     package func about(_ service: ServiceID) -> [ClusterFinding] {
         all.filter { $0.id == service.description }
     }
 
-    /// Whether there is a node or a service with that id.
+    /// Whether a node or service with the given ID exists.
     package func knows(_ id: String) -> Bool {
         NodeID(id).flatMap { cluster.store.node($0) } != nil
             || ServiceID(id).flatMap { cluster.store.service($0) } != nil
     }
 
-    /// How bad it is altogether; `nil` where all is well.
+    /// The highest severity, or `nil` if there are no findings.
     package var severity: ClusterFinding.Severity? { all.first?.severity }
 }
 
@@ -76,7 +76,7 @@ extension ClusterFindings {
                 ClusterFinding(
                     .contact,
                     .failure,
-                    words: "the cluster does not answer since \(since) UTC",
+                    words: "the cluster has been unreachable since \(since) UTC",
                     reason: lost.reason
                 )
             )
@@ -88,7 +88,7 @@ extension ClusterFindings {
                     .quorum,
                     .failure,
                     words: "there is no swarm yet",
-                    reason: "docker swarm init begins one"
+                    reason: "run docker swarm init to create one"
                 )
             )
         } else if !managers.hasQuorum {
@@ -96,9 +96,9 @@ extension ClusterFindings {
                 ClusterFinding(
                     .quorum,
                     .failure,
-                    words: "the managers have no quorum: nothing can be changed or replaced",
-                    reason: "\(managers.reachable) of \(managers.total) reachable, "
-                        + "\(managers.quorum) are needed"
+                    words: "the swarm has no quorum and cannot apply changes or replace tasks",
+                    reason: "\(managers.reachable) of \(managers.total) managers reachable, "
+                        + "\(managers.quorum) required"
                 )
             )
         } else if managers.tolerance == 0, managers.total > 1 {
@@ -106,9 +106,9 @@ extension ClusterFindings {
                 ClusterFinding(
                     .managers,
                     .warning,
-                    words: "the loss of any one manager stops all changes",
-                    reason: "\(managers.reachable) of \(managers.total) reachable, "
-                        + "\(managers.quorum) are needed"
+                    words: "the swarm loses its quorum if any manager fails",
+                    reason: "\(managers.reachable) of \(managers.total) managers reachable, "
+                        + "\(managers.quorum) required"
                 )
             )
         }
@@ -122,7 +122,7 @@ extension ClusterFindings {
                     .warning,
                     id: object.reference?.fullID ?? "",
                     name: object.name,
-                    words: "skep cannot read the \(word: object.kind) and leaves it alone",
+                    words: "skep cannot read this \(word: object.kind) and will not change it",
                     reason: object.reason
                 )
             )
@@ -135,33 +135,36 @@ extension ClusterFindings {
         if isDraining {
             let word = QuotedCommand.quoted(name)
             let reason =
-                "skep drain --safe \(word) continues it, skep activate \(word) cancels it"
+                """
+                run skep drain --safe \(word) to continue it, or skep activate \(word) to \
+                cancel it
+                """
             add(
                 .drain,
                 .warning,
                 node,
-                "is being drained safely, or that was left half done",
+                "safe drain is in progress or was interrupted",
                 reason
             )
         }
-        // Who drains a worker before it goes down expects just that; a manager is missed always.
+        // A drained worker is expected to go down, but a manager that is down is always a problem.
         let isMissed = node.spec.availability != .drain || node.manager != nil
         let message = node.status.message
         switch (node.status.state, node.spec.availability) {
         case (.down, _) where isMissed:
             add(.node, .failure, node, LocalizedText(named: "down"), message)
-        case (.down, _): add(.node, .note, node, "down, and drained before", message)
+        case (.down, _): add(.node, .note, node, "down (drained)", message)
         case (.unknown, _), (.disconnected, _):
             let word = LocalizedText(named: node.status.state.rawValue)
             add(.node, isMissed ? .warning : .note, node, word, message)
         case (.ready, _) where node.manager?.reachability == .unreachable:
             add(.node, .failure, node, "unreachable as a manager")
         case (.ready, .pause) where node.marker?.kind == .rebalance:
-            let fix = "skep rebalance finishes it, skep cleanup cancels it"
+            let fix = "run skep rebalance to finish it, or skep cleanup to cancel it"
             add(.drain, .warning, node, "is paused for a rebalance", fix)
         case (.ready, .pause) where !isDraining:
-            add(.availability, .note, node, "paused: it takes no new tasks")
-        case (.ready, .drain): add(.availability, .note, node, "drained: it takes no tasks")
+            add(.availability, .note, node, "paused (accepts no new tasks)")
+        case (.ready, .drain): add(.availability, .note, node, "drained (runs no tasks)")
         case (.ready, _): break
         }
     }
@@ -211,12 +214,20 @@ extension ClusterFindings {
     private mutating func readRollout(of service: Service, standing tracker: RolloutTracker?) {
         if UpdatePause.isPausedByOperatorOnly(service) {
             let fix =
-                "skep rollout resume \(service.name) continues it, skep rollout undo \(service.name) rolls it back"
-            return add(.rollout, .note, service, "its update is PAUSED", fix)
+                """
+                run skep rollout resume \(service.name) to continue it, or skep rollout undo \
+                \(service.name) to roll it back
+                """
+            return add(.rollout, .note, service, "update is PAUSED", fix)
         }
         guard let status = service.updateStatus else { return }
         var message = cluster.updateWords(of: service)
-        // The task that the update stopped at may be forgotten, but others failed as it did.
+        // The finding already names the state. Docker's unmodified message has no such prefix.
+        for prefix in ["update paused: ", "update rolled back: ", "rollback paused: "] {
+            message = String(message.trimmingPrefix(prefix))
+        }
+        // The task that paused the update may have left the history, so use the errors of the other
+        // tasks.
         if message == status.message, status.state.isPaused {
             message = [message, waiting(of: service)].filter { !$0.isEmpty }.joined(separator: ": ")
         }
@@ -230,17 +241,17 @@ extension ClusterFindings {
                     .rollout,
                     progress.standstill == .blocked ? .failure : .warning,
                     service,
-                    "its \(word: word) stands",
+                    "\(word: word) is stalled",
                     progress.standstillWords ?? ""
                 )
             }
             guard status.state == .rollbackStarted, !isByHand else { return }
-            add(.rollout, .warning, service, "its update is being rolled back", message)
-        case .paused: add(.rollout, .failure, service, "its update is paused", message)
-        case .rollbackPaused: add(.rollout, .failure, service, "its rollback is paused", message)
-        // Whether somebody wanted that is not known any more.
+            add(.rollout, .warning, service, "update is being rolled back", message)
+        case .paused: add(.rollout, .failure, service, "update is paused", message)
+        case .rollbackPaused: add(.rollout, .failure, service, "rollback is paused", message)
+        // The status no longer shows whether the rollback was manual or automatic.
         case .rollbackCompleted:
-            add(.rollout, .note, service, "its last update was rolled back", "")
+            add(.rollout, .note, service, "last update was rolled back", "")
         case .completed: break
         }
     }
@@ -250,7 +261,7 @@ extension ClusterFindings {
         guard health.lacksTasks else { return }
         let isUpdating = service.updateStatus?.state.isActive == true
         let (word, role) = health.status(glance?.standstill == nil ? nil : glance)
-        // A job serves nobody, so that one that waits is no outage.
+        // A job serves no requests, so a waiting job is not an outage.
         let isDown = health.running - health.lost <= 0 && !service.spec.mode.isJob
         let severity: ClusterFinding.Severity =
             if isDown || role == .bad && !isUpdating {
@@ -267,7 +278,7 @@ extension ClusterFindings {
         )
     }
 
-    /// What keeps the tasks of a service from running, in the words that most of them have.
+    /// Returns the most common reason why a service's tasks are not running.
     private func waiting(of service: Service) -> String {
         var counts: [String: Int] = [:]
         var order: [String] = []
@@ -279,10 +290,11 @@ extension ClusterFindings {
             counts[words, default: 0] += 1
         }
         guard let most = order.max(by: { counts[$0] ?? 0 < counts[$1] ?? 0 }) else { return "" }
-        return order.count == 1 ? most : "\(most); and \(order.count - 1) other reasons"
+        return order.count == 1 ? most : "\(most) (and \(order.count - 1) more)"
     }
 
-    /// Why a task does not run: its own words, or those of the one before it in its place.
+    /// Returns the reason why a task is not running, or else the error of the last failed task in
+    /// its slot.
     private func reason(of task: SwarmTask) -> String? {
         if let words = WaitReason.reason(task, in: cluster.store) { return words }
         if !task.status.error.isEmpty { return task.status.error }

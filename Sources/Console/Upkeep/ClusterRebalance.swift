@@ -4,16 +4,16 @@ import Operations
 package import SwarmModel
 package import SwarmStore
 
-/// A rebalance for programs without a screen: its plan, and how far it has come.
+/// A rebalance and its progress, for non-interactive commands.
 package struct ClusterRebalance: ClusterOperation {
-    /// A task that goes to another node.
+    /// A task that moves to another node.
     package struct Move: Hashable, Sendable {
         package let service: String
         package let from: String
         package let to: String
     }
 
-    /// A service that would have to move, or could not.
+    /// A service that is not moved, and the reason.
     package struct Stay: Hashable, Sendable {
         package let service: String
         package let reason: String
@@ -23,10 +23,10 @@ package struct ClusterRebalance: ClusterOperation {
     private let names: [NodeID: String]
 
     /// - Parameters:
-    ///   - word: the only service that may move; `nil` = all.
-    ///   - snapshot: the cluster.
-    ///   - now: the wall time.
-    /// - Throws: that there is no such service.
+    ///   - word: The only service to move, or `nil` for all services.
+    ///   - snapshot: The cluster state.
+    ///   - now: The current real time.
+    /// - Throws: An error if the service does not exist.
     package init(
         of word: String?,
         in snapshot: ClusterSnapshot,
@@ -49,20 +49,22 @@ package struct ClusterRebalance: ClusterOperation {
         }
     }
 
-    /// Services that would have to move, and may not.
+    /// The services that need to move but are not allowed to.
     package var refusals: [Stay] {
         rebalance.plan.refusals.map { Stay(service: $0.name, reason: $0.obstacle.message) }
     }
 
-    /// Whether nothing is to be done, not even to put back what an earlier one has left.
+    /// Whether there are no tasks to move and no leftovers of an earlier rebalance to restore.
     package var isEmpty: Bool { rebalance.plan.isEmpty }
-    /// Whether it puts back first what an earlier one has left half done; such services may move after it.
+    /// Whether the leftovers of an interrupted rebalance are restored first.
+    ///
+    /// Those services may move afterward.
     package var takesBack: Bool { rebalance.plan.hasLeftovers }
-    /// `3 tasks have to move, no fewer`.
+    /// A one-sentence summary of the plan, with the number of tasks to move.
     package var answer: String { rebalance.plan.answer.english }
     /// Set if the user named a service whose tasks must stop before they move.
     package var downtimeWarning: String? { rebalance.plan.downtimeWarning?.english }
-    /// What plays it on a copy of the cluster.
+    /// The script that simulates the rebalance on a copy of the cluster.
     package var script: any ForecastScript { RebalanceDryRun(rebalance.plan) }
 
     // MARK: - Progress
@@ -71,12 +73,12 @@ package struct ClusterRebalance: ClusterOperation {
     package var lastError: String? { rebalance.lastError }
     package var moved: Int { rebalance.moved }
 
-    /// What was to move, did not come to run elsewhere, and was put back.
+    /// The services whose moves were reverted because the replacement task did not start.
     package var undone: [Stay] {
         rebalance.blocked.map { Stay(service: $0.name, reason: $0.obstacle.message) }
     }
 
-    /// `1 of 3 tasks moved; web: node1 → node3`.
+    /// The progress, such as `1 of 3 tasks moved; web: node1 → node3`.
     package var words: String {
         let count = "\(rebalance.moved) of \(Amount.count(rebalance.items.count, "task")) moved"
         guard let item = rebalance.current else { return count }

@@ -4,7 +4,7 @@ package import Operations
 package import SwarmModel
 import SwarmStore
 
-/// What would suffer if a node were drained and then switched off.
+/// A risk of draining a node and then shutting it down.
 package struct DrainRisk: Hashable, Sendable {
     package let kind: RiskKind
     package let words: String
@@ -27,7 +27,9 @@ package struct DrainRisk: Hashable, Sendable {
             .map { "--accept " + QuotedCommand.quoted($0) }.joined(separator: " ")
     }
 
-    /// Reads them off a cluster as it is; what only a look ahead finds is not among them.
+    /// Returns the risks that are evident from the current state.
+    ///
+    /// Risks that require a forecast are not included.
     package static func all(
         of node: Node,
         in snapshot: ClusterSnapshot,
@@ -47,7 +49,7 @@ package struct DrainRisk: Hashable, Sendable {
             let names = Amount.list(volumes)
             let words = volumes.count == 1 ? "volume \(names) stays" : "volumes \(names) stay"
             let place = node.displayName
-            risks.append(DrainRisk(.data, "\(service.name): its \(words) behind on \(place)"))
+            risks.append(DrainRisk(.data, "\(service.name): \(words) behind on \(place)"))
         }
         risks += estimate.stopFirst.map {
             DrainRisk(.downtime, DrainEstimate.downtimeWords($0.service, $0.data).english)
@@ -59,9 +61,9 @@ package struct DrainRisk: Hashable, Sendable {
                 risks.append(
                     DrainRisk(
                         .quorum,
-                        "\(node.displayName) is a manager, and without it the quorum is lost: "
-                            + "\(without.reachable) of \(managers.total) would be left, "
-                            + "\(managers.quorum) are needed"
+                        "the swarm loses its quorum without manager \(node.displayName): "
+                            + "\(without.reachable) of \(managers.total) managers would remain, "
+                            + "\(managers.quorum) required"
                     )
                 )
             }
@@ -69,10 +71,11 @@ package struct DrainRisk: Hashable, Sendable {
         return risks
     }
 
-    /// What a look ahead at a safe drain adds to the risks that are known.
+    /// Returns the additional risks that the forecast of a safe drain reveals.
     package static func found(by forecast: Forecast, beside known: [DrainRisk]) -> [DrainRisk] {
         let words =
-            forecast.refusals.uniqued().map { "the cluster refuses: \($0)" } + forecast.obstacles
+            forecast.refusals.uniqued().map { "rejected by the cluster: \($0)" }
+            + forecast.obstacles
         return words.filter { words in
             let name = words.prefix { $0 != ":" } + ":"
             return !known.contains {
@@ -82,11 +85,11 @@ package struct DrainRisk: Hashable, Sendable {
     }
 }
 
-/// What becomes of the managers' quorum when a node's role changes.
+/// The effect of a node's role change on the quorum.
 package struct RoleChange: Hashable, Sendable {
-    /// `3 managers · survives 1 loss → 2 managers · survives no loss`.
+    /// A summary such as `3 managers · tolerates 1 failure → 2 managers · tolerates no failures`.
     package let words: String
-    /// Why it must not be done; `nil` if it may.
+    /// The reason why the change is rejected, or `nil` if it is allowed.
     package let refusal: String?
     package let warnings: [String]
 
@@ -102,14 +105,14 @@ package struct RoleChange: Hashable, Sendable {
 }
 
 extension ClusterSnapshot {
-    /// Tasks on a node whose containers are there, or may be.
+    /// Returns the number of tasks on a node whose containers may still be running.
     package func runningTasks(on node: NodeID) -> Int {
         ClusterState(self, receivedAt: epoch).runningTasks(on: node)
     }
 
-    /// A node by id, name, or an unambiguous beginning of either.
+    /// Finds a node by ID, name or a unique prefix of either.
     ///
-    /// - Throws: that there is none, or several.
+    /// - Throws: An error if no node or more than one node matches.
     package func node(called word: String, at now: WallTime) throws(CommandRefusal) -> Node {
         try NameResolver(cluster: ClusterState(self, receivedAt: now)).node(word)
     }

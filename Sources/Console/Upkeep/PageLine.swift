@@ -1,16 +1,16 @@
 package import Basics
 package import Cells
 
-/// A line of one of the console's pages, for programs without a screen.
+/// A line of a console page, for output by non-interactive commands.
 package struct PageLine: Hashable, Sendable {
-    /// Some words with one meaning.
+    /// A run of text in a single style.
     package struct Piece: Hashable, Sendable {
         package let text: SafeText
         package let role: StyleRole
     }
 
     package let pieces: [Piece]
-    /// The words alone.
+    /// The text without styles.
     package var text: SafeText { pieces.map(\.text).joined() }
 
     init(_ line: Line) {
@@ -19,7 +19,8 @@ package struct PageLine: Hashable, Sendable {
 }
 
 extension String {
-    /// A sentence without the console's keys in it, such as ` (E on the service)`: a shell has none.
+    /// The text without console key hints such as ` (E on the service)`, which do not apply in a
+    /// shell.
     var withoutKeys: String {
         guard contains(" (") else { return self }
         var words = ""

@@ -3,27 +3,27 @@ import Cells
 package import ClusterSession
 import SwarmModel
 
-/// A question of what would come of something, as ``ConsoleModel`` answers it on a page.
+/// A what-if question, answered in the same way as on the page of ``ConsoleModel``.
 package struct WhatIfQuestion: Sendable {
-    /// How it is worked out.
+    /// The method that computes the answer.
     package enum Work: Sendable {
         case forecast(ForecastRequest)
         case rehearsal(any ForecastScript)
     }
 
     package let work: Work
-    /// What the question is about: `Drain node node2`.
+    /// The change in question, such as `Drain node node2`.
     package let title: String
-    /// Why it would not be done if somebody told the console to; `nil` if it would.
+    /// The reason why the console would reject the change, or `nil` if it would not.
     package let refusal: String?
     private let model: ConsoleModel
     private let id: ForecastID
 
     /// - Parameters:
-    ///   - line: what `:whatif` takes, or a sentence such as `node3 fails`.
-    ///   - snapshot: the cluster.
-    ///   - now: the wall time.
-    /// - Throws: why it is no question, in words.
+    ///   - line: The arguments of `:whatif`, or a phrase such as `node3 fails`.
+    ///   - snapshot: The cluster state.
+    ///   - now: The current real time.
+    /// - Throws: An error if the line is not a valid question.
     package init(
         _ line: String,
         in snapshot: ClusterSnapshot,
@@ -35,7 +35,7 @@ package struct WhatIfQuestion: Sendable {
         let words = Self.command(from: CommandWords.split(line))
             .map { $0.contains(" ") ? "\"\($0)\"" : $0 }.joined(separator: " ")
         guard !["deploy", "stack"].contains(words.prefix { $0 != " " }) else {
-            throw CommandRefusal("a deployment is looked ahead of by its plan: skep plan")
+            throw CommandRefusal("what-if does not support deployments; use skep plan instead")
         }
         var effects: [ConsoleEffect] = []
         do throws(CommandRefusal) {
@@ -54,7 +54,7 @@ package struct WhatIfQuestion: Sendable {
         }
         guard let (id, work) = found, let question = model.whatIfs[id] else {
             throw CommandRefusal(
-                "only changes of a cluster are looked ahead of, such as drain NODE"
+                "what-if supports only commands that change the cluster, such as drain NODE"
             )
         }
         self.model = model
@@ -64,7 +64,7 @@ package struct WhatIfQuestion: Sendable {
         refusal = question.refusal?.english
     }
 
-    /// The answer as a page.
+    /// Renders the answer as a page.
     package func page(_ forecast: Forecast, width: Int) -> [PageLine] {
         guard let cluster = model.cluster, let question = model.whatIfs[id],
             var entry = model.forecasts[id]
@@ -74,7 +74,7 @@ package struct WhatIfQuestion: Sendable {
             .map { PageLine($0) }
     }
 
-    /// The answer in one sentence, and whether it is bad.
+    /// Returns a one-sentence answer and its severity.
     package static func verdict(
         on forecast: Forecast
     ) -> (words: String, severity: ClusterFinding.Severity?) {
@@ -88,7 +88,7 @@ package struct WhatIfQuestion: Sendable {
         return (answer.words.english, severity)
     }
 
-    /// `node3 fails` and `node1 and node2 fail` as the console's own command.
+    /// Converts phrases such as `node3 fails` and `node1 and node2 fail` to console commands.
     private static func command(from words: [String]) -> [String] {
         let ends = ["fails", "fail", "dies", "die", "crashes", "crash"]
         let begins = ["returns", "return"]
@@ -102,12 +102,12 @@ package struct WhatIfQuestion: Sendable {
 }
 
 extension CommandRefusal {
-    /// The words without the console's keys, which a shell has not.
+    /// The error with console key hints replaced, because they do not apply in a shell.
     fileprivate var forShells: CommandRefusal {
         CommandRefusal(
             words.replacing(
-                "; ^a lists all",
-                with: ": say NODE fails, drain NODE, scale SERVICE N, or image SERVICE IMAGE"
+                "; press ^a to list all commands",
+                with: "; try NODE fails, drain NODE, scale SERVICE N, or image SERVICE IMAGE"
             )
         )
     }

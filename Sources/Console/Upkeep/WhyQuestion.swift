@@ -4,18 +4,19 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-/// Why a task waits or is where it is, or where a service's next one would go.
+/// Explains why a task is waiting or was placed on its node, or where a service's next task would
+/// be placed.
 package struct WhyQuestion: Sendable {
     package let question: PlacementQuestion
-    /// The service that it is about.
+    /// The service in question.
     package let service: ServiceID
     private let cluster: ClusterState
 
     /// - Parameters:
-    ///   - word: a service or task, by whatever people call it.
-    ///   - snapshot: the cluster.
-    ///   - now: the wall time.
-    /// - Throws: that there is no such object.
+    ///   - word: The name or ID of a service or task.
+    ///   - snapshot: The cluster state.
+    ///   - now: The current real time.
+    /// - Throws: An error if no such service or task exists.
     package init(
         _ word: String,
         in snapshot: ClusterSnapshot,
@@ -34,18 +35,18 @@ package struct WhyQuestion: Sendable {
             service = task.serviceID
         } catch {
             guard error.words.hasSuffix("not found") else { throw error }
-            throw CommandRefusal("there is no service or task \(word)")
+            throw CommandRefusal("no such service or task: \(word)")
         }
     }
 
-    /// The answer as a page.
+    /// Renders the answer as a page.
     ///
     /// - Parameters:
-    ///   - answer: what the scheduler says.
-    ///   - postMortem: what is left of ``deceased``.
-    ///   - findings: what is wrong with the service: the page begins with it.
-    ///   - width: of the page.
-    /// - Returns: its lines.
+    ///   - answer: The scheduler's placement report.
+    ///   - postMortem: The diagnostics collected for ``deceased``.
+    ///   - findings: The service's problems, which are listed first.
+    ///   - width: The page width.
+    /// - Returns: The lines of the page.
     package func page(
         _ answer: PlacementReport,
         _ postMortem: PostMortem? = nil,
@@ -69,15 +70,15 @@ package struct WhyQuestion: Sendable {
         return (text.lines(width: width) + why.lines()).map { PageLine($0) }
     }
 
-    /// The task whose end belongs to the answer; `nil` where none does.
+    /// The terminated task that the answer explains, if any.
     package var deceased: TaskID? { cluster.deceased(of: question)?.id }
 
-    /// Why that one ended, as data; null where none did.
+    /// Returns why ``deceased`` terminated as JSON, or null if there is no such task.
     package func end(_ postMortem: PostMortem?) -> JSONValue {
         guard let task = deceased.flatMap({ cluster.store.task($0) }) else { return .null }
         return DeathReport(task: task, cluster: cluster, postMortem: postMortem).json
     }
 
-    /// What a node is called.
+    /// Returns a node's name.
     package func name(of node: NodeID) -> String { cluster.nodeName(node).string }
 }

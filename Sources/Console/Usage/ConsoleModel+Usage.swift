@@ -4,9 +4,9 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
-    // MARK: - Asking
+    // MARK: - Requests
 
-    /// Lets nodes be asked for what is in sight, and for nothing else.
+    /// Requests usage data for the visible objects only.
     mutating func syncUsage() -> [ConsoleEffect] {
         let wish = usageWish
         guard wish != usageWatch.asked?.call else {
@@ -14,7 +14,7 @@ extension ConsoleModel {
             return []
         }
         if let wish, usageWatch.asked != nil {
-            // What is scrolled by is not worth a question.
+            // Debounce, so that rows that only scroll past cause no request.
             guard let next = usageWatch.next, next.call == wish else {
                 usageWatch.next = (wish, now)
                 return []
@@ -33,11 +33,11 @@ extension ConsoleModel {
         return effects
     }
 
-    /// When a wish has rested for long enough.
+    /// The time at which the debounced request is due.
     var nextUsageCall: WallTime? { usageWatch.next.map { $0.since + UsageWatch.rest } }
 
     private var usageWish: UsageCall? {
-        // What was, and what is held, has no use that anybody could ask for.
+        // Usage is requested only for a visible, live display.
         guard isSeen, past == nil, replay == nil, frozen == nil, cluster != nil else { return nil }
         switch pages.top.body {
         case .table(let table):
@@ -61,8 +61,9 @@ extension ConsoleModel {
         }
     }
 
-    /// Who uses most is found among all; where they are many, a part of them after the other is looked
-    /// at, beside those that were found.
+    /// Returns a request that finds the top consumers.
+    ///
+    /// A large cluster is sampled one part at a time, in addition to the consumers found so far.
     private func search(
         for subjects: [ObjectReference],
         in surroundings: UsageCall.Surroundings
@@ -76,7 +77,7 @@ extension ConsoleModel {
         return UsageCall(subjects, surroundings: surroundings, turn: asked.call.turn + 1)
     }
 
-    // MARK: - Hearing
+    // MARK: - Responses
 
     mutating func handle(_ id: NodeCallID, _ reply: UsageReply) -> [ConsoleEffect] {
         guard usageWatch.asked?.id == id, let store = cluster?.store else { return [] }
@@ -92,7 +93,7 @@ extension ConsoleModel {
         return []
     }
 
-    /// Says once why cells stay empty.
+    /// Shows a toast, once per node, that explains why its usage cells are empty.
     private mutating func tell(_ refusals: [NodeID: EngineError]) {
         let fresh = refusals.keys.filter { !usageWatch.told.contains($0) }.sorted()
         guard let first = fresh.first, let cluster, let refusal = refusals[first] else { return }
@@ -100,15 +101,15 @@ extension ConsoleModel {
         let name = cluster.nodeName(first).string
         toast(
             fresh.count == 1
-                ? "\(name) tells nothing of what is used there: \(refusal.message)"
-                : "\(fresh.count) nodes tell nothing of what is used there; \(name): \(refusal.message)",
+                ? "cannot load resource usage from \(name): \(refusal.message)"
+                : "cannot load resource usage from \(fresh.count) nodes; \(name): \(refusal.message)",
             .warning
         )
     }
 
-    // MARK: - Showing
+    // MARK: - Display
 
-    /// A page about an object, with what it uses below its first section.
+    /// Inserts an object's resource usage after the first section of its description.
     func withUsage(_ lines: [Line], of reference: ObjectReference) -> [Line] {
         guard past == nil, let cluster = shownCluster else { return lines }
         let trail = usageWatch.trail.flatMap { $0.of == reference ? $0.usages : nil } ?? []
@@ -119,10 +120,10 @@ extension ConsoleModel {
         return lines[..<end] + [Line()] + usage + lines[end...]
     }
 
-    /// Shows the columns of what is used, or takes them away.
+    /// Shows or hides the usage columns.
     mutating func toggleUsage() -> [ConsoleEffect] {
         guard let table, table.kind.hasUsage else {
-            remark("nothing is measured of these")
+            remark("this screen has no resource usage to show")
             return []
         }
         if case .deck = pages.top.body {
@@ -141,7 +142,7 @@ extension ConsoleModel {
         var chosen = table.columnChoice ?? usual
         chosen.removeAll(where: \.isUsage)
         if isShown {
-            // After what stands before them in the table's own order.
+            // Insert the usage columns at their position in the table's default order.
             let all = kind.columns.map(\.id)
             let before = all.prefix { !$0.isUsage }
             let place = chosen.lastIndex(where: before.contains).map { $0 + 1 } ?? chosen.count
@@ -156,7 +157,7 @@ extension ConsoleModel {
         }
     }
 
-    /// Opens a table with those first that use most.
+    /// Opens a table sorted by usage, highest first.
     mutating func openTop(_ kind: TableKind, by column: ColumnID) -> [ConsoleEffect] {
         let effects = openTable(kind, fromRoot: true)
         changeTable { table in
@@ -170,7 +171,7 @@ extension ConsoleModel {
 }
 
 extension TableKind {
-    /// Where those are that use most of what it lists.
+    /// The set of tasks to search for this table's top consumers.
     fileprivate var usageSurroundings: UsageCall.Surroundings {
         switch owner {
         case .service(let id): .tasks(of: .service(id))
@@ -181,7 +182,7 @@ extension TableKind {
 }
 
 extension TablePage {
-    /// Notes that tasks may stand elsewhere by what they use now.
+    /// Records that the rows of these tasks may move because their usage changed.
     mutating func recordUse(of tasks: [SwarmTask]) {
         guard order?.column.isUsage == true, !tasks.isEmpty else { return }
         guard case .tasks(let scope) = kind, scope.isByPlace else {

@@ -4,16 +4,16 @@ import SwarmModel
 import SwarmStore
 
 extension ColumnID {
-    /// Whether nodes are asked for what it shows.
+    /// Whether the column shows resource usage, which must be requested from the nodes.
     var isUsage: Bool { Self.usage.contains(self) }
 
     static let usage: [ColumnID] = [.cpuUsed, .memoryUsed, .traffic, .disk]
 }
 
 extension TableKind {
-    /// What is used, in tables whose capacity has no columns of these names.
+    /// The usage columns for tables that have no capacity columns with the same titles.
     static let usageColumns = usageColumns("CPU", "MEM")
-    /// The same beside the capacity of nodes.
+    /// The usage columns for the node table, which also shows CPU and memory capacity.
     static let nodeUsageColumns = usageColumns("CPU%", "MEM%")
 
     private static func usageColumns(_ processors: SafeText, _ memory: SafeText) -> [Column] {
@@ -25,7 +25,7 @@ extension TableKind {
         ]
     }
 
-    /// Whether anything that it lists uses something.
+    /// Whether the table has usage columns.
     var hasUsage: Bool { columns.contains { $0.id.isUsage } }
 }
 
@@ -53,7 +53,9 @@ extension RowReader {
         }
     }
 
-    /// Why nothing is known: it does not run, its node does not answer, or it was asked just now.
+    /// Returns the cell for missing usage data.
+    ///
+    /// The object is not running, its node is unreachable, or the data is still loading.
     private func absence(of reference: ObjectReference) -> CellText {
         let node: NodeID?
         switch reference {
@@ -66,7 +68,7 @@ extension RowReader {
         default: return CellText("…", .dim)
         }
         if let node, usage.refusals[node] != nil {
-            return CellText("no answer".localized, .unknown)
+            return CellText("no data".localized, .unknown)
         }
         if case .node(let id) = reference, cluster.store.tally(on: id).running == 0 {
             return .empty
@@ -74,7 +76,9 @@ extension RowReader {
         return CellText("…", .dim)
     }
 
-    /// Of a node, the part of all its processors; else as docker stats has it, where 100% is one.
+    /// Returns the CPU usage as a fraction of a node's total.
+    ///
+    /// For other objects, 1 is one core, as in `docker stats`.
     private func share(_ usage: Usage, of reference: ObjectReference) -> Double {
         guard case .node(let id) = reference,
             let cores = cluster.store.node(id)?.description.resources.nanoCPUs, cores > 0
@@ -106,7 +110,7 @@ extension RowReader {
         }
     }
 
-    /// A sign before what is the sum of some tasks only.
+    /// Returns `≥` if the total covers only some of the running tasks.
     private func least(_ usage: Usage, of reference: ObjectReference) -> String {
         let all =
             switch reference {
@@ -127,14 +131,14 @@ extension RowReader {
         return tenths >= 1_000 ? "\(tenths / 10)%" : "\(tenths / 10).\(tenths % 10)%"
     }
 
-    /// In and out, or read and written, a second.
+    /// Formats a pair of per-second rates: in and out, or read and written.
     static func pair(_ one: Double, _ other: Double) -> String {
         "\(Amount.bytes(Int64(one)))/\(Amount.bytes(Int64(other)))"
     }
 }
 
 extension RowSubject {
-    /// What is asked for by what it uses; `nil` for what uses nothing.
+    /// The object whose usage the row shows, or `nil` if the object has no usage.
     var user: ObjectReference? {
         switch self {
         case .node(let node): .node(node.id)

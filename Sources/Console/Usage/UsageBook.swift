@@ -2,9 +2,9 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// What was heard of containers' use lately, added up for who runs them.
+/// The recent resource usage of containers, with totals by service and node.
 package struct UsageBook: Sendable {
-    /// What is known of one task's container.
+    /// The usage data of one task's container.
     struct Entry: Sendable {
         let service: ServiceID
         let node: NodeID
@@ -17,34 +17,33 @@ package struct UsageBook: Sendable {
         var mostMemory: Int64 = 0
     }
 
-    /// What the tasks of one service have used at most, each by itself, and for how long they were
-    /// looked at.
+    /// The peak usage of any single task of a service, and the observation time.
     struct Extremes: Hashable, Sendable {
         var processors = 0.0
         var memory: Int64 = 0
         var watched = Duration.zero
     }
 
-    /// Figures that nobody has looked at for so long say nothing any more.
+    /// The time after which an entry that has not been updated is discarded.
     private static let patience = Duration.seconds(300)
 
     private(set) var entries: [TaskID: Entry] = [:]
     private(set) var refusals: [NodeID: EngineError] = [:]
     private var services: [ServiceID: Usage] = [:]
     private var nodes: [NodeID: Usage] = [:]
-    /// Goes up whenever anything that is shown may be different.
+    /// Increases whenever the displayed data may have changed.
     private(set) var generation = 0
 
     package init() {}
 
-    /// Takes in what engines told, and forgets tasks that run no more.
+    /// Records the engines' readings, and discards tasks that are no longer running.
     package mutating func add(_ reply: UsageReply, in store: Store, at now: WallTime) {
         for measured in reply.measured {
             refusals[measured.node] = nil
             record(measured, at: now)
         }
         refusals.merge(reply.refusals) { $1 }
-        // Where nothing runs any more, nobody asks again.
+        // Nodes without running tasks are not polled again, so their errors would never clear.
         refusals = refusals.filter { store.tally(on: $0.key).running > 0 }
         entries = entries.filter { id, entry in
             now - entry.heardAt < Self.patience && store.task(id)?.state == .running
@@ -65,7 +64,8 @@ package struct UsageBook: Sendable {
             return
         }
         entry.heardAt = now
-        // A clock that stands still tells nothing new; one that was set back begins anew.
+        // Ignore a reading with an unchanged time. If the clock went back, the reading becomes the
+        // new baseline.
         guard measured.reading.at != entry.reading.at else {
             entries[measured.task] = entry
             return
@@ -89,11 +89,13 @@ package struct UsageBook: Sendable {
         }
     }
 
-    /// What a task uses, or all that is known of those of a service, stack or node; `nil` if nothing is.
+    /// Returns a task's usage, or the known total for a service, stack or node.
+    ///
+    /// Returns `nil` if there is no data.
     package func usage(of reference: ObjectReference, in store: Store) -> Usage? {
         switch reference {
         case .task(let id):
-            // What was heard before a node fell silent is not what is used now.
+            // The last reading from a node that stopped responding is stale.
             return entries[id].flatMap { refusals[$0.node] == nil ? $0.usage : nil }
         case .service(let id): return services[id]
         case .node(let id): return nodes[id]
@@ -105,7 +107,7 @@ package struct UsageBook: Sendable {
         }
     }
 
-    /// Whether figures are known to be made up.
+    /// Whether the usage data is known to be simulated.
     func isSimulated(_ reference: ObjectReference) -> Bool {
         entries.contains { id, entry in
             guard entry.reading.isSimulated else { return false }
@@ -118,7 +120,8 @@ package struct UsageBook: Sendable {
         }
     }
 
-    /// What any one container of a task or service has used at most; `nil` if nothing is known.
+    /// Returns the peak usage of any single container of a task or service, or `nil` if there is no
+    /// data.
     func extremes(of reference: ObjectReference) -> Extremes? {
         let meant: [Entry]
         switch reference {

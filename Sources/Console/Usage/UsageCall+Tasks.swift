@@ -3,7 +3,7 @@ package import SwarmModel
 package import SwarmStore
 
 extension UsageCall {
-    /// The running tasks that it is about, at most ``most`` of them.
+    /// Returns the running tasks that the request covers, up to ``most``.
     package func tasks(in store: Store) -> [SwarmTask] { UsagePlan(call: self, store: store).tasks }
 }
 
@@ -19,7 +19,7 @@ private struct UsagePlan {
                 if known.insert(task.id).inserted { tasks.append(task) }
             }
         }
-        // Each gets its part, whatever those before it run.
+        // Give each subject an equal share, regardless of how many tasks the others have.
         let share = max(1, UsageCall.most / max(1, call.subjects.count))
         for subject in call.subjects { add(Array(running(subject).prefix(share))) }
         add(around)
@@ -39,7 +39,7 @@ private struct UsagePlan {
         return tasks.filter { $0.state == .running }
     }
 
-    /// This turn's part of the surroundings.
+    /// The part of the search scope that is sampled in this turn.
     private var around: [SwarmTask] {
         switch call.surroundings {
         case .nothing: return []
@@ -48,7 +48,7 @@ private struct UsagePlan {
             guard store.taskTally.running > UsageCall.most else {
                 return store.nodes.flatMap { running(.node($0.id)) }
             }
-            // Few nodes at a time, so that few connections are open.
+            // Sample a few nodes at a time to limit the number of open connections.
             let nodes = store.nodes.filter { store.tally(on: $0.id).running > 0 }
             let each = max(1, store.taskTally.running / max(1, nodes.count))
             let count = max(1, UsageCall.most / 2 / each)

@@ -1,22 +1,26 @@
 package import Basics
 package import SwarmModel
 
-/// Whose use is wanted, for as long as somebody looks at it.
+/// A request for resource usage, which stays active while the data is displayed.
 package struct UsageCall: Hashable, Sendable {
-    /// Among which tasks those are that use most.
+    /// The set of tasks to search for the top consumers.
     package enum Surroundings: Hashable, Sendable {
         case nothing
         case tasks(of: ObjectReference)
         case everything
     }
 
-    /// How many tasks are asked for at once; more take turns.
+    /// The maximum number of tasks per request.
+    ///
+    /// Larger sets are sampled in turns.
     package static let most = 1_000
 
-    /// Tasks, and services, stacks and nodes for all that they run.
+    /// The tasks to measure.
+    ///
+    /// A service, stack or node stands for all of its running tasks.
     package var subjects: [ObjectReference]
     package var surroundings: Surroundings
-    /// Which part of its surroundings is looked at, where they are too many for once.
+    /// Selects the part of the search scope to sample, if it is too large for one request.
     package var turn: Int
 
     package init(
@@ -30,7 +34,7 @@ package struct UsageCall: Hashable, Sendable {
     }
 }
 
-/// What containers have used by now, and which nodes do not tell.
+/// The containers' latest usage readings, and the nodes that returned errors.
 package struct UsageReply: Sendable {
     package struct Measured: Sendable {
         package let task: TaskID
@@ -47,7 +51,9 @@ package struct UsageReply: Sendable {
     }
 
     package var measured: [Measured]
-    /// Why nodes cannot be asked; they are tried again.
+    /// The errors of the nodes that could not be queried.
+    ///
+    /// These nodes are retried.
     package var refusals: [NodeID: EngineError]
 
     package init(measured: [Measured] = [], refusals: [NodeID: EngineError] = [:]) {

@@ -1,11 +1,11 @@
 import Cells
 
-/// The biggest users.
+/// The console command that ranks objects by resource usage.
 enum UsageCommands {
     static let all: [Command] = [
         Command(
             "top [tasks|services|stacks|nodes] [cpu|mem|net|io]",
-            "who uses most, live",
+            "show live resource usage, highest first",
             docker: "docker stats",
             arguments: [.words(kinds.map(\.noun) + columns.map(\.0)), .words(columns.map(\.0))],
             counts: 0...2
@@ -31,12 +31,12 @@ enum UsageCommands {
     private static let columns = UsageRanking.Figure.allCases.map { ($0.rawValue, $0.column) }
 }
 
-/// The key for the columns of what is used.
+/// The key binding for the usage columns.
 enum UsageActions {
     static let all: [Action] = [
         Action(
             "usage",
-            "CPU, memory, network and disk in use, or without them",
+            "Show or hide CPU, memory, network and disk usage",
             keys: [.character("U")],
             in: [.table]
         ) { $0.toggleUsage() }

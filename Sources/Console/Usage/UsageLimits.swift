@@ -1,17 +1,18 @@
 import Basics
 
-/// Limits that fit what was seen: with room above the most, and round.
+/// Suggested resource limits: the observed peak plus headroom, rounded up.
 struct UsageLimits: Hashable, Sendable {
     let nanoCPUs: Int64
     let memory: Int64
 
-    /// Who looked for a shorter time than this has seen too little.
+    /// The minimum observation time for a meaningful suggestion.
     static let leastTime = Duration.seconds(60)
 
-    /// `nil` until it was looked for long enough.
+    /// Returns `nil` until the usage has been observed for ``leastTime``.
     init?(_ most: UsageBook.Extremes) {
         guard most.watched >= Self.leastTime else { return nil }
-        // A burst may well be twice as high as what was seen; memory that is missing kills.
+        // CPU bursts can reach twice the observed peak, and exceeding the memory limit kills the
+        // container.
         let wish = Int64(most.processors * 2 * 1_000_000_000)
         nanoCPUs = Self.rounded(max(wish, 1), by: 50_000_000)
         let memory = most.memory + most.memory / 2

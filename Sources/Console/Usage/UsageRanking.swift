@@ -3,7 +3,7 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-/// Who uses how much, the biggest first, for who has no screen.
+/// A ranking by resource usage, highest first, for non-interactive commands.
 package struct UsageRanking: Sendable {
     package enum Kind: String, CaseIterable, Sendable { case tasks, services, stacks, nodes }
     package enum Figure: String, CaseIterable, Sendable { case cpu, mem, net, io }
@@ -11,29 +11,29 @@ package struct UsageRanking: Sendable {
     package struct Row: Sendable {
         package let reference: ObjectReference
         package let name: String
-        /// Where a task runs.
+        /// The node that a task runs on.
         package let node: String
-        /// `nil` where nobody tells.
+        /// The usage, or `nil` if there is no data.
         package let usage: Usage?
-        /// Cells as the console's tables have them: CPU, memory, network, disk.
+        /// The CPU, memory, network and disk cells, formatted as in the console's tables.
         package let cells: [String]
     }
 
     package let rows: [Row]
-    /// How many running tasks nobody has told anything of yet, though their nodes answer.
+    /// The number of running tasks that have no data yet although their nodes are reachable.
     package let missing: Int
-    /// How many more run in a swarm that is too large to be looked at as a whole.
+    /// The number of running tasks that were not sampled because the swarm is too large.
     package let unasked: Int
-    /// Nodes that do not answer, and why.
+    /// The nodes that did not respond, with the reasons.
     package let silent: [(name: String, reason: String)]
     package let isSimulated: Bool
 
     /// - Parameters:
-    ///   - kind: whose sums are made.
-    ///   - figure: what they are sorted by.
-    ///   - call: which tasks were asked for.
-    ///   - book: what was heard.
-    ///   - snapshot: the cluster now.
+    ///   - kind: The kind of object to total by.
+    ///   - figure: The metric to sort by.
+    ///   - call: The request that selected the tasks.
+    ///   - book: The collected usage data.
+    ///   - snapshot: The current cluster state.
     package init(
         _ kind: Kind,
         by figure: Figure,
@@ -110,9 +110,9 @@ extension UsageRanking.Figure {
 }
 
 extension UsageCall {
-    /// A call about what somebody names; everything without a name.
+    /// Creates a request for the named objects, or for the whole swarm if there are no names.
     ///
-    /// - Throws: the word that is nobody's name.
+    /// - Throws: An error if a name matches no object.
     package init(named words: [String], in snapshot: ClusterSnapshot) throws(CommandRefusal) {
         let wall = snapshot.wallTime(of: snapshot.now)
         let resolver = NameResolver(cluster: ClusterState(snapshot, receivedAt: wall))
@@ -127,7 +127,7 @@ extension UsageCall {
             } else if let task = try? resolver.task(word) {
                 subjects.append(.task(task.id))
             } else {
-                throw CommandRefusal("there is no service, node, stack or task \(word)")
+                throw CommandRefusal("no such service, node, stack or task: \(word)")
             }
         }
         self.init(subjects, surroundings: subjects.isEmpty ? .everything : .nothing)

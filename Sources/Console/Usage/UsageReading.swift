@@ -1,14 +1,14 @@
 package import Basics
 package import SwarmModel
 
-/// What a container has used since its start, and its memory now, as its engine told at one moment.
+/// A container's cumulative usage counters and current memory, as its engine reported them.
 package struct UsageReading: Hashable, Sendable {
-    /// By the engine's own clock.
+    /// The time of the reading, by the engine's clock.
     package var at: WallTime
-    /// Nanoseconds of a processor.
+    /// The CPU time in nanoseconds.
     package var processorTime: Int64
     package var memory: Int64
-    /// What it may have; that of the machine where nobody has set a limit.
+    /// The memory limit, or the node's total memory if the container has no limit.
     package var memoryLimit: Int64
     package var received: Int64
     package var sent: Int64
@@ -16,14 +16,16 @@ package struct UsageReading: Hashable, Sendable {
     package var written: Int64
     package var isSimulated: Bool
 
-    /// More than any machine has, and little enough for sums of all containers.
+    /// A cap that exceeds any machine's memory but keeps totals from overflowing.
     private static let mostMemory: Int64 = 1 << 46
 
-    /// Reads an answer to `GET /containers/ID/stats`; `nil` for a container that does not run, and
-    /// for one on Windows, which counts otherwise.
+    /// Parses the response of `GET /containers/ID/stats`.
     ///
-    /// - Source: memory and sums as docker stats counts them: without the files that the kernel can
-    ///   forget, all interfaces, all disks (cli: cli/command/container/stats_helpers.go).
+    /// Returns `nil` for a stopped container, and for a Windows container, which uses different
+    /// counters.
+    ///
+    /// - Source: Matches `docker stats`: memory excludes the inactive file cache, and totals cover
+    ///   all interfaces and disks (cli: cli/command/container/stats_helpers.go).
     package init?(_ statistics: JSONValue) {
         guard let read = statistics["read"]?.text.flatMap({ WallTime(rfc3339: $0) }),
             let total = statistics["cpu_stats"]?["cpu_usage"]?["total_usage"]?.integer,
@@ -31,7 +33,7 @@ package struct UsageReading: Hashable, Sendable {
         else { return nil }
         at = read
         processorTime = total
-        // A kernel that was started without groups for memory tells nothing of it.
+        // A kernel that was booted without the memory cgroup reports no memory statistics.
         let memory = statistics["memory_stats"]
         let details = memory?["stats"]
         let usage = Self.amount(memory?["usage"])
@@ -58,31 +60,33 @@ package struct UsageReading: Hashable, Sendable {
     }
 }
 
-/// What is used a second, and of memory now: by one container, or by several together.
+/// The per-second rates and current memory of one or more containers.
 package struct Usage: Hashable, Sendable {
-    /// Processors at work: 1 is one of them all the time.
+    /// The CPU usage, where 1 is one fully used core.
     package var processors = 0.0
     package var memory: Int64 = 0
-    /// What the containers may have together.
+    /// The sum of the containers' memory limits.
     package var memoryLimit: Int64 = 0
-    /// Bytes a second.
+    /// The rate in bytes per second.
     package var received = 0.0
     package var sent = 0.0
     package var read = 0.0
     package var written = 0.0
-    /// Of how many containers this is the sum.
+    /// The number of containers in the total.
     package var containers = 0
 
     package init() {}
 
-    /// What was used between two readings of one container; `nil` where they tell nothing of that.
+    /// Computes the usage between two readings of a container.
+    ///
+    /// Returns `nil` if the readings cannot be compared.
     package init?(from earlier: UsageReading, to later: UsageReading) {
         let time = (later.at - earlier.at) / .seconds(1)
-        // A container that was started anew counts from 0 again.
+        // A restarted container resets its counters to 0.
         guard time >= 0.1, later.processorTime >= earlier.processorTime else { return nil }
         func rate(_ total: KeyPath<UsageReading, Int64>) -> Double {
             let used = Double(later[keyPath: total] &- earlier[keyPath: total])
-            // No machine is faster, and whole numbers can hold the sum of all.
+            // The cap exceeds any real rate, but keeps totals within the range of an integer.
             return min(1e13, max(0, used) / time)
         }
         processors = rate(\.processorTime) / 1_000_000_000

@@ -3,24 +3,25 @@ import Cells
 import SwarmModel
 import SwarmStore
 
-/// What an object uses, beside what it reserves and may have: a section of the page about it.
+/// Renders the section of an object's description that compares its usage with its reservations and
+/// limits.
 struct UsageText {
     let reference: ObjectReference
     let cluster: ClusterState
     let book: UsageBook
-    /// The newest last.
+    /// The recent usage values, oldest first.
     let trail: [Usage]
 
-    /// Nothing while nobody knows anything.
+    /// Returns the section, or no lines if there is no data yet.
     func lines() -> [Line] {
         var text = Description()
         guard let usage = book.usage(of: reference, in: cluster.store) else {
             guard let refusal else { return [] }
-            text.section("In use")
-            text.field("Not known", refusal.message, .warn)
+            text.section("Resource usage")
+            text.field("Unavailable", refusal.message, .warn)
             return text.lines
         }
-        text.section("In use")
+        text.section("Resource usage")
         let line = { (value: (Usage) -> Double) in Self.line(trail.map(value)) }
         let cores = Self.cores(usage.processors)
         let room = room
@@ -43,7 +44,7 @@ struct UsageText {
         describeReserved(into: &text)
         describeLimits(into: &text)
         if book.isSimulated(reference) {
-            text.field("", "simulated: no machine code runs here", .dim)
+            text.field("", "simulated values; no real containers are running", .dim)
         }
         return text.lines
     }
@@ -56,9 +57,11 @@ struct UsageText {
         }
     }
 
-    // MARK: - Room
+    // MARK: - Capacity
 
-    /// What there is of a node, and what others may have; 0 = as much as there is.
+    /// A node's capacity, or the limits of a task or service.
+    ///
+    /// Zero means unlimited.
     private var room: Resources {
         switch reference {
         case .node(let id): cluster.store.node(id)?.description.resources ?? Resources()
@@ -77,7 +80,7 @@ struct UsageText {
         )
     }
 
-    /// A spec may name any number, whether or not a node has so much.
+    /// Multiplies without overflowing, because a spec can contain arbitrarily large values.
     private static func product(_ each: Int64, _ count: Int64) -> Int64 {
         let (product, isTooFar) = each.multipliedReportingOverflow(by: count)
         return isTooFar ? .max : product
@@ -106,7 +109,7 @@ struct UsageText {
         default: return
         }
         guard reserved.nanoCPUs > 0 || reserved.memoryBytes > 0 else {
-            return text.field("Reserved", "nothing", .dim)
+            return text.field("Reserved", "none", .dim)
         }
         let (cores, memory) = (Amount.cores(reserved.nanoCPUs), Amount.bytes(reserved.memoryBytes))
         text.field("Reserved", "cpu \(cores), memory \(memory)")
@@ -116,17 +119,17 @@ struct UsageText {
         guard let most = book.extremes(of: reference) else { return }
         let (cores, memory) = (Self.cores(most.processors), Amount.bytes(most.memory))
         let time = Age.text(most.watched)
-        text.field("Most of a task", "cpu \(cores), memory \(memory), seen in \(time)")
+        text.field("Peak per task", "cpu \(cores), memory \(memory), observed over \(time)")
         if let limits = UsageLimits(most) {
             let (cores, megabytes) = (Amount.cores(limits.nanoCPUs), limits.memory >> 20)
             let flags = "--limit-cpu \(cores) --limit-memory \(megabytes)M"
-            text.field("Limits that fit", flags, .accent)
+            text.field("Suggested limits", flags, .accent)
         } else {
-            text.field("Limits that fit", "after a minute of looking", .dim)
+            text.field("Suggested limits", "available after one minute of observation", .dim)
         }
     }
 
-    // MARK: - Words
+    // MARK: - Formatting
 
     static func cores(_ processors: Double) -> String {
         let thousandths = Int((processors * 1_000).rounded())
@@ -136,7 +139,7 @@ struct UsageText {
 
     private static func rate(_ bytes: Double) -> String { Amount.bytes(Int64(bytes)) + "/s" }
 
-    /// Figures as a line of blocks, from nothing to the highest of them.
+    /// Formats values as a sparkline, scaled from zero to the highest value.
     static func line(_ values: [Double]) -> String {
         guard values.count > 1, let highest = values.max(), highest > 0 else { return "" }
         let blocks = Array("▁▂▃▄▅▆▇█")

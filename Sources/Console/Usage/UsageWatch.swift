@@ -1,22 +1,22 @@
 import Basics
 import SwarmModel
 
-/// Which figures of use the screen wants, and which nodes are asked for.
+/// Tracks the usage data that the screen needs, and the active request.
 struct UsageWatch: Sendable {
-    /// Who scrolls past a hundred nodes wants to hear of none of them.
+    /// The debounce delay, which avoids querying nodes that the user only scrolls past.
     static let rest = Duration.milliseconds(300)
-    /// How many figures a line of them goes back.
+    /// The number of values kept for sparklines.
     private static let trailLength = 60
 
-    /// How long a part of a large swarm is looked at.
+    /// The time for which each part of a large swarm is sampled.
     static let turnTime = Duration.seconds(10)
 
     var asked: (id: NodeCallID, call: UsageCall, since: WallTime)?
-    /// What the screen has wanted since when, while others are asked for.
+    /// The debounced request that will replace the active one, and when it was first needed.
     var next: (call: UsageCall, since: WallTime)?
-    /// What the described object has used, the newest last.
+    /// The recent usage of the described object, oldest first.
     private(set) var trail: (of: ObjectReference, usages: [Usage])?
-    /// Nodes whose silence the user has been told of.
+    /// The nodes whose errors have already been reported to the user.
     var told: Set<NodeID> = []
 
     mutating func follow(_ reference: ObjectReference, _ usage: Usage?) {

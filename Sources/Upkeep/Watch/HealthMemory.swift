@@ -1,18 +1,18 @@
 package import Basics
 package import Console
 
-/// What is wrong with a cluster that is watched, since when, and whether somebody knows.
+/// Tracks a watched cluster's problems, when they began and whether they have been reported.
 ///
-/// A value: findings in, notices out. What it knows is kept between two runs, so that nobody is told
-/// twice, and everybody that it is over.
+/// This value turns findings into notices. It is saved between runs, so that no problem is reported
+/// twice and every resolution is reported.
 package struct HealthMemory: Hashable, Codable, Sendable {
-    /// How long things may be wrong, or have to be well, before somebody is told.
+    /// The delays before problems and resolutions are reported.
     package struct Patience: Hashable, Sendable {
-        /// How long a service may be short of replicas.
+        /// How long a service may be missing replicas before it is reported.
         package var shortage: Duration
-        /// How long something has to be well before it counts as over.
+        /// How long a problem must be absent before it counts as resolved.
         package var calm: Duration
-        /// What becomes wrong so soon after something else is told with it.
+        /// The window within which new problems are grouped into one notice.
         package var gathering: Duration
 
         package init(
@@ -26,7 +26,7 @@ package struct HealthMemory: Hashable, Codable, Sendable {
         }
     }
 
-    /// One thing that is wrong.
+    /// A tracked problem.
     package struct Trouble: Hashable, Codable, Sendable {
         package var kind: String
         package var id: String
@@ -35,9 +35,9 @@ package struct HealthMemory: Hashable, Codable, Sendable {
         package var reason: String
         package var since: WallTime
         var isTold = false
-        /// Since when it is not seen any more.
+        /// The time at which the problem disappeared, or `nil` while it persists.
         var goneSince: WallTime?
-        /// How it ended, once that is known.
+        /// The resolution message, once it is known.
         var end = ""
     }
 
@@ -45,21 +45,21 @@ package struct HealthMemory: Hashable, Codable, Sendable {
 
     package init() {}
 
-    /// Takes in how the cluster stands.
+    /// Updates the tracked problems from the cluster's current findings.
     ///
     /// - Parameters:
-    ///   - findings: all that is not as it should be.
-    ///   - now: the wall time.
-    ///   - patience: how long to wait for what.
-    ///   - isThere: whether an object with that id is still there.
-    /// - Returns: what to tell now; `nil` for nothing.
+    ///   - findings: The cluster's current findings.
+    ///   - now: The current real time.
+    ///   - patience: The reporting delays.
+    ///   - isThere: Returns whether the object with the given ID still exists.
+    /// - Returns: The notice to send now, or `nil` if there is none.
     package mutating func read(
         _ findings: [ClusterFinding],
         at now: WallTime,
         _ patience: Patience,
         isThere: (String) -> Bool = { _ in true }
     ) -> HealthNotice? {
-        // Of a cluster that does not answer nothing else is known.
+        // While the cluster is unreachable, its other findings are stale.
         let isBlind = findings.contains { $0.kind == .contact }
         for finding in findings where !isBlind || finding.kind == .contact {
             note(finding, at: now)
@@ -76,7 +76,8 @@ package struct HealthMemory: Hashable, Codable, Sendable {
         return notice(at: now, patience, isBlind: isBlind)
     }
 
-    /// When something may have to be told although nothing happens; `nil` for never.
+    /// Returns the next time at which a notice may be due without new findings, or `nil` if none is
+    /// pending.
     package func nextWake(_ patience: Patience) -> WallTime? {
         let isWaiting = troubles.contains { !$0.isTold || $0.goneSince != nil }
         guard isWaiting else { return nil }
@@ -119,7 +120,7 @@ package struct HealthMemory: Hashable, Codable, Sendable {
             trouble.isTold && trouble.goneSince.map { now >= $0 + patience.calm } == true
         }
         guard isGathered || !over.isEmpty else { return nil }
-        // What is due goes along with what is over.
+        // Problems that are due are sent in the same notice as resolutions.
         for index in troubles.indices where due.contains(troubles[index]) {
             troubles[index].isTold = true
         }
@@ -140,20 +141,20 @@ extension HealthMemory.Trouble {
         kind == finding.kind.rawValue && id == finding.id
     }
 
-    /// What is to be said once it is over.
+    /// The default resolution message.
     fileprivate var usualEnd: String {
         switch ClusterFinding.Kind(rawValue: kind) {
-        case .contact: "the cluster answers again"
-        case .quorum: "the managers have their quorum again"
+        case .contact: "the cluster is reachable again"
+        case .quorum: "the swarm has a quorum again"
         case .node: "ready again"
-        case .replicas: "all replicas run again"
-        case .rollout: "its update goes on, or is through"
-        case .maintenance: "maintenance was resumed or forgotten"
-        case .managers, .availability, .drain, .rebalance, .marker, .caution, nil: "well again"
+        case .replicas: "all replicas are running again"
+        case .rollout: "update has resumed or completed"
+        case .maintenance: "maintenance was resumed or canceled"
+        case .managers, .availability, .drain, .rebalance, .marker, .caution, nil: "resolved"
         }
     }
 
-    /// When somebody is to be told if it is still so.
+    /// Returns the time at which the problem is reported if it persists.
     fileprivate func due(_ patience: HealthMemory.Patience) -> WallTime {
         let isShortage = kind == ClusterFinding.Kind.replicas.rawValue
         return isShortage ? since + patience.shortage : since
@@ -161,16 +162,18 @@ extension HealthMemory.Trouble {
 }
 
 extension ClusterFinding {
-    /// Whether it says only how a trouble has ended: that an update was rolled back.
+    /// Whether the finding only describes how a problem ended, such as a completed rollback.
     fileprivate var isAftermath: Bool {
         (kind == .rollout || kind == .maintenance) && severity == .note
     }
 
-    /// Whether it is told if it begins; what has begun is followed to its end whatever it becomes.
+    /// Whether the finding starts an alert.
+    ///
+    /// An existing alert is tracked until it is resolved, even if its severity changes.
     fileprivate var isWorthTelling: Bool {
         switch kind {
         case .contact: true
-        // A service that is short in an update is short as well, if that lasts.
+        // Replicas that are missing during an update also count if the shortage lasts.
         case .replicas: !isPlanned
         case .quorum, .node: severity == .failure
         case .rollout, .maintenance: severity >= .warning

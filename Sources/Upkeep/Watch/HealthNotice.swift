@@ -2,7 +2,7 @@ package import Basics
 import Console
 package import SwarmModel
 
-/// What somebody is told of a cluster at once: all that has gone wrong, and all that is well again.
+/// A notification that lists a cluster's new problems and resolved problems.
 package struct HealthNotice: Hashable, Codable, Sendable {
     package struct Item: Hashable, Codable, Sendable {
         package var kind: String
@@ -11,7 +11,7 @@ package struct HealthNotice: Hashable, Codable, Sendable {
         package var words: String
         package var reason: String
         package var since: WallTime
-        /// How it ended; empty for what has begun.
+        /// The resolution message, or an empty string for a new problem.
         package var end: String
 
         init(_ trouble: HealthMemory.Trouble) {
@@ -28,13 +28,13 @@ package struct HealthNotice: Hashable, Codable, Sendable {
     package var time: WallTime
     package var begun: [Item]
     package var ended: [Item]
-    /// How many of the things that somebody was told of are still wrong.
+    /// The number of reported problems that are still unresolved.
     package var open: Int
 
-    /// `trouble`, or `well` once nothing is wrong any more.
+    /// `trouble` while any reported problem is unresolved, and otherwise `well`.
     package var status: String { open > 0 ? "trouble" : "well" }
 
-    /// A line for each thing.
+    /// One line for each new or resolved problem.
     package var lines: [String] {
         begun.map { item in
             let reason = item.reason.isEmpty ? "" : ": \(item.reason)"
@@ -42,10 +42,11 @@ package struct HealthNotice: Hashable, Codable, Sendable {
         } + ended.map { "\($0.subject)\($0.end)" }
     }
 
-    /// The form that webhooks and commands get.
+    /// Returns the JSON payload for webhooks and commands.
     ///
-    /// - Parameter cluster: what the cluster is called.
-    /// - Returns: an object; a key that goes, or means something else, makes another schema.
+    /// - Parameter cluster: The cluster's name.
+    /// - Returns: A JSON object. Removing a key or changing its meaning requires a new schema
+    ///   version.
     package func json(cluster: String) -> JSONValue {
         [
             "Schema": "skep.watch/1", "Time": .string(time.rfc3339), "Cluster": .string(cluster),

@@ -1,8 +1,8 @@
 package import Basics
 
-/// Notices on their way to those who are to know, kept until each of them has taken it.
+/// A queue that keeps each notice until every receiver has accepted it.
 package struct NoticeQueue: Hashable, Codable, Sendable {
-    /// One notice and who has not got it yet.
+    /// A notice and the receivers that have not accepted it yet.
     package struct Letter: Hashable, Codable, Sendable {
         package let number: Int
         package let notice: HealthNotice
@@ -17,7 +17,7 @@ package struct NoticeQueue: Hashable, Codable, Sendable {
 
     private var letters: [Letter] = []
     private var next = 1
-    /// Notices that were given up, as nobody took them for too long.
+    /// The number of undelivered notices that were dropped because the queue was full.
     package private(set) var dropped = 0
 
     package init() {}
@@ -36,8 +36,10 @@ package struct NoticeQueue: Hashable, Codable, Sendable {
         dropped += surplus
     }
 
-    /// The oldest one that may be tried now, for those who have taken all before it: each gets them in
-    /// order, and nobody waits for another one.
+    /// Returns the oldest notice that is due, addressed to the receivers that have accepted all
+    /// earlier notices.
+    ///
+    /// Each receiver gets notices in order, and no receiver blocks another.
     package func due(at now: WallTime) -> Letter? {
         var waiting: Set<String> = []
         for var letter in letters {
@@ -49,7 +51,9 @@ package struct NoticeQueue: Hashable, Codable, Sendable {
         return nil
     }
 
-    /// Notes who has taken a notice; the others are tried again, later each time.
+    /// Records which receivers accepted a notice.
+    ///
+    /// The others are retried with exponential backoff.
     package mutating func record(_ letter: Letter, taken: [String], at now: WallTime) {
         guard let index = letters.firstIndex(where: { $0.number == letter.number }) else { return }
         letters[index].receivers.removeAll { taken.contains($0) }
@@ -60,7 +64,7 @@ package struct NoticeQueue: Hashable, Codable, Sendable {
         letters[index].notBefore = now + min(Self.shortestRest * factor, Self.longestRest)
     }
 
-    /// Forgets receivers that there are no more.
+    /// Removes receivers that are no longer configured.
     package mutating func keep(_ receivers: [String]) {
         for index in letters.indices {
             letters[index].receivers.removeAll { !receivers.contains($0) }

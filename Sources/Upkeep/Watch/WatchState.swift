@@ -1,9 +1,9 @@
-/// All that a watch keeps between two runs: a small file.
+/// The state that `skep watch` saves in a small file between runs.
 package struct WatchState: Hashable, Codable, Sendable {
     package static let currentVersion = 1
 
     package private(set) var version = currentVersion
-    /// The id of the cluster that it is about.
+    /// The ID of the watched cluster.
     package let cluster: String
     package var memory = HealthMemory()
     package var queue = NoticeQueue()
