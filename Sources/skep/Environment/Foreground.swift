@@ -13,7 +13,8 @@ final class ExitStatus: Sendable {
 enum Foreground {
     /// Runs a shell command with one argument and waits for it to exit.
     ///
-    /// skep ignores SIGINT and SIGQUIT meanwhile, so that they affect only the command.
+    /// While the command runs, skep ignores SIGINT and SIGQUIT, so that they affect only the
+    /// command.
     ///
     /// - Returns: the exit code, or 127 if the shell cannot be started.
     static func run(_ line: String, _ argument: String) -> Int32 {
