@@ -2,19 +2,20 @@ package import Basics
 package import Cells
 import Console
 
-/// A trainer's screen: how far each learner is, and since when.
+/// The trainer's screen, which shows each learner's progress and the time spent on the current
+/// step.
 ///
-/// A value like the console itself: keys in, a grid out, and a wish once there is one.
+/// Like the console, it is a value type that takes keys, draws a grid and returns actions.
 package struct ClassBoard: Sendable {
     package struct Learner: Hashable, Sendable {
         package var name: String
         package var lesson: String
-        /// How many steps were reached, and of how many.
+        /// The number of completed steps, and the total.
         package var step: Int
         package var steps: Int
-        /// When the last one was.
+        /// The time at which the last step was completed.
         package var since: WallTime
-        /// Where the cluster answers.
+        /// The socket of the learner's cluster.
         package var socket: String
 
         package init(
@@ -35,20 +36,20 @@ package struct ClassBoard: Sendable {
     }
 
     package enum Wish: Hashable, Sendable {
-        /// Look at the cluster of one learner.
+        /// Opens a learner's cluster.
         case open(Learner)
         case sendEverybody(to: Learner)
         case quit
     }
 
-    /// Who has reached nothing for so long may be stuck.
+    /// A learner who makes no progress for this long may be stuck.
     private static let patience = Duration.seconds(300)
     private static let barLimit = 20
 
     package var learners: [Learner] = []
-    /// What came of the last wish.
+    /// The result of the last action.
     package var notice = ""
-    /// What learners of other machines type to come in; empty where nobody of them can.
+    /// The command that learners on other machines run to join, or empty if remote access is off.
     package var invitation = ""
     private var chosen = ""
 
@@ -56,9 +57,9 @@ package struct ClassBoard: Sendable {
 
     private var index: Int { learners.firstIndex { $0.name == chosen } ?? 0 }
 
-    /// Takes a key.
+    /// Handles a key.
     ///
-    /// - Returns: what is to be done about it.
+    /// - Returns: the action to perform, if any.
     package mutating func press(_ key: Key) -> Wish? {
         notice = ""
         if [.escape, .character("q"), .control("c")].contains(key) { return .quit }
@@ -79,7 +80,7 @@ package struct ClassBoard: Sendable {
         grid.write(LocalizedText("class").safe, row: 0, column: 1, slot: .title)
         let first = drawInvitation(on: &grid)
         if learners.isEmpty {
-            let words: LocalizedText = "nobody is here yet: learners come with --join and --as"
+            let words: LocalizedText = "no learners yet: learners connect with --join and --as"
             grid.write(words.safe, row: first, column: 1, slot: .dim)
         }
         let names = learners.map { SafeText(sanitizing: $0.name) }
@@ -100,15 +101,15 @@ package struct ClassBoard: Sendable {
         }
         grid.write(SafeText(sanitizing: notice), row: size.rows - 2, column: 1, slot: .accent)
         let keys: LocalizedText =
-            "enter looks at the cluster · s sends everybody to this step · q ends"
+            "enter view cluster · s move everyone to this step · q quit"
         grid.write(keys.safe, row: size.rows - 1, column: 1, slot: .dim)
         return grid
     }
 
-    /// Draws what learners type, and returns the row that is free after it.
+    /// Draws the join command and returns the next free row.
     private func drawInvitation(on grid: inout Grid) -> Int {
         guard !invitation.isEmpty else { return 2 }
-        let words: LocalizedText = "learners type, on any machine:"
+        let words: LocalizedText = "to join from any machine, run:"
         grid.write(words.safe, row: 1, column: 1, slot: .dim)
         var row = 2
         for line in Self.wrap(invitation, width: grid.size.columns - 4) {
@@ -118,7 +119,7 @@ package struct ClassBoard: Sendable {
         return row + 1
     }
 
-    /// A command in as many lines as it takes, which a shell reads as one; options begin lines.
+    /// Wraps a command before its options, with shell line continuations.
     private static func wrap(_ command: String, width: Int) -> [String] {
         var lines: [String] = []
         for (index, part) in command.split(separator: " --").enumerated() {

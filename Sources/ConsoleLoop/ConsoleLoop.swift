@@ -5,16 +5,16 @@ package import Console
 import Glibc
 import SwarmModel
 
-/// Runs the console: events in, frames out, and what it wants done carried out.
+/// Runs the console: reads events, draws frames and performs effects.
 ///
-/// The only owner of ``ConsoleTabs``. It sleeps until something is posted or the tabs' own
-/// next wake, and lends them to ``RestingConsole`` meanwhile; what takes time runs beside it and posts
-/// what came of it.
+/// This is the only owner of ``ConsoleTabs``. It sleeps until a message is posted or the tabs' next
+/// wake time, and lends the tabs to ``RestingConsole`` while it sleeps. Slow work runs concurrently
+/// and posts its result.
 package struct ConsoleLoop: Sendable {
-    /// Tells the console something.
+    /// Posts a message to the console.
     package typealias Post = @Sendable (ConsoleMessage) -> Void
 
-    /// Frames that no key asked for are at least this far apart.
+    /// The minimum interval between frames that are not triggered by a key.
     static let frameInterval = Duration.milliseconds(33)
 
     private let screen: any Screen
@@ -25,11 +25,11 @@ package struct ConsoleLoop: Sendable {
         self.finder = finder
     }
 
-    /// Runs until the user quits or the terminal goes away.
+    /// Runs until the user quits or the terminal closes.
     ///
-    /// Every session has been let go of when it returns.
+    /// All sessions are closed before it returns.
     ///
-    /// - Parameter starts: the tabs to begin with, at least one; the first is shown.
+    /// - Parameter starts: the initial tabs (at least one). The first tab is shown.
     package func run(_ starts: [ConsoleStart]) async {
         let inbox = Inbox()
         var left = await withDiscardingTaskGroup(returning: TabSessions.self) { group in
@@ -51,7 +51,7 @@ package struct ConsoleLoop: Sendable {
             group.cancelAll()
             return sessions
         }
-        // After the group, so that a cluster which was still being looked for is let go of, too.
+        // Runs after the group ends, so that a cluster that was still being opened is closed too.
         await left.endAll()
     }
 
@@ -83,7 +83,7 @@ package struct ConsoleLoop: Sendable {
             let items = await sessions.inbox.take(&bell)
             let effects = resting.giveBack(&sessions.tabs, &drawn)
             guard let items, sessions.carryOut(effects, in: &group) else { return }
-            // A step of the cursor has drawn its frame, and only asks for an earlier alarm.
+            // A cursor move has already drawn its frame and only needs an earlier alarm.
             if items.isEmpty, !pace.isDue, let next = sessions.tabs.nextWake,
                 wake.map({ next < $0 }) ?? true,
                 next > .current
@@ -134,7 +134,7 @@ extension ConsoleLoop {
 }
 
 extension WallTime {
-    /// The wall's time now.
+    /// The current real time.
     package static var current: WallTime {
         var time = timespec()
         clock_gettime(CLOCK_REALTIME, &time)

@@ -3,18 +3,20 @@ package import ClusterSession
 package import Console
 package import SwarmModel
 
-/// All that a tab begins with.
+/// The initial state and dependencies of a tab.
 package struct ConsoleStart: Sendable {
     package var session: any ClusterSession
     package var environment: any ConsoleEnvironment
     package var settings: ConsoleSettings
-    /// What the user should learn first, such as troubles when the cluster was opened.
+    /// Notices to show first, such as problems that occurred while opening the cluster.
     package var notes: [String]
-    /// Who is told all that the session delivers, and what is shown and typed.
+    /// Receives the session's data, the frames and the user's input.
     package var watcher: (any ConsoleWatcher)?
-    /// Runs beside the tab and posts what it sees, until it is cancelled.
+    /// Runs concurrently with the tab and posts messages until it is canceled.
     package var watch: @Sendable (@escaping ConsoleLoop.Post) async -> Void = { _ in }
-    /// Lets go of the session, once, after its tab was closed.
+    /// Closes the session.
+    ///
+    /// Called once, after the tab is closed.
     package var end: @Sendable () async -> Void
 
     package init(
@@ -32,27 +34,27 @@ package struct ConsoleStart: Sendable {
     }
 }
 
-/// Looks on while a console runs, to record it.
+/// Observes a running console in order to record it.
 ///
-/// Is called on the console's own way and must not wait.
+/// Its methods are called synchronously by the console and must not block.
 package protocol ConsoleWatcher: Sendable {
     func saw(_ snapshot: ClusterSnapshot)
     func saw(_ lines: [LogLine])
     func typed(_ event: InputEvent)
-    /// A frame is shown, in a theme of this name.
+    /// Reports a frame and the name of the theme in which it is shown.
     func showed(_ grid: Grid, theme: String)
 }
 
-/// Finds clusters for tabs that are opened while the console runs.
+/// Opens clusters for new tabs while the console is running.
 package protocol ClusterOpener: Sendable {
-    /// Opens the cluster that the user means.
+    /// Opens the cluster that the user specified.
     ///
-    /// - Parameter words: an engine's address, a docker context, or a cluster of skep's own.
-    /// - Returns: what a tab on it begins with, or why there is none.
+    /// - Parameter words: an engine address, a Docker context, or one of skep's own clusters.
+    /// - Returns: the initial state of the tab, or an error.
     func open(_ words: String) async -> Result<ConsoleStart, EngineError>
 }
 
-/// Finds nothing: for a console on one cluster.
+/// An opener that always fails, for a console that is limited to one cluster.
 package struct NoFinder: ClusterOpener {
     package init() {}
     package func open(_ words: String) async -> Result<ConsoleStart, EngineError> {

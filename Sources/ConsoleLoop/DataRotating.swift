@@ -5,18 +5,18 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// Makes a new config or secret and moves all services that use the old one to it.
+/// Creates a new config or secret and switches all services that use the old one to it.
 struct DataRotating {
     let session: any ClusterSession
     let rotation: DataRotation
 
-    /// Carries it out, service by service; stops at the first that refuses, or when it is told to.
+    /// Runs the rotation one service at a time, and stops at the first error or on request.
     ///
     /// - Parameters:
-    ///   - contents: what the new object holds, or why that was not read.
-    ///   - isStopped: asked between two steps whether to go no further.
-    ///   - report: gets each step before it is carried out.
-    /// - Returns: how it ended.
+    ///   - contents: the data of the new object, or the error from reading it.
+    ///   - isStopped: checked between steps, and returns true to stop.
+    ///   - report: receives each step before it runs.
+    /// - Returns: the outcome of the rotation.
     func carryOut(
         _ contents: Result<[UInt8], EngineError>,
         isStopped: @Sendable () -> Bool,
@@ -29,7 +29,7 @@ struct DataRotating {
         let creation = "Creating \(rotation.kind.rawValue) \(name)"
         let lines = [creation] + users.map { "Updating service \($0.name) (id: \($0.id))" }
         var next = 0
-        // Tells of the next step, unless there is to be none.
+        // Reports the next step, or returns false if the rotation was stopped.
         func begins() -> Bool {
             if isStopped() { return false }
             report(SafeText(sanitizing: lines[next]))
@@ -51,7 +51,10 @@ struct DataRotating {
                     : .createConfig(ConfigSpec(name: name, labels: labels, data: bytes))
             )
             guard let id = made.createdID else {
-                throw EngineError(status: 0, message: "the cluster did not say what it made")
+                throw EngineError(
+                    status: 0,
+                    message: "the cluster did not return the ID of the new object"
+                )
             }
             for service in users {
                 guard begins() else { return end() }
@@ -61,7 +64,8 @@ struct DataRotating {
                     if error == .calledOff { throw error }
                     throw EngineError(
                         status: error.status,
-                        message: "\(name) was made, but \(service.name) keeps the old one: "
+                        message:
+                            "\(name) was created, but \(service.name) still uses the old version: "
                             + error.message
                     )
                 }
@@ -72,7 +76,7 @@ struct DataRotating {
         }
     }
 
-    /// Somebody else may change the service at the same time: then its newest spec is taken.
+    /// Uses the latest spec, because another client may change the service at the same time.
     private func move(_ id: ServiceID, to object: String) async throws(EngineError) {
         guard let service = await session.snapshot().store.service(id) else { return }
         _ = try await session.performUnlessCalledOff(

@@ -6,7 +6,7 @@ import Localization
 import SwarmModel
 import Synchronization
 
-/// A docker line on its way, and where the user's answers go.
+/// A running docker command line, and the stream that delivers the user's answers to it.
 struct DockerLineTask {
     let task: Task<Void, Never>
     let answers: AsyncStream<[Int]>.Continuation
@@ -39,7 +39,7 @@ struct DockerLineTask {
     }
 }
 
-/// Carries docker lines out that nobody is asked about.
+/// Runs docker command lines without asking for confirmation.
 package struct UnattendedDocker: Sendable {
     private let runner: DockerLineRunner
 
@@ -54,24 +54,24 @@ package struct UnattendedDocker: Sendable {
         runner = DockerLineRunner(session: session, caller: caller, version: "")
     }
 
-    /// Runs a line to its end.
+    /// Runs a command line to completion.
     ///
-    /// - Returns: what it has complained of, if it has failed.
+    /// - Returns: the error output if the command failed.
     package func run(_ line: String) async -> String? {
         let (pieces, status) = await runner.run(line)
         if status == 0 { return nil }
         let errors = pieces.filter(\.isError).map(\.text).joined()
-        return errors.isEmpty ? "it ended with \(status)" : errors
+        return errors.isEmpty ? "the command exited with code \(status)" : errors
     }
 }
 
-/// The console as the place where docker lines are typed.
+/// Connects docker command lines to the console in which they are typed.
 private struct ConsoleCaller: DockerCaller {
     let id: OperationID
     let width: Int
     let environment: any ConsoleEnvironment
     let inbox: TabInbox
-    /// Where the user's answers come from; `nil` = everything is agreed to.
+    /// The user's answers, or `nil` to confirm everything automatically.
     let answers: AsyncStream<[Int]>?
 
     var machines: [String] { environment.machines }
@@ -98,7 +98,9 @@ private struct ConsoleCaller: DockerCaller {
     }
 
     func composeConfig(of files: [String]) throws(CommandFailure) -> String {
-        if files.contains("-") { throw CommandFailure("- cannot be used here: name the file") }
+        if files.contains("-") {
+            throw CommandFailure("stdin (-) is not supported here: specify a file")
+        }
         switch environment.composeConfig(of: files) {
         case .success(let text): return text
         case .failure(let error): throw CommandFailure(error.message)
@@ -130,10 +132,13 @@ private struct ConsoleCaller: DockerCaller {
         if !plan.successors.isEmpty {
             let names = plan.successors.joined(separator: ", ")
             throw CommandFailure(
-                "no config or secret can be changed: ':deploy --renew' makes new ones (\(names))"
+                """
+                configs and secrets cannot be changed: run ':deploy --renew' to create new \
+                versions (\(names))
+                """
             )
         }
-        // What changes nothing is nothing to ask about.
+        // A plan without changes needs no confirmation.
         if !plan.isEmpty { try await agree(to: .deployStack(call, plan)) }
         return try await output { report in
             await environment.deployStack(id, isStopped: { Task.isCancelled }, report: report)
@@ -151,7 +156,7 @@ private struct ConsoleCaller: DockerCaller {
         if await answer(to: question).isEmpty { throw .notDone }
     }
 
-    /// Carries a work of several steps out, and keeps what it reports.
+    /// Runs a multi-step operation and collects its progress lines.
     private func output(
         of work: (@Sendable (SafeText) -> Void) async -> OperationEnd
     ) async throws(CommandFailure) -> ShellRun.Outcome {
@@ -173,7 +178,7 @@ private struct ConsoleCaller: DockerCaller {
 
     func openTerminal(in task: TaskID, command: [String]) async throws(CommandFailure) {
         let isShell = command.count == 1
-        let end = isShell ? nil : localized("it has ended; a key goes back")
+        let end = isShell ? nil : localized("the command has exited; press any key to return")
         if let error = await environment.openTerminal(in: task, command: command, end: end) {
             throw CommandFailure(error.message)
         }

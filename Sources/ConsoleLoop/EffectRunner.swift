@@ -6,27 +6,27 @@ import DockerCommands
 import StackDeployment
 package import SwarmModel
 
-/// What the console needs of the machine it runs on, besides a cluster and a terminal.
+/// The host services that the console needs in addition to a cluster and a terminal.
 package protocol ConsoleEnvironment: Sendable {
-    /// Puts a theme in place.
+    /// Applies a theme.
     ///
-    /// - Returns: why it could not be; `nil` when it is in place.
+    /// - Returns: the error message, or `nil` on success.
     func useTheme(_ name: String) -> SafeText?
 
-    /// Draws the whole terminal anew.
+    /// Redraws the whole terminal.
     func repaint()
 
-    /// Remembers that this user needs no hints any more.
+    /// Records that this user no longer needs hints.
     func endHints()
 
-    /// Keeps how tables are arranged for the next start.
+    /// Saves the table layouts for the next start.
     ///
-    /// - Returns: why it could not be; `nil` when it was.
+    /// - Returns: the error, or `nil` on success.
     func remember(_ memory: ViewMemory) -> EngineError?
 
-    /// Runs a plugin beside the screen, or on the terminal while that is not the console's.
+    /// Runs a plugin in the background, or on the terminal while the console is suspended.
     ///
-    /// - Returns: its exit code, once it has ended; `report` gets its lines until then.
+    /// - Returns: the plugin's exit code. Its output is passed to `report` while it runs.
     func run(
         _ call: PluginCall,
         report: @escaping @Sendable ([SafeText]) -> Void
@@ -38,92 +38,94 @@ package protocol ConsoleEnvironment: Sendable {
         operation: OperationID
     ) async -> Result<StackPlanText, EngineError>
 
-    /// What plays a deed on a copy of the cluster where that is not the console's to know.
+    /// Returns the script that simulates an operation whose steps the console does not hold.
     ///
-    /// - Throws: that the plan is gone.
+    /// - Throws: an error if the plan no longer exists.
     func script(of rehearsal: DryRun) throws(EngineError) -> any ForecastScript
 
-    /// Carries out the plan of that operation; `report` gets each line as it happens.
+    /// Executes the operation's plan and passes each progress line to `report`.
     ///
-    /// `isStopped` is asked between two steps; a cancelled task waits for no answer, either.
+    /// `isStopped` is checked between steps. Canceling the task also stops waiting for the current
+    /// response.
     func deployStack(
         _ operation: OperationID,
         isStopped: @Sendable () -> Bool,
         report: @Sendable (SafeText) -> Void
     ) async -> OperationEnd
 
-    /// Takes back what that deployment had made when it failed.
+    /// Removes the objects that a failed deployment created.
     func takeBackStack(
         _ operation: OperationID,
         isStopped: @Sendable () -> Bool,
         report: @Sendable (SafeText) -> Void
     ) async -> OperationEnd
 
-    /// Removes everything of a stack but its named volumes.
+    /// Removes a stack, except for its named volumes.
     func removeStack(
         _ name: String,
         isStopped: @Sendable () -> Bool,
         report: @Sendable (SafeText) -> Void
     ) async -> OperationEnd
 
-    /// Gives a text to the user's editor, and the terminal with it.
+    /// Opens text in the user's editor, which takes over the terminal.
     ///
-    /// Returns what was saved, or why there is nothing.
+    /// Returns the saved text or an error.
     func edit(_ text: String, named name: String) async -> Result<String, EngineError>
 
-    /// Gives the terminal to a command in the container of a task, until it ends.
+    /// Attaches the terminal to a command in a task's container until the command exits.
     ///
-    /// With words for its end, the user presses a key then, to have read what it wrote.
+    /// If `end` is set, shows that message afterwards and waits for a key, so that the user can
+    /// read the output.
     ///
-    /// Returns why it could not be started; `nil` when it was.
+    /// Returns an error if the command could not be started.
     func openTerminal(in task: TaskID, command: [String], end: String?) async -> EngineError?
 
-    /// Reads a file; the reason, in words for the user, when it cannot be read.
+    /// Reads a file, or returns a user-facing error.
     func read(_ path: String) -> Result<[UInt8], EngineError>
 
-    /// The folder that relative paths begin at.
+    /// The working directory, against which relative paths are resolved.
     var folder: String { get }
 
-    /// Changes that folder.
+    /// Changes the working directory.
     ///
-    /// - Returns: why it could not be; `nil` when it was.
+    /// - Returns: the error, or `nil` on success.
     func changeFolder(to path: String) -> EngineError?
 
-    /// The value of an environment variable; `nil` if there is none.
+    /// Returns the value of an environment variable, or `nil` if it is not set.
     func variable(_ name: String) -> String?
 
-    /// Writes a file as `>` does, or adds to it as `>>` does.
+    /// Writes a file like `>`, or appends to it like `>>`.
     ///
-    /// - Returns: why it could not be written; `nil` when it was.
+    /// - Returns: the error, or `nil` on success.
     func write(_ text: String, to path: String, isAppended: Bool) -> EngineError?
 
-    /// The one file that several Compose files come to.
+    /// Merges several Compose files into one.
     func composeConfig(of files: [String]) -> Result<String, EngineError>
 
-    /// Does something for a lesson.
+    /// Performs a lesson request.
     ///
-    /// - Returns: why it could not be; `nil` when it was.
+    /// - Returns: the error, or `nil` on success.
     func carryOut(_ wish: LessonWish) async -> EngineError?
 
-    /// Asks nodes' own engines; `report` gets what they reply until it has ended or is cancelled.
+    /// Queries the nodes' engines and passes replies to `report` until done or canceled.
     func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async
 
-    /// Shows an address in the user's browser, if there is one.
+    /// Opens an address in the user's browser, if a browser is available.
     func browse(_ address: String)
 
-    /// The lessons that there are, and what was reached of them.
+    /// Returns the available lessons and the user's progress in each.
     func lessons() async -> [LessonEntry]
 
-    /// The machines that are in no swarm until somebody lets them join, by name.
+    /// The names of the machines that start outside any swarm and can be joined to one.
     var machines: [String] { get }
 
-    /// Writes a text where the user finds it.
+    /// Saves text to a destination that the user can access.
     func save(_ text: String, to place: SaveDestination) -> SaveOutcome
 }
 
 extension ConsoleEnvironment {
     package func carryOut(_ wish: LessonWish) async -> EngineError? {
-        EngineError(status: 501, message: "lessons are learned with skep learn")
+        EngineError(status: 501, message: "lessons are only available in skep learn")
     }
 
     package func lessons() async -> [LessonEntry] { [] }
@@ -135,7 +137,7 @@ extension ConsoleEnvironment {
     package var machines: [String] { [] }
 }
 
-/// Carries out what the console wants done; what takes time runs beside the loop.
+/// Performs the console's effects, running slow ones concurrently with the loop.
 struct EffectRunner {
     let session: any ClusterSession
     let screen: any Screen
@@ -163,9 +165,9 @@ struct EffectRunner {
         self.watcher = watcher
     }
 
-    /// Ends what goes on for ever.
+    /// Cancels streams and other long-running tasks.
     ///
-    /// - Returns: what takes a moment to end, to be waited for.
+    /// - Returns: the tasks that need time to finish, which the caller must await.
     mutating func stop() -> [Task<Void, Never>] {
         for stream in streams.values { stream.cancel() }
         for forecast in forecasts.values { forecast.cancel() }
@@ -182,7 +184,7 @@ struct EffectRunner {
         return Array(plugins.values) + works.values.map(\.task)
     }
 
-    /// Carries out one effect.
+    /// Performs one effect.
     mutating func carryOut(_ effect: ConsoleEffect, in group: inout DiscardingTaskGroup) {
         switch effect {
         case .suspend: screen.suspend()
@@ -194,7 +196,7 @@ struct EffectRunner {
         case .remember(let memory): warn(of: environment.remember(memory))
         case .setTheme(let name):
             inbox.post(.themeChanged(name: name, error: environment.useTheme(name)))
-        // Tabs take these themselves.
+        // The tabs handle these effects themselves.
         case .tab, .quit: break
 
         case .lesson(let wish):
@@ -336,7 +338,7 @@ struct EffectRunner {
         }
     }
 
-    /// Lets something run beside the loop.
+    /// Runs a closure concurrently with the loop.
     private func beside(
         _ group: inout DiscardingTaskGroup,
         _ body: @escaping @Sendable (EffectRunner) async -> Void
@@ -344,7 +346,7 @@ struct EffectRunner {
         group.addTask { [self] in await body(self) }
     }
 
-    /// Asks the cluster for something that an operation waits for.
+    /// Sends a request to the cluster and posts the outcome to the waiting operation.
     private func answer(
         _ id: OperationID,
         in group: inout DiscardingTaskGroup,
@@ -359,7 +361,7 @@ struct EffectRunner {
         }
     }
 
-    /// Asks the cluster for something that needs words only if it fails.
+    /// Sends a request to the cluster and shows a notice only if it fails.
     private func order(
         in group: inout DiscardingTaskGroup,
         _ severity: Severity = .warning,
@@ -402,7 +404,7 @@ struct EffectRunner {
         }
     }
 
-    /// Runs a plugin until it has ended or the user ends it.
+    /// Runs a plugin until it exits or the user stops it.
     private func run(_ call: PluginCall, as id: OperationID) async {
         let status = await environment.run(call) { [inbox] lines in
             inbox.post(.pluginOutput(id, lines, status: nil))
@@ -410,12 +412,12 @@ struct EffectRunner {
         inbox.post(.pluginOutput(id, [], status: status))
     }
 
-    /// Works a forecast out beside everything else, until it is there or nobody wants it any more.
+    /// Computes a forecast in the background until it is complete or canceled.
     private mutating func lookAhead(
         as id: ForecastID,
         _ body: @escaping @Sendable () async throws(EngineError) -> Forecast
     ) {
-        // What is known to have ended needs no handle any more.
+        // Drop the oldest handle, whose forecast has finished by now.
         if forecasts.count > 32, let oldest = forecasts.keys.min() { forecasts[oldest] = nil }
         forecasts[id] = Task { [inbox] in
             let answer: Result<Forecast, EngineError>
@@ -428,7 +430,7 @@ struct EffectRunner {
         }
     }
 
-    /// The JSON of several objects as one array; those that are gone are left out.
+    /// Returns several objects as one JSON array, omitting any that no longer exist.
     private func json(of parts: [ObjectReference]) async -> String? {
         var objects: [String] = []
         for part in parts {
@@ -453,12 +455,12 @@ struct EffectRunner {
         }
     }
 
-    /// The spec as it is now goes to the editor, and comes back as the user left it.
+    /// Opens the current spec in the editor and returns the edited text.
     private func edit(_ reference: ObjectReference) async -> Result<SpecEdit, EngineError> {
         guard let text = await session.json(of: reference),
             let spec = try? JSONValue(bytes: Array(text.utf8))["Spec"],
             let before = try? OrderedJSON.indented(spec)
-        else { return .failure(EngineError(status: 404, message: "the object is gone")) }
+        else { return .failure(EngineError(status: 404, message: "the object no longer exists")) }
         return await environment.edit(before + "\n", named: "spec.json")
             .map { SpecEdit(before: before, edited: $0) }
     }

@@ -2,10 +2,10 @@ import Basics
 import ClusterSession
 import Console
 
-/// Decides when a frame is due: at once for a key, at a steady pace for everything else.
+/// Schedules frames: immediately after a key, and at a fixed rate otherwise.
 struct FramePace {
     private var lastFrame = WallTime(nanoseconds: 0)
-    /// Whether a frame is owed.
+    /// Whether a frame is pending.
     private(set) var isDue = false
     private var isUrgent = false
 
@@ -14,11 +14,11 @@ struct FramePace {
         if case .input = message { isUrgent = true }
     }
 
-    /// Whether to draw now; if so, counts the frame as drawn.
+    /// Returns whether to draw now, and if so records the frame as drawn.
     mutating func mayDraw(at now: WallTime) -> Bool {
-        // A wake without a message means that ages or fading marks moved on.
+        // A wake without a message means that ages or fading highlights need a redraw.
         let passed = now - lastFrame
-        // A clock that was set back must not hold the picture until it is as late again.
+        // If the clock was set back, do not freeze the display until it catches up.
         guard isUrgent || passed >= ConsoleLoop.frameInterval || passed < .zero else {
             isDue = true
             return false
@@ -29,7 +29,7 @@ struct FramePace {
         return true
     }
 
-    /// The next wake: the model's own, or the frame that is still owed.
+    /// Returns the model's next wake time or the time of the pending frame, whichever is earlier.
     func earliest(_ wake: WallTime?) -> WallTime? {
         guard isDue else { return wake }
         let frame = lastFrame + ConsoleLoop.frameInterval
@@ -37,7 +37,9 @@ struct FramePace {
     }
 }
 
-/// Rings the inbox at a time; setting another time replaces the first.
+/// Wakes the inbox at a given time.
+///
+/// Setting a new time replaces the previous one.
 struct Alarm {
     private let inbox: Inbox
     private var time: WallTime?

@@ -3,16 +3,18 @@ package import Console
 import SwarmModel
 import Synchronization
 
-/// What waits for the console: messages in order, and of each tab's snapshots only the newest.
+/// The console's message queue, which keeps only the latest snapshot of each tab.
 ///
-/// Anybody may post; one loop takes everything that is there at once, so that a burst of changes
-/// costs one frame.
+/// Any task may post. A single loop takes all queued items at once, so a burst of changes costs one
+/// frame.
 package final class Inbox: Sendable {
-    /// Something that waits.
+    /// A queued item.
     enum Item: Sendable {
-        /// What has happened, and to which tab; to the terminal, if to none.
+        /// A message and its tab.
+        ///
+        /// A `nil` tab means that the message is for the terminal.
         case message(ConsoleMessage, TabID?)
-        /// Another cluster was found for a tab of its own, or not; who had asked for it.
+        /// The result of opening a cluster for a new tab, and the tab that requested it.
         case found(Result<ConsoleStart, EngineError>, asker: TabID)
     }
 
@@ -21,11 +23,12 @@ package final class Inbox: Sendable {
         var snapshots: [TabID: ClusterSnapshot] = [:]
         var isClosed = false
 
-        /// Puts log lines to those of the same stream that wait already.
+        /// Appends log lines to the last queued message if it belongs to the same stream.
         ///
-        /// An engine may send each line by itself; a message for each would cost more than its line.
+        /// An engine may send each line separately, and a message per line would cost more than the
+        /// line itself.
         ///
-        /// - Returns: whether there were any.
+        /// - Returns: whether the lines were appended.
         mutating func join(_ lines: [LogLine], of stream: LogStreamID, to tab: TabID?) -> Bool {
             guard case .message(.logLines(stream, var joined, ended: false), tab)? = items.last
             else { return false }
@@ -64,7 +67,7 @@ package final class Inbox: Sendable {
         ring.yield()
     }
 
-    /// Wakes the loop although nothing was posted.
+    /// Wakes the loop without posting a message.
     package func wake() { ring.yield() }
 
     package func close() {
@@ -72,7 +75,7 @@ package final class Inbox: Sendable {
         ring.finish()
     }
 
-    /// Waits until something is there and takes it; `nil` once the inbox is closed.
+    /// Waits for items and takes them, or returns `nil` if the inbox is closed.
     func take(_ iterator: inout AsyncStream<Void>.Iterator) async -> [Item]? {
         guard await iterator.next() != nil else { return nil }
         return takeWaiting()
@@ -80,7 +83,7 @@ package final class Inbox: Sendable {
 
     package func makeIterator() -> AsyncStream<Void>.Iterator { bell.makeAsyncIterator() }
 
-    /// Takes what is there now.
+    /// Takes all queued items without waiting.
     func takeWaiting() -> [Item] {
         waiting.withLock { waiting in
             let snapshots = waiting.snapshots.sorted { $0.key < $1.key }
@@ -94,7 +97,7 @@ package final class Inbox: Sendable {
     }
 }
 
-/// The inbox, as who works for one tab sees it.
+/// Posts messages to the inbox on behalf of one tab.
 struct TabInbox: Sendable {
     let inbox: Inbox
     let tab: TabID

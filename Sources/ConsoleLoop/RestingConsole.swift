@@ -3,18 +3,18 @@ import Cells
 import Console
 import Synchronization
 
-/// The console while its loop sleeps.
+/// Holds the console's state while the loop sleeps.
 ///
-/// A key that only moves a cursor is dealt with on the thread that has read it: to wake others costs
-/// more than the step itself.
+/// A key that only moves a cursor is handled on the thread that read it, because waking another
+/// thread costs more than the move.
 final class RestingConsole: Sendable {
-    /// What holds while the loop sleeps.
+    /// The conditions that apply while the loop sleeps.
     struct Terms: Sendable {
-        /// How many events of the screen the loop has dealt with.
+        /// The number of screen events that the loop has handled.
         let handled: Int
-        /// When the loop wakes by itself.
+        /// The time of the loop's next scheduled wake.
         let wake: WallTime?
-        /// Who looks on at keys, and who at frames.
+        /// The observers of keys and of frames.
         var keyWatcher: (any ConsoleWatcher)?
         var frameWatcher: (any ConsoleWatcher)?
     }
@@ -22,7 +22,7 @@ final class RestingConsole: Sendable {
     private struct State {
         var tabs = ConsoleTabs(size: Size(columns: 0, rows: 0), theme: "")
         var drawn = DrawingMemory()
-        /// `nil` while no key may be dealt with here.
+        /// `nil` while keys must not be handled here.
         var terms: Terms?
         var effects: [TabEffect] = []
     }
@@ -36,9 +36,9 @@ final class RestingConsole: Sendable {
         self.inbox = inbox
     }
 
-    /// Takes the console over; what is left in its place is not to be used until ``giveBack(_:_:)``.
+    /// Takes over the state and leaves placeholders that must not be used until ``giveBack(_:_:)``.
     ///
-    /// `terms` is `nil` where the last frame does not show it as it is.
+    /// `terms` is `nil` if the last frame is out of date.
     func takeOver(_ tabs: inout ConsoleTabs, _ drawn: inout DrawingMemory, on terms: Terms?) {
         state.withLock { state in
             swap(&state.tabs, &tabs)
@@ -47,7 +47,7 @@ final class RestingConsole: Sendable {
         }
     }
 
-    /// Gives the console back, with what it has wanted done meanwhile.
+    /// Hands the state back and returns the effects that were requested in the meantime.
     func giveBack(_ tabs: inout ConsoleTabs, _ drawn: inout DrawingMemory) -> [TabEffect] {
         state.withLock { state in
             swap(&state.tabs, &tabs)
@@ -57,7 +57,8 @@ final class RestingConsole: Sendable {
         }
     }
 
-    /// Moves a cursor and shows that, if the key is for that and nothing is to come before it.
+    /// Moves a cursor and draws the frame, if the key is a cursor key and no earlier event is
+    /// pending.
     func press(_ key: Key, after sent: Int, at now: WallTime) -> Bool {
         state.withLock { state in
             guard let terms = state.terms, terms.handled == sent,

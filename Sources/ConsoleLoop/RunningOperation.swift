@@ -2,19 +2,19 @@ import Basics
 import Console
 import Synchronization
 
-/// A work of several steps on its way, and the wish that it stop.
+/// A running multi-step operation and its stop request.
 struct RunningOperation {
     let task: Task<Void, Never>
     let wish: StopRequest
 
-    /// Goes no further than its step; without waiting for the answer to that, if so wished.
+    /// Stops after the current step, optionally without waiting for that step's response.
     func stop(awaitsStep: Bool) {
         wish.raise()
         if !awaitsStep { task.cancel() }
     }
 }
 
-/// Whether a work is to stop before its next step, and whether it has ended.
+/// Tracks whether an operation must stop before its next step, and whether it has ended.
 final class StopRequest: Sendable {
     private let state = Mutex((isRaised: false, hasEnded: false))
     var isRaised: Bool { state.withLock { $0.isRaised } }
@@ -24,7 +24,7 @@ final class StopRequest: Sendable {
 }
 
 extension EffectRunner {
-    /// Starts a work of several steps, which can be stopped between two of them.
+    /// Starts a multi-step operation that can be stopped between steps.
     mutating func start(
         _ id: OperationID,
         _ body:

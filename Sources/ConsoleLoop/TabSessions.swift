@@ -4,14 +4,14 @@ import ClusterSession
 import Console
 import SwarmModel
 
-/// The tabs with all that works for each of them: its session, its streams, its effects.
+/// The tabs, each with its session, streams and effects.
 struct TabSessions {
     private struct Place {
         let start: ConsoleStart
         var runner: EffectRunner
-        /// Brings the session's snapshots.
+        /// Forwards the session's snapshots.
         let pump: Task<Void, Never>
-        /// Looks at what lies beside the console, such as the configuration.
+        /// Watches resources outside the console, such as the configuration.
         let watch: Task<Void, Never>
     }
 
@@ -20,7 +20,7 @@ struct TabSessions {
     let inbox: Inbox
     var tabs: ConsoleTabs
     private var places: [TabID: Place] = [:]
-    /// Sessions that are being let go of.
+    /// The tasks that are closing sessions.
     private var endings: [Task<Void, Never>] = []
 
     init(screen: any Screen, finder: any ClusterOpener, inbox: Inbox, theme: String) {
@@ -30,12 +30,12 @@ struct TabSessions {
         tabs = ConsoleTabs(size: screen.size, theme: theme)
     }
 
-    /// Opens a tab and shows it, with what its cluster is like now.
+    /// Opens and shows a tab with the current state of its cluster.
     ///
     /// - Parameters:
-    ///   - start: what it begins with.
-    ///   - asker: the tab that has asked for it.
-    ///   - group: what runs beside the loop.
+    ///   - start: the initial state of the tab.
+    ///   - asker: the tab that requested the new tab.
+    ///   - group: the group for tasks that run concurrently with the loop.
     mutating func open(
         _ start: ConsoleStart,
         for asker: TabID? = nil,
@@ -68,19 +68,19 @@ struct TabSessions {
         for effect in all { _ = carryOut(effect, in: &group) }
     }
 
-    /// Shows the first of the tabs that the console begins with.
+    /// Shows the first of the initial tabs.
     mutating func showFirst(in group: inout DiscardingTaskGroup) -> Bool {
         carryOut(tabs.showFirst(), in: &group)
     }
 
-    /// Who looks on at the tab that has the keys.
+    /// The observer of the focused tab.
     var watcher: (any ConsoleWatcher)? {
         tabs.focusedID.flatMap { places[$0]?.start.watcher }
     }
 
-    /// Takes a message in and carries out what comes of it.
+    /// Handles a message and performs the resulting effects.
     ///
-    /// - Returns: whether the console goes on.
+    /// - Returns: whether the console keeps running.
     mutating func handle(
         _ message: ConsoleMessage,
         of id: TabID?,
@@ -89,7 +89,7 @@ struct TabSessions {
         carryOut(tabs.update(message, of: id), in: &group)
     }
 
-    /// Returns whether the console goes on.
+    /// Returns whether the console keeps running.
     mutating func carryOut(_ effects: [TabEffect], in group: inout DiscardingTaskGroup) -> Bool {
         effects.allSatisfy { carryOut($0, in: &group) }
     }
@@ -130,10 +130,10 @@ struct TabSessions {
         )
     }
 
-    /// Lets go of every session, and waits until all are.
+    /// Closes all sessions and waits until they are closed.
     mutating func endAll() async {
         for id in places.keys.sorted() { end(id) }
-        // A cluster that was found too late for a tab is not to be left open.
+        // Also close clusters that finished opening too late to get a tab.
         for case .found(.success(let start), _) in inbox.takeWaiting() {
             endings.append(Task { await start.end() })
         }

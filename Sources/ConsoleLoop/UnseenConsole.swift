@@ -3,9 +3,9 @@ package import Cells
 package import ClusterSession
 package import Console
 
-/// A console without a terminal: what is typed is done, one thing after the other.
+/// A headless console that processes input sequentially.
 ///
-/// Its time is its own: it goes on when somebody says so.
+/// It has its own clock, which advances only on request.
 package struct UnseenConsole {
     package private(set) var model: ConsoleModel
     private let session: any ClusterSession
@@ -30,10 +30,10 @@ package struct UnseenConsole {
         _ = model.update(.input(.resize(size)))
     }
 
-    /// What a terminal would show.
+    /// The frame that a terminal would show.
     package var picture: Grid { view(model, size: model.size) }
 
-    /// Lets time pass, and has a look at the cluster.
+    /// Advances the clock and takes a new snapshot of the cluster.
     package mutating func pass(_ time: Duration = .seconds(1)) async {
         now = now + time
         await carryOut(model.update(.time(now)))
@@ -51,9 +51,9 @@ package struct UnseenConsole {
         }
     }
 
-    /// Carries out what is typed behind the colon, and agrees to what it asks.
+    /// Runs a `:` command and confirms any dialog that it opens.
     ///
-    /// - Returns: why it could not be carried out.
+    /// - Returns: the error message if the command was rejected.
     package mutating func run(line: String) async -> String? {
         await press(.character(":"))
         await send(.input(.paste(SafeText(sanitizing: line))))
@@ -66,7 +66,7 @@ package struct UnseenConsole {
         return nil
     }
 
-    /// Carries effects out, and takes in what came of them until nothing more comes.
+    /// Performs effects and handles the resulting messages until none remain.
     private mutating func carryOut(_ effects: [ConsoleEffect]) async {
         var effects = effects
         repeat {
@@ -83,13 +83,13 @@ package struct UnseenConsole {
         } while !effects.isEmpty
     }
 
-    /// Ends what goes on for ever.
+    /// Cancels streams and other long-running tasks.
     package mutating func end() async {
         for task in runner.stop() { await task.value }
     }
 }
 
-/// Shows nothing to nobody.
+/// A screen that discards all output.
 private struct NoScreen: Screen {
     let size: Size
     var events: AsyncStream<InputEvent> { AsyncStream { nil } }

@@ -2,22 +2,23 @@ import Basics
 package import Cells
 import Console
 
-/// The first start's question: what cluster to begin with.
+/// The first-run screen, on which the user chooses a cluster.
 ///
-/// A value like the console itself: keys in, a grid out, and an answer once there is one.
+/// Like the console, it is a value type that takes keys, draws a grid and returns the user's
+/// choice.
 package struct Welcome: Sendable {
     package enum Answer: Hashable, Sendable {
         case demo
-        /// An empty cluster of that many nodes; the first three (or fewer) are managers.
+        /// An empty cluster with this many nodes, of which the first three at most are managers.
         case empty(nodes: Int)
-        /// The engine that the docker command would talk to.
+        /// The engine that the Docker CLI would use.
         case attach
-        /// A cluster whose replicas are processes of this machine.
+        /// A cluster whose replicas run as local processes.
         case local
         case quit
     }
 
-    /// What is offered, in this order.
+    /// The choices, in display order.
     private enum Choice: Int, CaseIterable {
         case demo, empty, attach, local, quit
 
@@ -33,16 +34,18 @@ package struct Welcome: Sendable {
 
         var explanation: LocalizedText {
             switch self {
-            case .demo: "five nodes, four stacks, an update on its way"
-            case .empty: "simulated nodes; deploy what you like"
-            case .attach: "watch and steer a real Docker Swarm"
-            case .local: "services run as processes; later: skep local"
-            case .quit: "nothing is created"
+            case .demo: "five nodes, four stacks, an update in progress"
+            case .empty: "simulated nodes for your own services"
+            case .attach: "monitor and manage a real Docker Swarm"
+            case .local: "services run as local processes (skep local)"
+            case .quit: "exit without creating a cluster"
             }
         }
     }
 
-    /// The most nodes that the question offers; more can join later.
+    /// The maximum initial number of nodes.
+    ///
+    /// More nodes can join later.
     package static let nodesMaximum = 1_000
 
     private var selected = Choice.demo
@@ -51,9 +54,9 @@ package struct Welcome: Sendable {
 
     package init() {}
 
-    /// Takes a key.
+    /// Handles a key.
     ///
-    /// - Returns: the answer, once the user has given it.
+    /// - Returns: the user's choice, once it is confirmed.
     package mutating func press(_ key: Key) -> Answer? {
         notice = nil
         switch key {
@@ -89,7 +92,7 @@ package struct Welcome: Sendable {
         }
     }
 
-    /// Draws the question into a grid of any size.
+    /// Draws the screen into a grid of any size.
     package func view(size: Size) -> Grid {
         var grid = Grid(size: size)
         let area = grid.bounds.centered(rows: 16, columns: 76)
@@ -97,13 +100,13 @@ package struct Welcome: Sendable {
         if area.rows >= 12 {
             grid.write("skep", row: row, column: area.column, slot: .title)
             grid.write(
-                LocalizedText("a console for clusters that work as Docker Swarm does").safe,
+                LocalizedText("a console for Docker Swarm and simulated clusters").safe,
                 row: row,
                 column: area.column + 6,
                 slot: .dim
             )
             grid.write(
-                LocalizedText("There is no cluster of yours on this machine yet. Begin with:").safe,
+                LocalizedText("You have no cluster on this machine yet. Choose how to start:").safe,
                 row: row + 2,
                 column: area.column,
                 slot: .text
@@ -116,7 +119,7 @@ package struct Welcome: Sendable {
         }
         if let notice { grid.write(notice.safe, row: row, column: area.column, slot: .warn) }
         let keys: LocalizedText =
-            area.columns < 40 ? "up down enter q" : "up/down choose · enter begin · q quit"
+            area.columns < 40 ? "up down enter q" : "up/down select · enter start · q quit"
         grid.write(keys.safe, row: size.rows - 1, column: area.column, slot: .dim)
         return grid
     }

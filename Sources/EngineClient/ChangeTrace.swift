@@ -1,32 +1,35 @@
 import SwarmModel
 
-/// How to find out whether a change was carried out whose answer never came.
+/// Describes how to check whether a change was applied when its response was lost.
 enum ChangeTrace: Sendable {
-    /// Something of that name is in a list then, which had another identifier or none before.
+    /// If applied, the list contains an object with this name and a new ID.
     case creation(list: EngineRequest, name: String, known: String?)
-    /// The object has another version then, and the spec that was sent.
+    /// If applied, the object has a new version and the spec that was sent.
     case update(path: String, version: UInt64, before: JSONValue, after: JSONValue?)
-    /// The object is gone then.
+    /// If applied, the object no longer exists.
     case removal(path: String)
-    /// The container runs no more then.
+    /// If applied, the container is no longer running.
     case ending(path: String)
 
-    /// What the engine's state says about it.
+    /// The result of checking the engine's state.
     enum Finding: Hashable, Sendable {
-        /// It was carried out; the identifier of what it made, if it made anything.
+        /// The change was applied.
+        ///
+        /// Carries the ID of the created object, if any.
         case done(id: String?)
-        /// All is as it was.
+        /// The object is unchanged.
         case untouched
-        /// Somebody else changed the object since.
+        /// Another client has changed the object since.
         case overtaken
     }
 
-    /// Reads off a request what it leaves behind; `nil` for what leaves nothing to be seen.
+    /// Derives the expected effect of a request, or returns `nil` if the effect cannot be observed.
     ///
     /// - Parameters:
-    ///   - request: what was sent.
-    ///   - before: the object's spec before; without it, that is not told from somebody else's change.
-    ///   - known: finds an identifier for the name of what is to be created.
+    ///   - request: the request that was sent.
+    ///   - before: the object's previous spec, needed to distinguish it from another client's
+    ///     change.
+    ///   - known: looks up the existing ID for the name of the object to create.
     init?(_ request: EngineRequest, before: JSONValue?, known: (EngineList, String) -> String?) {
         let path = request.path
         switch request.method {
@@ -46,7 +49,7 @@ enum ChangeTrace: Sendable {
                 let version = request.query.first(where: { $0.name == "version" })?.value,
                 let version = UInt64(version)
             {
-                // What a rollback brings back is not what it sends.
+                // The spec that a rollback restores is not the spec in its request.
                 let isRollback = request.query.contains { $0.name == "rollback" }
                 self = .update(
                     path: String(path.dropLast("/update".count)),
@@ -60,7 +63,7 @@ enum ChangeTrace: Sendable {
         }
     }
 
-    /// What tells.
+    /// The request that reads the relevant state.
     var question: EngineRequest {
         switch self {
         case .creation(let list, _, _): list
@@ -69,13 +72,15 @@ enum ChangeTrace: Sendable {
         }
     }
 
-    /// Whether only the engine that was asked can tell, as of containers and volumes.
+    /// Whether only the original engine has the relevant state, as with containers and volumes.
     var isLocal: Bool {
         let path = question.path
         return path.hasPrefix("/containers/") || path.hasPrefix("/volumes/")
     }
 
-    /// Reads the answer to ``question``; `nil` for an object that is not there.
+    /// Interprets the response to ``question``.
+    ///
+    /// Pass `nil` if the object does not exist.
     func finding(in answer: JSONValue?) -> Finding {
         switch self {
         case .creation(_, let name, let known):
@@ -96,19 +101,19 @@ enum ChangeTrace: Sendable {
             }
             let change = SpecChange(before: before, after: after)
             if change.isIn(spec) { return .done(id: nil) }
-            // A service gets new versions by what becomes of it, too.
+            // Status changes also increment a service's version.
             if spec.saysTheSame(as: before) { return .untouched }
             return answer["PreviousSpec"].map(change.isIn) == true ? .done(id: nil) : .overtaken
         }
     }
 }
 
-/// What a change wanted to be different.
+/// The difference that an update was meant to make to a spec.
 private struct SpecChange {
     let before: JSONValue
     let after: JSONValue
 
-    /// Whether a spec has it, though the engine may have put more words to it.
+    /// Whether a spec contains the change, ignoring fields that the engine may have added.
     func isIn(_ spec: JSONValue) -> Bool {
         if spec.applying(changeFrom: before, to: after).saysTheSame(as: spec) { return true }
         guard let wanted = try? after.decoded(ServiceSpec.self),
@@ -118,7 +123,7 @@ private struct SpecChange {
         return Self.areSame(found, wanted)
     }
 
-    /// Whether managers take both for the same: they write out what a client leaves to them.
+    /// Whether two specs are equivalent once the managers have filled in the defaults.
     private static func areSame(_ one: ServiceSpec, _ other: ServiceSpec) -> Bool {
         one == other || SpecDifference.between(one, other).isEmpty
     }

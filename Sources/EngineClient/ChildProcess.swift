@@ -1,20 +1,20 @@
 import Glibc
 
-/// A program that was started and is waited for.
+/// A running child process.
 struct ChildProcess: Sendable {
-    /// `POSIX_SPAWN_SETSID`, which the headers show to GNU programs only.
+    /// `POSIX_SPAWN_SETSID`, which the headers define only with `_GNU_SOURCE`.
     private static let setsID: Int16 = 0x80
 
     let id: pid_t
 
-    /// Starts a program in a session of its own, so that the terminal's signals do not reach it.
+    /// Starts a program in a new session, so that it does not receive the terminal's signals.
     ///
     /// - Parameters:
-    ///   - path: the program.
-    ///   - arguments: without the program's own name.
-    ///   - environment: all of it.
-    ///   - files: what are to be its input, output and errors.
-    /// - Returns: the program; `nil` and `errno` when it cannot be started.
+    ///   - path: the path of the executable.
+    ///   - arguments: the arguments, without the program name.
+    ///   - environment: the complete environment.
+    ///   - files: the file descriptors for stdin, stdout and stderr.
+    /// - Returns: the process, or `nil` with `errno` set if it cannot be started.
     static func start(
         _ path: String,
         _ arguments: [String],
@@ -48,7 +48,9 @@ struct ChildProcess: Sendable {
         return ChildProcess(id: id)
     }
 
-    /// Whether it has ended; it is gone for good then, and must not be asked again.
+    /// Whether the process has exited.
+    ///
+    /// This reaps it, so do not call again after it returns true.
     func hasEnded() -> Bool {
         var status: Int32 = 0
         return waitpid(id, &status, WNOHANG) != 0
@@ -56,13 +58,13 @@ struct ChildProcess: Sendable {
 
     func end() { kill(id, SIGTERM) }
 
-    /// Where a program is on a path such as `$PATH`; `nil` when it is nowhere.
+    /// Finds an executable in a search path such as `$PATH`, or returns `nil`.
     static func find(_ name: String, on path: String) -> String? {
         path.split(separator: ":").map { "\($0)/\(name)" }.first { access($0, X_OK) == 0 }
     }
 }
 
-/// Strings as C wants them: a list that ends with a null pointer.
+/// A null-terminated array of C strings.
 private final class CStringList {
     let pointers: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>
     private let count: Int

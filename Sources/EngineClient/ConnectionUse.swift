@@ -1,24 +1,26 @@
 import Synchronization
 
-/// What a way to an engine is in use for, so that it can be given up when nobody needs it.
+/// Tracks the use of an engine connection so that it can be closed when idle.
 final class ConnectionUse: Sendable {
     private struct State {
         var last = ContinuousClock.now
-        /// Commands in containers, each on a connection of its own.
+        /// The number of commands running in containers.
+        ///
+        /// Each has its own connection.
         var terminals = 0
         var hasFailed = false
     }
 
     private let state = Mutex(State())
 
-    /// Since when nobody has used it; `nil` while a terminal is open.
+    /// The time of the last use, or `nil` while a terminal is open.
     var idleSince: ContinuousClock.Instant? {
         state.withLock { $0.terminals > 0 ? nil : $0.last }
     }
 
     var hasFailed: Bool { state.withLock { $0.hasFailed } }
 
-    /// A call has ended.
+    /// Records the end of a request.
     func note(hasFailed: Bool) {
         state.withLock { state in
             state.last = .now

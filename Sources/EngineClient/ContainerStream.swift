@@ -4,32 +4,32 @@ import NIOPosix
 package import SwarmModel
 import Synchronization
 
-/// A connection whose bytes are taken when somebody wants them, and no sooner.
+/// A connection that reads bytes only on demand.
 package typealias ByteChannel = NIOAsyncChannel<ByteBuffer, ByteBuffer>
 package typealias ByteStream = NIOAsyncChannelInboundStream<ByteBuffer>
 
-/// Where the bytes go that are meant for a port of a container.
+/// The destination of traffic for a container's port.
 package enum ContainerEnd: Hashable, Sendable {
-    /// Into a command that is started in a container, and out of it again.
+    /// The stdin and stdout of a command that is started in a container.
     case command([String], container: String)
-    /// To a port that this machine reaches by itself.
+    /// A port that this machine can reach directly.
     case address(String, port: Int)
-    /// To a unix socket, such as that of ``SSHTunnel``.
+    /// A Unix socket, such as the socket of an ``SSHTunnel``.
     case socket(path: String)
 }
 
 extension EngineConnection {
-    /// Carries a connection on to a container until both sides have said all.
+    /// Forwards a connection to a container until both sides have finished sending.
     ///
-    /// Who has sent everything still gets the answer.
+    /// A client that has closed its sending side still receives the response.
     ///
     /// - Parameters:
-    ///   - client: who came; left open for the caller to close.
-    ///   - input: what it sends.
-    ///   - end: where to.
-    ///   - begun: is called once the other side is there.
-    /// - Returns: what the command complained of; empty when it did not.
-    /// - Throws: why there is no connection, or that one side broke off.
+    ///   - client: the client's connection, which the caller must close.
+    ///   - input: the bytes from the client.
+    ///   - end: the destination.
+    ///   - begun: called once the destination is connected.
+    /// - Returns: the command's error message, or an empty string.
+    /// - Throws: an error if the connection cannot be established or is interrupted.
     package func carry(
         _ client: ByteChannel,
         _ input: ByteStream,
@@ -71,15 +71,18 @@ extension EngineConnection {
             try await engine.send(ByteBuffer(bytes: head))
             var frames = ExecFrames()
             var pieces = answers.makeAsyncIterator()
-            // What is sent before the engine has answered is lost (moby: httputils.HijackConnection).
+            // Bytes sent before the engine responds are lost (moby: httputils.HijackConnection).
             while !frames.hasBegun {
                 guard let piece = try await pieces.next() else {
                     let failure = NIODeadline.now() < deadline ? HTTPFailure.closed : .silent
-                    throw EngineError(status: 0, message: "the engine: \(self.words(for: failure))")
+                    throw EngineError(
+                        status: 0,
+                        message: "engine connection failed: \(self.words(for: failure))"
+                    )
                 }
                 try frames.take(piece)
             }
-            // What goes on from here may be silent for hours.
+            // From here on, the connection may be idle for hours.
             alarm.cancel()
             begun()
             let sender = Self.send(input, to: engine)
@@ -107,7 +110,7 @@ extension EngineConnection {
             defer { sender.cancel() }
             for try await piece in answers { try await client.send(piece) }
             await client.endSending()
-            // One side may have said all long before the other has.
+            // One side may finish sending long before the other.
             await withTaskCancellationHandler {
                 await sender.value
             } onCancel: {
@@ -117,7 +120,7 @@ extension EngineConnection {
         }
     }
 
-    /// Hands on what a client sends, and its end.
+    /// Forwards the client's bytes and its end of stream.
     private static func send(_ input: ByteStream, to other: ByteChannel) -> Task<Void, Never> {
         Task {
             do {
@@ -131,7 +134,7 @@ extension EngineConnection {
 
     // MARK: - Commands without a terminal
 
-    /// Runs a short command in a container and gives what it printed.
+    /// Runs a short command in a container and returns its output.
     package func output(
         of command: [String],
         in container: String
@@ -165,21 +168,21 @@ extension EngineConnection {
 
     private static let longestOutput = 16 << 20
 
-    /// The last lines that a container wrote, without their times.
+    /// Returns a container's last log lines, without timestamps.
     package func lastLines(
         _ count: Int,
         of container: String
     ) async throws(EngineError) -> [String] {
         let query = [
             (name: "stdout", value: "1"), (name: "stderr", value: "1"),
-            // By its time a terminal's output is known from framed one.
+            // The timestamps distinguish raw terminal output from multiplexed output.
             (name: "timestamps", value: "1"), (name: "tail", value: "\(count)"),
         ]
         let path = "/containers/\(container)/logs"
         let answer = try await send(EngineRequest(.get, path, query: query))
         var bytes = LogBytes()
         let written = bytes.feed(answer).flatMap { $0.payload }
-        // Bytes, since programs that draw their progress return to the beginning of a line.
+        // Split on bytes, because progress bars write carriage returns.
         return written.split(separator: UInt8(ascii: "\n")).suffix(count).map { line in
             var text: ArraySlice<UInt8> = line.drop { $0 != UInt8(ascii: " ") }.dropFirst()
             if text.last == UInt8(ascii: "\r") { text.removeLast() }
@@ -191,7 +194,7 @@ extension EngineConnection {
 }
 
 extension EngineWay {
-    /// Connects, and leaves the bytes to whoever wants them.
+    /// Connects and returns the raw byte channel.
     fileprivate func openBytes() async throws -> ByteChannel {
         let taken = Mutex<ByteChannel?>(nil)
         _ = try await connect { channel in
@@ -208,9 +211,9 @@ extension EngineWay {
 }
 
 extension NIOAsyncChannel where Inbound == ByteBuffer, Outbound == ByteBuffer {
-    /// Returns when the system has taken the bytes: whoever reads slowly slows the other side down.
+    /// Returns when the OS has accepted the bytes, so a slow reader applies backpressure.
     ///
-    /// Who is called off meanwhile closes the connection, since the other side may never read on.
+    /// Cancellation closes the connection, because the peer may never resume reading.
     package func send(_ bytes: ByteBuffer) async throws {
         try await withTaskCancellationHandler {
             try await channel.writeAndFlush(bytes).get()
@@ -219,11 +222,11 @@ extension NIOAsyncChannel where Inbound == ByteBuffer, Outbound == ByteBuffer {
         }
     }
 
-    /// Says that nothing more comes, and goes on listening.
+    /// Closes the sending side and keeps receiving.
     package func endSending() async { try? await channel.close(mode: .output).get() }
 }
 
-/// What comes back from a command without a terminal: an answer's head, then frames.
+/// Parses the output of a command without a terminal: an HTTP response head, then frames.
 private struct ExecFrames {
     private static let longestHead = 64 << 10
     private static let longestComplaint = 500
@@ -233,10 +236,10 @@ private struct ExecFrames {
     private var ready: [ByteBuffer] = []
     private var errors: [UInt8] = []
 
-    /// Whether the head is over.
+    /// Whether the response head is complete.
     var hasBegun: Bool { head == nil }
 
-    /// - Throws: the engine's refusal.
+    /// - Throws: the engine's error.
     mutating func take(_ piece: ByteBuffer) throws {
         guard var head else { return sort(frames.feed(piece.readableBytesView)) }
         head += piece.readableBytesView
@@ -266,13 +269,13 @@ private struct ExecFrames {
         }
     }
 
-    /// What it has written since the last time.
+    /// Returns the stdout received since the last call.
     mutating func output() -> [ByteBuffer] {
         defer { ready = [] }
         return ready
     }
 
-    /// The last line of its errors.
+    /// The last line of stderr.
     var complaint: String {
         String(decoding: errors, as: UTF8.self).split(whereSeparator: \.isNewline).last
             .map(String.init) ?? ""

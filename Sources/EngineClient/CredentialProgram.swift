@@ -2,10 +2,10 @@ import FoundationEssentials
 import Glibc
 import SwarmModel
 
-/// A program that keeps logins: `docker-credential-NAME`.
+/// A Docker credential helper, `docker-credential-NAME`.
 ///
-/// It is given a registry's name, and answers with JSON. What it answers goes nowhere else, whatever it
-/// is: a program that fails may have said a password.
+/// It takes a registry name and prints JSON. Its output is never shown or passed on, because even a
+/// failing helper may print a password.
 ///
 /// - Source: docker-credential-helpers `client/client.go`: `Get`.
 struct CredentialProgram: Sendable {
@@ -15,20 +15,20 @@ struct CredentialProgram: Sendable {
     let environment: [String: String]
     let patience: Duration
 
-    /// How often it is looked after.
+    /// The polling interval.
     private static let pause = Duration.milliseconds(10)
-    /// More is no login.
+    /// Longer output cannot be a valid login.
     private static let longestAnswer = 1 << 20
-    /// What it says when it knows of none.
+    /// The helper's output when it has no credentials for the registry.
     private static let unknown = "credentials not found in native keychain"
-    /// What stands for a user's name where an identity token is kept.
+    /// The user name that marks the secret as an identity token.
     private static let token = "<token>"
 
     private var program: String { Self.prefix + name }
 
-    /// Asks it for a registry's login; `nil` if it keeps none.
+    /// Returns the login for a registry, or `nil` if the helper has none.
     ///
-    /// - Throws: how it failed, and how to see what it says.
+    /// - Throws: an error with the cause and a command that shows the helper's output.
     func login(to key: String) async throws(EngineError) -> RegistryLogin? {
         let answer = try await answer(to: key)
         let text = String(decoding: answer.bytes, as: UTF8.self)
@@ -38,7 +38,7 @@ struct CredentialProgram: Sendable {
             throw failure("exit status \(answer.status)", key)
         }
         guard let tree = try? JSONValue(bytes: answer.bytes), case .object = tree else {
-            throw failure("its answer is not JSON", key)
+            throw failure("output is not JSON", key)
         }
         var login = RegistryLogin(server: key)
         let (user, secret) = (tree["Username"]?.text ?? "", tree["Secret"]?.text ?? "")
@@ -52,7 +52,7 @@ struct CredentialProgram: Sendable {
     }
 
     private func failure(_ why: String, _ key: String) -> EngineError {
-        .unusableLogin("\(program): \(why); to see what it says: echo \(key) | \(program) get")
+        .unusableLogin("\(program): \(why); to see its output, run: echo \(key) | \(program) get")
     }
 
     // MARK: - The process
@@ -63,12 +63,14 @@ struct CredentialProgram: Sendable {
         guard !name.contains("/"),
             let path = ChildProcess.find(program, on: environment["PATH"] ?? "")
         else {
-            throw .unusableLogin("\(program) is not on the PATH, and docker's config.json names it")
+            throw .unusableLogin(
+                "\(program) is set in Docker's config.json but was not found in PATH"
+            )
         }
         let (question, answers) = (try Pipe(), try Pipe())
         let errors = open("/dev/null", O_WRONLY | O_CLOEXEC)
         defer { close(errors) }
-        // It fits into the pipe, so it can be written before anybody reads.
+        // The key fits in the pipe buffer, so it can be written before the helper starts.
         question.write(key)
         question.closeWriting()
         question.awaitWriters()
@@ -95,7 +97,7 @@ struct CredentialProgram: Sendable {
         var bytes: [UInt8] = []
         var isCalledOff = false
         while true {
-            // Whoever was not looked after for long is looked at once more.
+            // Check the deadline first, so that a delayed poll still sees a helper that has exited.
             let isLate = ContinuousClock.now >= deadline
             var status: Int32 = 0
             let hasEnded = waitpid(process.id, &status, WNOHANG) == process.id
@@ -105,16 +107,16 @@ struct CredentialProgram: Sendable {
                 return (signal == 0 ? status >> 8 & 0xFF : 128 + signal, bytes)
             }
             if isCalledOff || isLate || bytes.count > Self.longestAnswer {
-                // With all that it has started: it leads a group of its own.
+                // The helper leads its own process group, so this also kills its children.
                 kill(-process.id, SIGKILL)
                 waitpid(process.id, nil, 0)
                 let why: String =
                     if isCalledOff {
-                        "it was called off"
+                        "the request was canceled"
                     } else if isLate {
                         "no answer within \(patience.components.seconds) s"
                     } else {
-                        "its answer does not end"
+                        "output is too long"
                     }
                 throw failure(why, key)
             }
@@ -123,17 +125,17 @@ struct CredentialProgram: Sendable {
     }
 }
 
-/// A pipe whose ends are closed with it, and that reads what there is.
+/// A pipe with non-blocking reads whose ends are closed on deinit.
 ///
-/// A named one, since its ends can be opened so that no other program inherits them, not even one that
-/// is started meanwhile: who reads to the end would wait for that one, too.
+/// It is a named pipe so that its ends can be opened close-on-exec atomically. Otherwise a process
+/// that is started concurrently could inherit an end and delay EOF.
 private final class Pipe {
     let reading: Int32
     private(set) var writing: Int32
 
     init() throws(EngineError) {
         guard let folder = PrivateFolder.make(for: "login") else {
-            throw .unusableLogin("no folder can be made in /tmp")
+            throw .unusableLogin("cannot create a directory in /tmp")
         }
         let name = folder + "/pipe"
         defer {
@@ -141,13 +143,13 @@ private final class Pipe {
             rmdir(folder)
         }
         mkfifo(name, 0o600)
-        // Who opens it to read would wait for a writer.
+        // A blocking open for reading would wait for a writer.
         reading = open(name, O_RDONLY | O_NONBLOCK | O_CLOEXEC)
         writing = open(name, O_WRONLY | O_CLOEXEC)
-        guard reading >= 0, writing >= 0 else { throw .unusableLogin("too many files are open") }
+        guard reading >= 0, writing >= 0 else { throw .unusableLogin("too many open files") }
     }
 
-    /// Lets a program wait for what it reads.
+    /// Makes reads blocking, so that the child process waits for its input.
     func awaitWriters() { _ = fcntl(reading, F_SETFL, 0) }
 
     func write(_ text: String) {
@@ -160,11 +162,11 @@ private final class Pipe {
         writing = -1
     }
 
-    /// What has come so far.
+    /// Returns the bytes that are available now.
     func read() -> [UInt8] {
         var found: [UInt8] = []
         var chunk = [UInt8](repeating: 0, count: 65_536)
-        // Who writes without end is not read without end.
+        // Bound the loop in case the writer never stops.
         for _ in 0..<16 {
             let count = Glibc.read(reading, &chunk, chunk.count)
             guard count > 0 else { break }

@@ -3,18 +3,18 @@ import FoundationEssentials
 import Glibc
 import SwarmModel
 
-/// Which engine is meant: an address, and how to prove who is who.
+/// The engine to connect to: its address and TLS settings.
 ///
-/// - Source: the order in which the docker CLI decides: what is given, `DOCKER_HOST`,
-///   `DOCKER_CONTEXT`, the context in use, the standard socket.
+/// - Source: the Docker CLI's order of precedence: arguments, `DOCKER_HOST`, `DOCKER_CONTEXT`, the
+///   current context, the default socket.
 package struct EngineTarget: Hashable, Sendable {
     package var address: EngineAddress
-    /// Shown on the badge: the context's name, or the address.
+    /// The context name or the address, shown on the badge.
     package var name: String
     package var tls: TLSMaterial?
-    /// What `ssh` is started with, and where it is found.
+    /// The environment that is used to find and start `ssh`.
     package var environment: [String: String]
-    /// Which machine's engine is to answer, where one skep serves those of all its machines.
+    /// Selects the machine when one skep process serves the engines of all its machines.
     package var machine: String?
 
     package init(
@@ -29,29 +29,32 @@ package struct EngineTarget: Hashable, Sendable {
         self.environment = environment
     }
 
-    /// The engine of another manager, reached the same way; `nil` where there is no such way.
+    /// Returns another manager's engine with the same transport, or `nil` if the transport cannot
+    /// reach it.
     package func on(host: String) -> EngineTarget? {
         guard let other = address.on(host: host) else { return nil }
         var target = self
         target.address = other
-        target.name = name == address.description ? "\(other)" : "\(name) by way of \(host)"
+        target.name = name == address.description ? "\(other)" : "\(name) via \(host)"
         return target
     }
 
-    /// Where the certificates came from that were shown and trusted.
+    /// A hint that shows the user where the client and CA certificates came from.
     var certificateAdvice: String {
         name == address.description
-            ? "DOCKER_CERT_PATH names the folder with ca.pem, cert.pem and key.pem"
-            : "docker context inspect \(name) shows which certificates it has"
+            ? "Check that DOCKER_CERT_PATH is the directory with ca.pem, cert.pem and key.pem"
+            : "Run docker context inspect \(name) to check its certificates"
     }
 }
 
-/// Files of certificates for an engine behind TLS; `nil` where there is none.
+/// The certificate files for an engine that uses TLS.
+///
+/// A missing file is `nil`.
 package struct TLSMaterial: Hashable, Sendable {
     package var authority: String?
     package var certificate: String?
     package var key: String?
-    /// Whether the engine's certificate is checked.
+    /// Whether the engine's certificate is verified.
     package var verifies: Bool
 
     package init(
@@ -67,26 +70,26 @@ package struct TLSMaterial: Hashable, Sendable {
     }
 }
 
-/// Finds the engine that the docker CLI would talk to.
+/// Finds the engine that the Docker CLI would use.
 package struct DockerContexts: Sendable {
     private let environment: [String: String]
 
     package init(environment: [String: String]) { self.environment = environment }
 
-    /// Decides which engine is meant.
+    /// Resolves the engine to connect to.
     ///
     /// - Parameters:
-    ///   - host: an address the user gave.
-    ///   - context: a docker context the user named.
-    /// - Returns: the engine, and how to reach it.
-    /// - Throws: ``AttachFailure`` with words for the user.
+    ///   - host: the address that the user specified.
+    ///   - context: the Docker context that the user specified.
+    /// - Returns: the engine and its connection settings.
+    /// - Throws: ``AttachFailure`` with a user-facing message.
     package func target(host: String?, context: String?) throws(AttachFailure) -> EngineTarget {
         var target = try found(host: host, context: context)
         target.environment = environment
         return target
     }
 
-    /// The docker contexts of this user, by name; `default` is not among them.
+    /// The names of the user's Docker contexts, excluding `default`.
     package var names: [String] {
         let meta = "\(folder)/contexts/meta"
         let entries = (try? FileManager.default.contentsOfDirectory(atPath: meta)) ?? []
@@ -98,7 +101,7 @@ package struct DockerContexts: Sendable {
         }.sorted()
     }
 
-    /// Who is meant, in the order of docker's own decision.
+    /// Resolves the engine with the Docker CLI's order of precedence.
     ///
     /// - Source: docker/cli: cli/command/cli.go (`resolveContextName`).
     private func found(host: String?, context: String?) throws(AttachFailure) -> EngineTarget {
@@ -111,14 +114,14 @@ package struct DockerContexts: Sendable {
         return try named(currentContext ?? Self.standard)
     }
 
-    /// The context that stands for what the environment says.
+    /// The context that takes its settings from the environment.
     private static let standard = "default"
 
-    /// An engine that is given by its address: the environment says how to prove who is who.
+    /// Returns the engine at an address, with TLS settings from the environment.
     private func fromEnvironment(_ host: String) throws(AttachFailure) -> EngineTarget {
         var tls = environmentTLS
         var address = try EngineAddress(host)
-        // Who asks for TLS and names no engine means this machine's, but not its socket.
+        // TLS without a host means the local engine's TCP port instead of its socket.
         if tls != nil, host.allSatisfy(\.isWhitespace) {
             address = .tcp(host: "localhost", port: 2_376)
         }
@@ -164,7 +167,7 @@ package struct DockerContexts: Sendable {
         )
     }
 
-    /// A context's address is stored as it was typed, and used as a URL: its usual ports are HTTP's.
+    /// A context's address is stored as typed and used as a URL, so HTTP's default ports apply.
     private func address(
         of context: String,
         _ host: String,
@@ -176,7 +179,7 @@ package struct DockerContexts: Sendable {
         return try EngineAddress(host, port: isPlain ? 80 : 443)
     }
 
-    /// What a context's folders are called.
+    /// Returns the name of a context's directories.
     static func digest(of name: String) -> String {
         SHA256.digest(of: Array(name.utf8)).map { byte in
             let digits = String(byte, radix: 16)

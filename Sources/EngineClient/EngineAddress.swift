@@ -1,12 +1,12 @@
-/// Where a Docker engine listens.
+/// The address of a Docker engine.
 ///
 /// - Source: docker/cli: opts/hosts.go (`ParseHost`).
 package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
-    /// A unix socket, by its path.
+    /// The path of a Unix socket.
     case socket(path: String)
-    /// The path lies before that of every call, as where a proxy stands before several engines.
+    /// The path is a prefix for every request, for example for a proxy in front of several engines.
     case tcp(host: String, port: Int, path: String = "")
-    /// By way of the `ssh` program and `docker system dial-stdio` on the other side.
+    /// Uses the `ssh` program and runs `docker system dial-stdio` on the remote host.
     case ssh(SSHDestination)
 
     package enum Kind: Hashable, Sendable { case socket, tcp, ssh }
@@ -22,16 +22,16 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
     package static let standard = EngineAddress.socket(path: "/var/run/docker.sock")
     static let usualPort = 2_375
 
-    /// Reads an address as the docker command does: `unix://PATH`, `tcp://HOST:PORT`, `HOST:PORT` or
+    /// Parses an address as the Docker CLI does: `unix://PATH`, `tcp://HOST:PORT`, `HOST:PORT` or
     /// `ssh://USER@HOST:PORT/PATH`.
     ///
-    /// What is left out is what docker puts in its place; nothing at all is the standard socket. Beside
-    /// that, an absolute path counts as a socket, and `http` and `https` as `tcp`.
+    /// Omitted parts get Docker's defaults, and an empty string means the default socket. In
+    /// addition, an absolute path is treated as a socket, and `http` and `https` as `tcp`.
     ///
     /// - Parameters:
     ///   - text: the address.
-    ///   - port: for a host without one.
-    /// - Throws: ``AttachFailure`` that says in docker's words what is wrong, and what would do.
+    ///   - port: the default port.
+    /// - Throws: ``AttachFailure`` with Docker's error message and the valid formats.
     package init(_ text: String, port: Int = Self.usualPort) throws(AttachFailure) {
         let text = text.trimmed
         if text.isEmpty {
@@ -53,7 +53,7 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
             self = rest.isEmpty ? .standard : .socket(path: rest)
         case "tcp", "http", "https": self = try Self.tcp(rest, port)
         case "ssh": self = .ssh(try SSHDestination(rest))
-        case "npipe": throw .notSupported("npipe://", "it exists on Windows only")
+        case "npipe": throw .notSupported("npipe://", "named pipes exist only on Windows")
         default: throw .badAddress("invalid bind address format: \(text)")
         }
     }
@@ -62,7 +62,7 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
         let authority = String(rest.prefix { $0 != "/" })
         var path = String(rest.dropFirst(authority.count))
         while path.hasSuffix("/") { path.removeLast() }
-        // Nobody asks an engine for a name and password.
+        // Drop the user name and password, which engines do not use.
         let place = authority.lastIndex(of: "@").map { authority[authority.index(after: $0)...] }
         let words = String(place ?? authority[...])
         if let odd = words.first(where: { $0.isWhitespace || "<>\"\\^`{|}?#".contains($0) }) {
@@ -75,9 +75,9 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
         return .tcp(host: host.isEmpty ? "localhost" : host, port: port ?? usual, path: path)
     }
 
-    /// Takes `host`, `host:port` or `[address]:port` apart; `nil` where the port is none.
+    /// Splits `host`, `host:port` or `[address]:port`, or returns `nil` if the port is invalid.
     ///
-    /// An address with colons comes out in brackets.
+    /// An IPv6 address is returned in brackets.
     static func hostAndPort(_ authority: String) -> (host: String, port: Int?)? {
         var host = Substring(authority)
         var port: Substring = ""
@@ -97,7 +97,7 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
         return (String(host), number)
     }
 
-    /// The host of a text that names no more than that; `nil` for an engine's address.
+    /// Returns the host if the text is only a host name, or `nil` if it is an engine address.
     package static func bareHost(_ text: String) -> String? {
         guard !text.contains("/"), let place = hostAndPort(text), place.port == nil else {
             return nil
@@ -105,7 +105,7 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
         return place.host
     }
 
-    /// The same way to another manager of the swarm; `nil` where there is none, as for a socket.
+    /// Returns the same kind of address for another manager, or `nil` for a socket.
     func on(host: String) -> EngineAddress? {
         switch self {
         case .socket: return nil
@@ -126,7 +126,7 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension String {
-    /// Without the blanks at both ends.
+    /// The string without leading and trailing whitespace.
     fileprivate var trimmed: String {
         let start = drop { $0.isWhitespace }
         guard let end = start.lastIndex(where: { !$0.isWhitespace }) else { return "" }

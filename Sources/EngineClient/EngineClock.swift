@@ -1,20 +1,23 @@
 import Basics
 
-/// What time it is by an engine's clock, which stamps the swarm's objects.
+/// An estimate of the engine's clock, which sets the timestamps of the swarm's objects.
 ///
-/// Ages and monitor times are differences to those stamps, so this machine's clock will not do: it
-/// may be minutes off, or be set meanwhile. This one is put right only as far as it is shown wrong.
+/// Ages and monitoring periods are measured from those timestamps. The local clock is unsuitable
+/// because it may be minutes off or be changed. The estimate is corrected only as far as a reading
+/// proves it wrong.
 struct EngineClock: Sendable {
     typealias Instant = ContinuousClock.Instant
 
-    /// What an engine says of its clock, read at some instant between a question and its answer.
+    /// A time that the engine read from its clock between a request and its response.
     struct Reading: Sendable {
         let time: WallTime
         let asked: Instant
         let answered: Instant
     }
 
-    /// From 1970 to 2200: any other time is no clock's, and sums with it may not fit.
+    /// The years 1970 to 2200.
+    ///
+    /// Other times are implausible and could overflow in arithmetic.
     private static let believable: Range<Int64> = 1..<7_258_118_400_000_000_000
 
     private var shown: WallTime
@@ -35,7 +38,7 @@ struct EngineClock: Sendable {
         hear(of: reading.time, at: reading.answered)
     }
 
-    /// The engine tells of something that has happened: it is that late at least.
+    /// Advances the clock to at least the time of an event that the engine reported.
     mutating func hear(of past: WallTime, at now: Instant) {
         guard Self.believable.contains(past.nanoseconds), past > time(at: now) else { return }
         self = EngineClock(showing: past, at: now)

@@ -1,25 +1,27 @@
 import Basics
 import SwarmModel
 
-/// What a command takes on the Engine API: what must be read first, and what is sent then.
+/// The Engine API calls for a command: the object to read first, and the request to send.
 ///
-/// A spec is never sent as skep knows it: what the command changed is put into the spec as the
-/// engine has it, so that fields skep does not model stay as they are.
+/// skep never sends its own model of a spec. It applies the command's changes to the engine's JSON,
+/// so that fields that skep does not model are preserved.
 enum EngineCommand: Sendable {
-    /// Ready to be sent.
+    /// A request that can be sent as is.
     case request(EngineRequest)
-    /// The object's own JSON is read, its version compared, and its spec changed by `edit`.
+    /// Reads the object's JSON, checks its version and changes its spec with `edit`.
     ///
-    /// Without a version, whichever it has will do.
+    /// If `version` is `nil`, any version is accepted.
     case edit(
         object: String,
         version: UInt64?,
         query: [String: String],
         edit: @Sendable (JSONValue) throws -> JSONValue
     )
-    /// The service goes back to its previous spec, if it still has that version.
+    /// Rolls the service back to its previous spec if it still has this version.
     case rollback(ServiceID, version: UInt64)
-    /// Only a simulated cluster can do it, or only another engine; words for the user.
+    /// The command requires a simulated cluster or another engine.
+    ///
+    /// Carries the error message.
     case impossible(String)
 
     init(_ command: ClusterCommand) throws {
@@ -59,7 +61,7 @@ enum EngineCommand: Sendable {
         case .removeNetwork(let id): self = .request(EngineRequest(.delete, "/networks/\(id)"))
         case .createSecret(let spec):
             guard case .plain(let data) = spec.data else {
-                self = .impossible("the secret's data is not at hand")
+                self = .impossible("the secret's data is not available")
                 return
             }
             self = try Self.creation(of: "secrets", spec.name, spec.labels, data)
@@ -79,7 +81,7 @@ enum EngineCommand: Sendable {
         }
     }
 
-    /// The swarm's own spec is sent as it is, with the wish for something new.
+    /// Resends the swarm's spec unchanged, with a query parameter that requests a rotation.
     private static func rotation(_ wish: String) -> EngineCommand {
         .edit(object: "/swarm", version: nil, query: [wish: "true"]) { $0 }
     }
@@ -101,7 +103,8 @@ enum EngineCommand: Sendable {
         return .edit(object: "/services/\(id)", version: version, query: query) { old in
             try old.changed(as: ServiceSpec.self) { known in
                 var spec = spec
-                // What other clients have left without a tag is no reason to replace tasks.
+                // Do not tag an unchanged image that another client left untagged, which would
+                // replace tasks.
                 if spec.task.container.image != known.task.container.image {
                     spec.task.container.image = ImageReference.tagged(spec.task.container.image)
                 }
@@ -130,11 +133,12 @@ enum EngineCommand: Sendable {
         .edit(object: object, version: version, query: [:]) { $0.labeled(labels) }
     }
 
-    static let simulationOnly = "only a simulated cluster can do that: this one is live"
+    static let simulationOnly =
+        "this operation requires a simulated cluster, and this cluster is live"
 }
 
 extension JSONValue {
-    /// This spec with what `change` changes in the part of it that skep models.
+    /// Returns this spec with `change` applied to the fields that skep models.
     func changed<Spec: Codable>(as type: Spec.Type, _ change: (inout Spec) -> Void) throws
         -> JSONValue
     {

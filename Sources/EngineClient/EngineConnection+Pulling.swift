@@ -1,14 +1,14 @@
 package import SwarmModel
 
-// Images that an engine fetches.
+// Image pulls.
 extension EngineConnection {
-    /// Has the engine pull an image, until it has it.
+    /// Pulls an image on the engine and waits for the pull to finish.
     ///
     /// - Parameters:
-    ///   - image: a tag, or the digest where it is pinned.
-    ///   - credentials: what proves to its registry who asks; `nil` for nobody.
-    ///   - report: gets each line that the engine tells of it.
-    /// - Throws: why the image cannot be had, in the engine's words.
+    ///   - image: the image, by digest if it is pinned and by tag otherwise.
+    ///   - credentials: the registry credentials, or `nil` for an anonymous pull.
+    ///   - report: receives each progress message from the engine.
+    /// - Throws: the engine's error if the pull fails.
     /// - Source: moby/client `image_pull.go`.
     package func pull(
         _ image: ImageReference,
@@ -30,7 +30,7 @@ extension EngineConnection {
             for try await piece in answer {
                 for line in lines.feed(piece) {
                     guard let news = try? JSONValue(bytes: line) else { continue }
-                    // The answer has begun by the time that something goes wrong.
+                    // Errors arrive in the body, because the response has already started.
                     if let words = news["error"]?.text {
                         throw EngineError(status: 500, message: words)
                     }
@@ -42,15 +42,16 @@ extension EngineConnection {
         } catch {
             throw EngineError(status: 0, message: Self.words(for: error))
         }
-        // A stream ends early without an error when its reader is called off.
-        if Task.isCancelled { throw EngineError(status: 0, message: "it was called off") }
+        // A canceled stream ends early without throwing.
+        if Task.isCancelled { throw EngineError(status: 0, message: "the request was canceled") }
     }
 }
 
 extension EngineSession {
-    /// What docker would prove to an image's registry; `nil` where images come from none.
+    /// Returns the credentials that Docker would send for an image, or `nil` in a simulated
+    /// cluster.
     ///
-    /// - Throws: that it cannot be had, without a word of what it is.
+    /// - Throws: an error if the credentials cannot be loaded. The message never contains them.
     package func credentials(
         for image: ImageReference
     ) async throws(EngineError) -> RegistryCredentials? {

@@ -5,9 +5,9 @@ import NIOPosix
 import SwarmModel
 import TLS
 
-// Why a call came to nothing, in words.
+// Error messages for failed requests.
 extension EngineConnection {
-    /// What came in the way of the first call, with what to do about it.
+    /// Converts an error from the first request into a failure that suggests a fix.
     func failure(for error: any Error) -> AttachFailure {
         let address = "\(target.address)"
         let words = words(for: error)
@@ -31,16 +31,16 @@ extension EngineConnection {
         switch error {
         case _ where isConnectTimeout(error): return "no answer within 5 s"
         case HTTPFailure.silent: return "no answer in time"
-        case HTTPFailure.closed: return "it closed the connection"
-        case HTTPFailure.tooLong: return "its answer is too long"
-        case is CancellationError: return "it was called off"
-        case is HTTPParserError: return "its answer is no HTTP"
+        case HTTPFailure.closed: return "the server closed the connection"
+        case HTTPFailure.tooLong: return "the response is too large"
+        case is CancellationError: return "the request was canceled"
+        case is HTTPParserError: return "the response is not HTTP"
         case let error as TLSFailure: return words(for: error)
         default: return "\(error)"
         }
     }
 
-    /// The system's number of the trouble; `nil` where it was not the system's.
+    /// Returns the error's `errno`, or `nil` if it is not a system error.
     private static func number(of error: any Error) -> Int32? {
         switch error {
         case let error as IOError: error.errnoCode
@@ -59,7 +59,7 @@ extension EngineConnection {
         }
     }
 
-    /// Whether there never was a connection for the request to go over.
+    /// Whether the request failed before a connection was established.
     static func isUnsent(_ error: any Error) -> Bool {
         if error is NIOConnectionError { return true }
         if let error = error as? TLSFailure { return error != .cutOff }
@@ -71,13 +71,13 @@ extension EngineConnection {
     static func words(for error: TLSFailure) -> String {
         switch error {
         case .distrusted(let why):
-            "its certificate is signed by nobody that is trusted here (\(why))"
-        case .outOfDate: "its certificate is out of date, or a clock is wrong"
-        case .anotherHost: "its certificate is another host's"
-        case .refused: "it wants a certificate, and another than was shown"
-        case .noTLS: "it speaks no TLS"
-        case .cutOff: "it closed the connection"
-        case .badFile(let path, let reason): "\(path) cannot be used: \(reason)"
+            "the engine's certificate is not signed by a trusted authority (\(why))"
+        case .outOfDate: "the engine's certificate has expired, or a clock is wrong"
+        case .anotherHost: "the engine's certificate is for a different host"
+        case .refused: "the engine rejected the client certificate, or none was provided"
+        case .noTLS: "the server does not use TLS"
+        case .cutOff: "the server closed the connection"
+        case .badFile(let path, let reason): "cannot use \(path): \(reason)"
         case .other(let why): why
         }
     }

@@ -6,36 +6,38 @@ import NIOPosix
 package import SwarmModel
 import TLS
 
-/// The way to one engine: calls and streams, nothing of what they mean.
+/// A connection to one engine, which sends requests and opens streams without interpreting them.
 package struct EngineConnection: Sendable {
     /// Throws if the engine at the other end is not the expected one.
     package typealias IdentityCheck = @Sendable (EngineConnection) async throws(EngineError) -> Void
 
     static let patience = TimeAmount.seconds(30)
     private static let quickPatience = TimeAmount.seconds(5)
-    /// The longest answer that is read at all.
+    /// The maximum size of a response.
     private static let largestAnswer = 512 << 20
 
     package let target: EngineTarget
     private let calls: HTTPConnections
     let relay: SSHRelay?
-    /// How connections that are not for calls are made, too.
+    /// The transport, which is also used for raw connections.
     let way: EngineWay
-    /// What it is in use for; all copies share it.
+    /// The usage record, shared by all copies.
     let use = ConnectionUse()
     private(set) var version = EngineVersion.oldest
-    /// How long an ordinary call may take; a manager without a leader answers after 20 s.
+    /// The timeout for ordinary requests.
+    ///
+    /// A manager without a leader takes 20 s to respond.
     var limit = Self.patience
     package var writeGate = WriteGate.open
     package var identityCheck: IdentityCheck?
 
-    /// Reaches the engine and agrees on an API version.
+    /// Connects to the engine and negotiates an API version.
     ///
-    /// - Throws: ``AttachFailure`` with words for the user.
+    /// - Throws: ``AttachFailure`` with a user-facing message.
     /// - Parameters:
     ///   - target: the engine.
-    ///   - isQuick: whether calls are given up after a few seconds.
-    /// - Returns: the way to it.
+    ///   - isQuick: whether requests time out after a few seconds.
+    /// - Returns: the connection.
     package static func open(
         _ target: EngineTarget,
         isQuick: Bool = false
@@ -92,10 +94,10 @@ package struct EngineConnection: Sendable {
         }
     }
 
-    /// Asks which versions the engine speaks, since another one may have taken its place.
+    /// Negotiates the API version, which may change if the engine is replaced.
     ///
-    /// - Source: `/_ping` takes no version, and tells the newest; only `/version` tells the oldest
-    ///   (moby: daemon/server/middleware/version.go).
+    /// - Source: `/_ping` is unversioned and returns the newest version. Only `/version` returns
+    ///   the oldest (moby: daemon/server/middleware/version.go).
     mutating func negotiate() async throws(AttachFailure) {
         let address = "\(target.address)"
         let answer: HTTPReply
@@ -107,10 +109,10 @@ package struct EngineConnection: Sendable {
         }
         guard let offered = answer.headers.first(name: "Api-Version") else {
             if answer.status == 400 { throw .needsCertificate(address) }
-            throw .noEngine(address, "it tells no API version")
+            throw .noEngine(address, "the response has no API version")
         }
         guard let newest = EngineVersion(offered) else {
-            throw .noEngine(address, "API version \(offered)")
+            throw .noEngine(address, "invalid API version \(offered)")
         }
         let oldest = newest > .newest ? await oldestVersion() : nil
         guard let common = EngineVersion.common(newest: newest, oldest: oldest) else {
@@ -131,33 +133,33 @@ package struct EngineConnection: Sendable {
         return try await calls.send(head(.GET, path), body: nil, patience: patience)
     }
 
-    /// What to be wary of with this engine, in words for the user; `nil` for nothing.
+    /// A user-facing warning about this engine, or `nil`.
     var caution: String? {
         guard version > .newest else { return nil }
         return
-            "the engine takes no API version older than \(version), and skep knows \(EngineVersion.newest)"
-            + " at most: use a newer skep before you change anything"
+            "the engine requires API version \(version) or later, but skep supports up to "
+            + "\(EngineVersion.newest): upgrade skep before you make changes"
     }
 
-    /// The same way for calls that are given up after a few seconds.
+    /// A copy of the connection whose requests time out after a few seconds.
     package var quick: EngineConnection {
         var other = self
         other.limit = min(limit, Self.quickPatience)
         return other
     }
 
-    /// Since when nobody has used it; `nil` while somebody does.
+    /// The time of the last use, or `nil` while the connection is in use.
     package var idleSince: ContinuousClock.Instant? { calls.isBusy ? nil : use.idleSince }
 
     var isConnected: Bool { calls.isConnected }
 
-    /// Somebody is about to use it.
+    /// Resets the idle time before the connection is used.
     package func keepOpen() { use.note(hasFailed: false) }
 
-    /// Whether the last call never came to an answer.
+    /// Whether the last request got no response.
     package var hasFailed: Bool { use.hasFailed }
 
-    /// How long calls may take from now on.
+    /// Sets the timeout for subsequent requests.
     package mutating func give(_ time: Duration) {
         limit = .nanoseconds(Int64(time / .nanoseconds(1)))
     }
@@ -168,7 +170,7 @@ package struct EngineConnection: Sendable {
     }
 }
 
-// MARK: - Connections of one's own
+// MARK: - Raw connections
 
 extension EngineConnection {
     private var pathPrefix: String {
@@ -176,7 +178,7 @@ extension EngineConnection {
         return ""
     }
 
-    /// The head and body of a request that takes HTTP off its connection.
+    /// Returns the head and body of a request that upgrades its connection to a raw stream.
     func upgradeHead(_ request: EngineRequest) throws -> [UInt8] {
         let body = try request.body.map { Array(try OrderedJSON.compact($0).utf8) } ?? []
         let machine = target.machine.map { ["\(Self.machineHeader): \($0)"] } ?? []
@@ -191,17 +193,18 @@ extension EngineConnection {
     }
 }
 
-// MARK: - Calls
+// MARK: - Requests
 
 extension EngineConnection {
-    /// Sends a request and takes the whole answer.
+    /// Sends a request and returns the complete response body.
     ///
-    /// - Throws: ``EngineError``: the engine's own refusal, or status 0 when it cannot be reached.
+    /// - Throws: ``EngineError`` with the engine's error, or with status 0 if the engine is
+    ///   unreachable.
     package func send(_ request: EngineRequest) async throws(EngineError) -> [UInt8] {
         do throws(DeliveryFailure) { return try await deliver(request) } catch { throw error.error }
     }
 
-    /// As ``send(_:)``, for requests of which somebody must know whether they were carried out.
+    /// Like ``send(_:)``, but the error also indicates whether the request may have been applied.
     func deliver(_ request: EngineRequest) async throws(DeliveryFailure) -> [UInt8] {
         do throws(EngineError) { try await admit(request) } catch {
             throw DeliveryFailure(error: error, leavesDoubt: false)
@@ -218,7 +221,7 @@ extension EngineConnection {
             throw DeliveryFailure(error: refusal, leavesDoubt: refusal.isLossOfLeader)
         } catch {
             use.note(hasFailed: !(error is CancellationError))
-            let words = "the engine at \(target.address) cannot be reached: \(words(for: error))"
+            let words = "the engine at \(target.address) is unreachable: \(words(for: error))"
             throw DeliveryFailure(
                 error: EngineError(status: 0, message: words),
                 leavesDoubt: !Self.isUnsent(error)
@@ -226,13 +229,13 @@ extension EngineConnection {
         }
     }
 
-    /// Opens a stream of bytes that goes on until either side ends it.
+    /// Opens a byte stream that stays open until either side closes it.
     ///
     /// - Throws: ``EngineError`` as ``send(_:)`` does.
     package func stream(_ request: EngineRequest) async throws(EngineError) -> EngineStream {
         try await admit(request)
         do {
-            // Streams may be silent for hours.
+            // Streams may be idle for hours.
             let answer = try await send(request, patience: nil)
             guard (200..<300).contains(answer.status) else {
                 throw Self.refusal(answer.status, try await answer.bytes(atMost: 1 << 20))
@@ -267,13 +270,13 @@ extension EngineConnection {
         return try await calls.send(head, body: body, patience: patience)
     }
 
-    /// A socket has no name, and engines refuse its path as one.
+    /// A socket has no host name, and engines reject a path in the Host header.
     private var hostHeader: String {
         if case .tcp(let host, let port, _) = target.address { return "\(host):\(port)" }
         return "docker"
     }
 
-    /// By which a skep that serves all of its machines is told whose engine is meant.
+    /// The header that selects a machine when one skep process serves several engines.
     private static let machineHeader = "Skep-Node"
 
     private func head(_ method: HTTPMethod, _ path: String) -> HTTPRequestHead {
@@ -295,13 +298,13 @@ extension EngineConnection {
     }
 }
 
-/// Bytes of an answer that goes on.
+/// The body of a streaming response.
 package struct EngineStream: AsyncSequence, Sendable {
     fileprivate let reply: HTTPReply
 
     package var status: Int { reply.status }
 
-    /// By their names in lower case.
+    /// The response headers, keyed by lowercase name.
     package var headers: [String: String] {
         Dictionary(reply.headers.map { ($0.name.lowercased(), $0.value) }) { first, _ in first }
     }

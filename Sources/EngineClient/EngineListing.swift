@@ -2,24 +2,25 @@ import ClusterSession
 import FoundationEssentials
 import SwarmModel
 
-/// A list of an engine's, read object by object: what skep cannot read takes nothing else with it.
+/// A list from an engine, decoded object by object so that an invalid object does not affect the
+/// rest.
 struct EngineListing<Value: Decodable> {
     private(set) var values: [Value] = []
     private(set) var unreadable: [UnreadableObject] = []
 
-    /// Reads the list.
+    /// Decodes the list.
     ///
-    /// - Throws: for bytes that are no list at all, such as half an answer.
+    /// - Throws: an error if the bytes are not a list, such as a truncated response.
     /// - Parameters:
-    ///   - bytes: the answer.
-    ///   - kind: docker's word for such an object.
-    ///   - reference: what points at the object with an identifier.
+    ///   - bytes: the response body.
+    ///   - kind: Docker's name for the object type.
+    ///   - reference: converts an ID into an object reference.
     init(
         _ bytes: [UInt8],
         of kind: String,
         reference: (String) -> ObjectReference?
     ) throws {
-        // An engine may write an empty list as null.
+        // An engine may encode an empty list as null.
         let entries = try JSONDecoder().decode([Entry]?.self, from: Data(bytes)) ?? []
         values.reserveCapacity(entries.count)
         for entry in entries {
@@ -51,7 +52,7 @@ struct EngineListing<Value: Decodable> {
     }
 }
 
-/// What can be told of any object: what it is called.
+/// The ID and name of an object, which can be read even if the rest cannot be decoded.
 private struct ObjectOutline {
     private enum CodingKeys: String, CodingKey {
         case id = "ID"
@@ -80,7 +81,7 @@ private struct ObjectOutline {
 }
 
 extension Error {
-    /// Where in an answer something is that skep cannot read, and what.
+    /// The location and cause of a decoding error.
     var readingTrouble: String {
         guard let error = self as? DecodingError else { return "\(self)" }
         let (context, key): (DecodingError.Context, (any CodingKey)?) =
@@ -91,7 +92,7 @@ extension Error {
             case .keyNotFound(let key, let context): (context, key)
             @unknown default: (.init(codingPath: [], debugDescription: "\(error)"), nil)
             }
-        // The first part is the object's own place in the list.
+        // The first component is the object's index in the list.
         var path = context.codingPath.drop { $0.intValue != nil }.map { part in
             part.intValue.map { "\($0)" } ?? part.stringValue
         }

@@ -3,27 +3,28 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Log lines of a service or task as the engine streams them.
+/// Streams the log lines of a service or task from the engine.
 ///
-/// A stream that is followed and breaks is opened again from where it was: an engine itself never ends
-/// one (swarmkit: manager/logbroker/subscription.go, "Follow subscriptions never end").
+/// A followed stream that ends is reopened at the same position, because an engine never ends such
+/// a stream on purpose (swarmkit: manager/logbroker/subscription.go, "Follow subscriptions never
+/// end").
 struct EngineLogs: Sendable {
     let request: LogRequest
     let session: EngineSession
 
-    /// How one stream ended.
+    /// The outcome of one stream.
     private enum Ending {
         case whole
-        /// The engine's refusal, or that it is away.
+        /// The engine rejected the request or is unreachable.
         case failed(EngineError)
     }
 
     private static let firstPause = Duration.milliseconds(200)
     private static let longestPause = Duration.seconds(5)
-    /// Where there are lines, the first ones have come by then.
+    /// If a log has any lines, the first ones arrive within this time.
     private static let silence = Duration.seconds(1)
 
-    /// The lines in batches, as they come; ends with the stream, or when nobody reads any more.
+    /// Returns the lines in batches until the stream ends or the consumer stops reading.
     func lines() -> AsyncStream<[LogLine]> {
         let (stream, lines) = AsyncStream<[LogLine]>.makeStream()
         let reading = Task {
@@ -76,7 +77,7 @@ struct EngineLogs: Sendable {
         }
     }
 
-    /// A stream says nothing of a log that cannot be read: the node's agent keeps that to itself.
+    /// Explains an empty stream, because the node's agent does not report that a log is unreadable.
     ///
     /// - Source: swarmkit: agent/task.go (`Logs`).
     private func tellWhySilent(_ pane: LogPane, after time: Duration) async {
@@ -92,7 +93,7 @@ struct EngineLogs: Sendable {
             case .task(let id): "/tasks/\(id)/logs"
             case .service(let id): "/services/\(id)/logs"
             }
-        // Once there were lines, all since then are wanted, however many they are.
+        // When resuming, request all lines since the last one, regardless of the tail limit.
         let tail = since == nil ? request.tail : nil
         var query = [
             (name: "stdout", value: "1"), (name: "stderr", value: "1"),
@@ -108,12 +109,14 @@ struct EngineLogs: Sendable {
 }
 
 extension EngineError {
-    /// Whether the same question may be answered later: the engine is away, or its managers disagree.
+    /// Whether a retry may succeed, because the engine is unreachable or the managers have no
+    /// leader.
     var isPassing: Bool { status == 0 || isLossOfLeader }
 }
 
 extension EngineSession {
-    /// The way to the engine as soon as there is one again; `nil` once the session has ended.
+    /// Waits until the engine is reachable and returns the connection, or `nil` if the session has
+    /// ended.
     func connectionForLogs() async -> EngineConnection? {
         while trouble != nil, !isClosed {
             guard (try? await Task.sleep(for: .milliseconds(200))) != nil else { return nil }
@@ -121,7 +124,7 @@ extension EngineSession {
         return isClosed ? nil : connection
     }
 
-    /// Whether nothing more can come of it.
+    /// Whether the target can produce no more log lines.
     func isOver(_ target: LogRequest.Target) -> Bool {
         guard !isClosed else { return true }
         guard trouble == nil else { return false }
@@ -131,10 +134,10 @@ extension EngineSession {
         }
     }
 
-    /// Why there are no lines, in the engine's words; `nil` where there may be some.
+    /// Returns the engine's message if the logs are unreadable, or `nil` if they may be readable.
     ///
-    /// - Source: moby: daemon/logs.go. Engines keep a copy of what goes to a driver without reading, such as
-    ///   `syslog`, unless they are told not to (daemon/logger/loggerutils/cache).
+    /// - Source: moby: daemon/logs.go. Engines cache the logs of write-only drivers such as
+    ///   `syslog` unless the cache is disabled (daemon/logger/loggerutils/cache).
     func whyUnreadable(_ target: LogRequest.Target) async -> String? {
         let tasks: [SwarmTask] =
             switch target {
@@ -147,7 +150,7 @@ extension EngineSession {
             let names = Set(drivers.map(\.name)).sorted().joined(separator: ", ")
             return "configured logging driver does not support reading: \(names)"
         }
-        // Of its own containers an engine tells, whoever chose the driver.
+        // An engine reports the error for its own containers, wherever the driver was configured.
         guard
             let container = tasks.lazy.filter({ $0.nodeID == self.mirror.ownNode })
                 .compactMap({ $0.status.container?.id }).first
@@ -165,7 +168,7 @@ extension EngineSession {
 }
 
 extension DriverSpec {
-    /// Whether nothing can be read of what goes to this log driver.
+    /// Whether logs that are sent to this driver cannot be read back.
     fileprivate var isUnreadable: Bool {
         if name == "none" { return true }
         let isCached = !["1", "t", "true"].contains(options["cache-disabled"]?.lowercased())

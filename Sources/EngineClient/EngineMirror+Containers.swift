@@ -3,7 +3,8 @@ import ClusterSession
 import SwarmModel
 
 extension SingleContainerInfo {
-    /// Reads an element of `GET /containers/json`; `nil` for a task's container, and for what is none.
+    /// Parses an element of `GET /containers/json`, or returns `nil` if it is invalid or belongs to
+    /// a task.
     init?(_ value: JSONValue, on node: NodeID) {
         let labels = value["Labels"]
         guard let id = (value["Id"]?.text).flatMap({ ContainerID($0) }),
@@ -29,13 +30,13 @@ extension SingleContainerInfo {
             state: value["State"]?.text ?? "",
             exitCode: Int32(inside) ?? 0,
             health: ["starting", "healthy", "unhealthy"].contains(health) ? health : "",
-            // Go's zero time is too long ago for nanoseconds.
+            // Use seconds, because Go's zero time overflows in nanoseconds.
             createdAt: Moment.zero + .seconds(value["Created"]?.integer ?? 0),
             addresses: networks.compactMap { network in
                 let address = network.value["IPAddress"]?.text ?? ""
                 return address.isEmpty ? nil : "\(network.key) \(address)"
             },
-            // An address of each family has the same port.
+            // IPv4 and IPv6 list the same port, so remove duplicates.
             ports: ports.reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
         )
     }

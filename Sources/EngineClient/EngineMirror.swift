@@ -4,14 +4,14 @@ import FoundationEssentials
 import SwarmModel
 import SwarmStore
 
-/// What an engine's lists say, as a store: the live cluster as the console's screens read it.
+/// Mirrors an engine's lists in a store, from which the console's screens read the live cluster.
 ///
-/// Times count from 1970. An object that skep cannot read is not guessed at: it is left out, and named.
+/// Times are relative to 1970. An object that skep cannot decode is omitted and reported.
 struct EngineMirror: Sendable {
     static let epoch = WallTime(nanoseconds: 0)
 
     private(set) var store: Store
-    /// The node of the engine that is asked: volumes are that node's.
+    /// The node of the attached engine, to which the listed volumes belong.
     var ownNode: NodeID? {
         didSet {
             if ownNode == oldValue { return }
@@ -19,12 +19,12 @@ struct EngineMirror: Sendable {
             bytes[.list(.containers)] = nil
         }
     }
-    /// Containers of that node that no swarm started.
+    /// The standalone containers on that node.
     private(set) var singleContainers: [SingleContainerInfo] = []
-    /// What the last lists were, byte for byte: equal bytes need no reading.
+    /// The last raw response for each list, so that an identical response is not decoded again.
     private var bytes: [EngineRead: [UInt8]] = [:]
     private var counts: [ServiceID: EngineServiceCounts] = [:]
-    /// What could not be read of each list.
+    /// The objects in each list that could not be decoded.
     private var unreadableObjects: [EngineList: [UnreadableObject]] = [:]
     private var sharedSpecs: [ServiceID: [Shared<TaskSpec>]] = [:]
 
@@ -33,19 +33,19 @@ struct EngineMirror: Sendable {
         store = Store(cluster: Cluster(id: ClusterID(using: &generator)))
     }
 
-    /// What became different by an answer.
+    /// The changes that a response caused.
     struct Difference: Sendable {
         var isThere = false
-        /// Services whose number of tasks, or version, moved.
+        /// The services whose task counts or version changed.
         var services: [ServiceID] = []
-        /// Whether an event should have told it.
+        /// Whether an event should have announced the change.
         var isAnnounced = false
     }
 
-    /// Takes the answer to a question over.
+    /// Merges a response into the store.
     ///
-    /// - Throws: what the answer's decoding throws; nothing is taken then.
-    /// - Returns: what became different.
+    /// - Throws: the decoding error. The store is unchanged in that case.
+    /// - Returns: the changes.
     mutating func merge(_ answer: [UInt8], to read: EngineRead) throws -> Difference {
         if bytes[read] == answer { return Difference() }
         var difference = Difference(isThere: true)
@@ -71,7 +71,7 @@ struct EngineMirror: Sendable {
         return difference
     }
 
-    /// Only the newest answer about tasks says how they are.
+    /// Keeps only the latest task response, because task queries overlap.
     private mutating func remember(_ answer: [UInt8], to read: EngineRead) {
         if case .list(let kind) = read, kind != .tasks {
             bytes[read] = answer
@@ -84,7 +84,7 @@ struct EngineMirror: Sendable {
         bytes[read] = answer
     }
 
-    // MARK: - Taking lists over
+    // MARK: - Merging lists
 
     mutating func merge(cluster bytes: [UInt8]) throws {
         let tree = try JSONValue(bytes: bytes)
@@ -165,7 +165,7 @@ struct EngineMirror: Sendable {
             store.removeVolume(named: gone.name, on: gone.node)
         }
         for volume in volumes { store.create(volume) }
-        // Nobody follows a mirror's changes.
+        // Discard the change log, which has no consumer in a mirror.
         _ = store.takeChanges()
     }
 
@@ -194,20 +194,20 @@ struct EngineMirror: Sendable {
         )
     }
 
-    /// Takes the list of all tasks over.
+    /// Merges the list of all tasks.
     ///
-    /// - Returns: whether anything differs from the list before.
+    /// - Returns: whether the list differs from the previous one.
     mutating func merge(tasks bytes: [UInt8]) throws -> Bool {
         let before = unreadableObjects[.tasks]
         let differs = store.mirror(tasks: tasks(try listing(ofTasks: bytes)))
         return differs || before != unreadableObjects[.tasks]
     }
 
-    /// Takes a list of some tasks over, which replaces those that were known of them.
+    /// Merges a partial task list, which replaces the `known` tasks.
     mutating func merge(tasks bytes: [UInt8], insteadOf known: [TaskID]) throws -> Bool {
         let before = unreadableObjects[.tasks] ?? []
         let listed = try listing(ofTasks: bytes)
-        // What else could not be read was in no part of this list: the next whole one tells of it.
+        // Keep the unreadable tasks that this list did not cover. The next full list updates them.
         let named = Set(listed.map { ObjectReference.task($0.id) })
         let new = unreadableObjects[.tasks] ?? []
         let others = before.filter { old in
@@ -232,7 +232,8 @@ struct EngineMirror: Sendable {
                 spec: shared(task.taskSpec, of: service)
             )
             guard var read else { return nil }
-            // What was seen of its earlier states is kept: an engine tells the newest only.
+            // Keep the earlier states that were observed, because an engine reports only the
+            // latest.
             if let known = store.task(read.id) { read.milestones.keep(known.milestones) }
             return read
         }
@@ -247,12 +248,12 @@ struct EngineMirror: Sendable {
     private mutating func shared(_ spec: TaskSpec, of service: ServiceID) -> Shared<TaskSpec> {
         if let known = sharedSpecs[service]?.first(where: { $0.value == spec }) { return known }
         let fresh = Shared(spec)
-        // The newest few: old tasks of the history keep what they have.
+        // Cache only the latest specs. Older tasks keep their own references.
         sharedSpecs[service] = [fresh] + (sharedSpecs[service]?.prefix(7) ?? [])
         return fresh
     }
 
-    /// The objects of a list that can be read; the others are noted.
+    /// Returns the objects of a list that can be decoded, and records the others.
     private mutating func read<Value: Decodable>(
         _ list: EngineList,
         _ bytes: [UInt8],
@@ -263,20 +264,20 @@ struct EngineMirror: Sendable {
         return listing.values
     }
 
-    // MARK: - What it tells
+    // MARK: - Queries
 
-    /// What the engine listed and skep cannot read.
+    /// The objects that the engine listed but skep cannot decode.
     var unreadable: [UnreadableObject] {
         EngineList.allCases.flatMap { unreadableObjects[$0] ?? [] }
     }
 
-    /// Whether the service is there, be it one that cannot be read.
+    /// Whether the service exists, even if it cannot be decoded.
     func isThere(_ service: ServiceID) -> Bool {
         store.service(service) != nil
             || unreadableObjects[.services]?.contains { $0.reference == .service(service) } == true
     }
 
-    /// Services with tasks on their way somewhere, or an update under way.
+    /// The services that have tasks in transition or an update in progress.
     var restless: Set<ServiceID> {
         var found = Set(
             store.services.filter {
@@ -292,7 +293,7 @@ struct EngineMirror: Sendable {
         return found
     }
 
-    /// Services that replace a task so soon that their numbers need not move, and their tasks.
+    /// The task counts of services that restart tasks so quickly that the counts may not change.
     var quick: [ServiceID: Int] {
         var found: [ServiceID: Int] = [:]
         for service in store.services where !service.spec.mode.isJob {
@@ -306,7 +307,9 @@ struct EngineMirror: Sendable {
         return found
     }
 
-    /// Tasks whose service is gone: they end, and are forgotten.
+    /// The tasks whose service no longer exists.
+    ///
+    /// They shut down and are then removed.
     var orphans: Set<TaskID> {
         Set(
             store.servicesWithTasks.filter { !isThere($0) }
@@ -314,7 +317,7 @@ struct EngineMirror: Sendable {
         )
     }
 
-    /// Where the other managers say that they can be found, without ports; sorted.
+    /// The sorted addresses that the managers advertise, without ports.
     var managerHosts: [String] {
         let hosts = store.nodes.compactMap { node -> String? in
             guard let manager = node.manager else { return nil }

@@ -5,7 +5,7 @@ import SwarmModel
 enum EngineList: CaseIterable, Hashable, Sendable {
     case cluster, nodes, services, networks, secrets, configs, volumes, containers, tasks
 
-    /// Docker's word for one object of it.
+    /// Docker's name for the object type.
     var word: String {
         switch self {
         case .cluster: "swarm"
@@ -21,27 +21,27 @@ enum EngineList: CaseIterable, Hashable, Sendable {
     }
 }
 
-/// One question about the cluster's state.
+/// A query for cluster state.
 enum EngineRead: Hashable, Sendable {
     case list(EngineList)
     case tasksOf([ServiceID])
     case tasksOn([NodeID])
-    /// Tasks whose service is gone: an engine finds them by their ids only.
+    /// Tasks whose service no longer exists, which an engine can only find by ID.
     case tasks([TaskID])
 
     var request: EngineRequest {
         switch self {
         case .list(.cluster): EngineRequest(.get, "/swarm")
         case .list(.nodes): EngineRequest(.get, "/nodes")
-        // With the numbers of tasks: when one of them moves, the service's tasks are looked at.
+        // Includes task counts. When a count changes, the service's tasks are reloaded.
         case .list(.services):
             EngineRequest(.get, "/services", query: [(name: "status", value: "true")])
         case .list(.networks): Self.filtered("/networks", "scope", ["swarm"])
         case .list(.secrets): EngineRequest(.get, "/secrets")
         case .list(.configs): EngineRequest(.get, "/configs")
-        // Those of the engine's own node: no engine knows of the others'.
+        // An engine lists only the volumes of its own node.
         case .list(.volumes): EngineRequest(.get, "/volumes")
-        // Those that no swarm started, again of that node alone.
+        // Standalone containers, also only on the engine's own node.
         case .list(.containers):
             EngineRequest(
                 .get,
@@ -62,17 +62,17 @@ enum EngineRead: Hashable, Sendable {
     }
 }
 
-/// What the engine told of something that happened.
+/// An event from the engine.
 struct EngineEventHint: Sendable {
     let type: String
     let action: String
     let id: String
-    /// The service of a container; empty for one that is no swarm's.
+    /// The container's service ID, or empty for a standalone container.
     let service: String
-    /// Nanoseconds since 1970; 0 for an event that does not say.
+    /// Nanoseconds since 1970, or 0 if the event has no timestamp.
     let time: Int64
 
-    /// Reads one line of the events stream; `nil` for what is no event.
+    /// Parses one line of the event stream, or returns `nil` if the line is not an event.
     init?(line: [UInt8]) {
         guard let value = try? JSONValue(bytes: line), let type = value["Type"]?.text else {
             return nil

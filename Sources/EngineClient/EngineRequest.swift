@@ -1,6 +1,6 @@
 package import SwarmModel
 
-/// One call of the Engine API: what is sent, before anybody knows where to.
+/// An Engine API request, independent of the engine to which it is sent.
 package struct EngineRequest: Hashable, Sendable {
     package enum Method: String, Sendable {
         case get = "GET"
@@ -11,13 +11,13 @@ package struct EngineRequest: Hashable, Sendable {
     }
 
     package var method: Method
-    /// Below the version prefix, beginning with a slash, percent-encoded.
+    /// The percent-encoded path after the version prefix, starting with a slash.
     package let path: String
     package var query: [(name: String, value: String)]
     package let body: JSONValue?
-    /// A tar archive, in the place of a body.
+    /// A tar archive that is sent instead of a JSON body.
     package var archive: [UInt8]?
-    /// For the registry of the image that it is about.
+    /// The credentials for the registry of the request's image.
     package var credentials: RegistryCredentials?
     /// Marks a POST that the engine always rejects, and that read-only mode therefore allows.
     var isProbe = false
@@ -34,7 +34,7 @@ package struct EngineRequest: Hashable, Sendable {
         self.body = Self.sendsService(path) ? body?.withPlacement : body
     }
 
-    /// Whether its body is a service's spec.
+    /// Whether the body of a request to this path is a service spec.
     private static func sendsService(_ path: String) -> Bool {
         path == "/services/create" || path.hasPrefix("/services/") && path.hasSuffix("/update")
     }
@@ -48,14 +48,14 @@ package struct EngineRequest: Hashable, Sendable {
         hasher.combine(target)
     }
 
-    /// Path and query as they stand in the request line.
+    /// The path and query as they appear in the request line.
     package var target: String {
         guard !query.isEmpty else { return path }
         let pairs = query.map { "\($0.name)=\(Self.escaped($0.value))" }
         return path + "?" + pairs.joined(separator: "&")
     }
 
-    /// A segment of a path, or a query's value, with all but the unreserved characters escaped.
+    /// Percent-encodes a path segment or query value, except for unreserved characters.
     package static func escaped(_ text: String) -> String {
         let digits = Array("0123456789ABCDEF".utf8)
         var bytes: [UInt8] = []
@@ -72,7 +72,7 @@ package struct EngineRequest: Hashable, Sendable {
         return String(decoding: bytes, as: UTF8.self)
     }
 
-    /// A moment as `since` takes it: seconds since 1970 with nanoseconds.
+    /// Formats a time for the `since` parameter: seconds since 1970, with nanoseconds.
     ///
     /// - Source: moby: daemon/internal/timestamp.
     package static func seconds(_ nanoseconds: Int64) -> String {
@@ -80,7 +80,7 @@ package struct EngineRequest: Hashable, Sendable {
         return "\(seconds)." + String("\(1_000_000_000 + rest)".dropFirst())
     }
 
-    /// The `filters` parameter of a list.
+    /// Returns the `filters` parameter of a list request.
     package static func filters(_ filters: [String: [String]]) -> (name: String, value: String) {
         let lists = filters.sorted { $0.key < $1.key }.map { key, values in
             let texts = values.map { "\"\($0)\"" }.joined(separator: ",")

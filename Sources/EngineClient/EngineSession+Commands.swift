@@ -3,7 +3,7 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-// What is asked of the engine by the user.
+// Commands that the user sends to the engine.
 extension EngineSession {
     package func perform(_ command: ClusterCommand) async throws(EngineError) -> CommandOutcome {
         try await perform(command, options: RequestOptions())
@@ -23,7 +23,7 @@ extension EngineSession {
             return try await changeContainer(command)
         case .removeVolume(let name, let node, let force):
             guard node == mirror.ownNode else {
-                throw .elsewhere("the volume \(name)", mirror.store.node(node))
+                throw .elsewhere("volume \(name)", mirror.store.node(node))
             }
             let query = force ? [(name: "force", value: "1")] : []
             let path = "/volumes/\(EngineRequest.escaped(name))"
@@ -33,7 +33,7 @@ extension EngineSession {
         }
     }
 
-    /// Nothing is done on the strength of a state that may be old.
+    /// Rejects commands while the cached state may be stale.
     func checkContact() throws(EngineError) {
         if let trouble { throw EngineError(status: 503, message: trouble) }
     }
@@ -76,9 +76,9 @@ extension EngineSession {
         return outcome
     }
 
-    /// The spec of an object as it can be changed, and its version.
+    /// Returns an object's editable spec and its version.
     ///
-    /// - Throws: that it has another version than the one that was asked about.
+    /// - Throws: an error if the object's version differs from `version`.
     func spec(
         of path: String,
         version: UInt64?
@@ -87,9 +87,9 @@ extension EngineSession {
         return try await placed(path, version: found, spec: object["Spec"] ?? .object([]))
     }
 
-    /// An object as the engine has it, and its version.
+    /// Returns an object's JSON from the engine, and its version.
     ///
-    /// - Throws: that it has another version than the one that was asked about.
+    /// - Throws: an error if the object's version differs from `version`.
     func object(
         _ path: String,
         version: UInt64?
@@ -121,7 +121,7 @@ extension EngineSession {
         return try await send(request, from: old, options)
     }
 
-    /// A container can be removed, stopped or killed by the engine that runs it alone.
+    /// Only the engine that runs a container can remove, stop or kill it.
     private func changeContainer(
         _ command: ClusterCommand
     ) async throws(EngineError) -> CommandOutcome {
@@ -144,9 +144,9 @@ extension EngineSession {
         return CommandOutcome()
     }
 
-    /// The container of a task that runs on the engine attached to.
+    /// Returns the container of a task that runs on the attached engine.
     ///
-    /// - Throws: where else it runs, or that there is none.
+    /// - Throws: an error if the task runs on another node or has no container.
     func ownContainer(of id: TaskID, _ what: String) throws(EngineError) -> String {
         guard let task = mirror.store.task(id) else { throw .notFound("task", "\(id)") }
         guard let node = task.nodeID, node == mirror.ownNode else {
@@ -182,10 +182,10 @@ extension EngineSession {
 
 extension EngineError {
     fileprivate static func elsewhere(_ what: String, _ node: Node?) -> EngineError {
-        let place = node.map { "on \($0.displayName)" } ?? "on no node"
+        let place = node.map { "on \($0.displayName)" } ?? "not on any node"
         return EngineError(
             status: 409,
-            message: "\(what) is \(place): only that node's engine has it"
+            message: "\(what) is \(place): only the engine of its own node can access it"
         )
     }
 }

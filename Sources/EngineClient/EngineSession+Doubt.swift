@@ -3,18 +3,19 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// What became of a change whose answer never came.
+// Determines the outcome of a change whose response was lost.
 extension EngineSession {
-    /// Sends what changes something.
+    /// Sends a request that changes state.
     ///
-    /// When the answer does not come, or the managers lost their leader over it, the engine's state says
-    /// whether it was carried out. It is never sent again.
+    /// If the response is lost, or the managers lose their leader during the request, this checks
+    /// the engine's state to see whether the change was applied. The request is never resent.
     ///
     /// - Parameters:
-    ///   - request: what is asked for.
-    ///   - before: the spec that it changes, where it changes one.
-    /// - Returns: the answer, or what stands for it.
-    /// - Throws: the refusal, or that it was not carried out, or that nobody knows.
+    ///   - request: the request to send.
+    ///   - before: the previous spec, if the request changes a spec.
+    /// - Returns: the response, or a substitute if the response was lost.
+    /// - Throws: the engine's error, or an error stating that the change was not applied or that
+    ///   its outcome is unknown.
     func change(
         _ request: EngineRequest,
         from before: JSONValue? = nil
@@ -28,12 +29,15 @@ extension EngineSession {
             nudge.yield()
             switch await finding(of: trace, since: generation) {
             case .done(let id): return Self.answer(inPlaceOf: error.error, id: id)
-            case .untouched: throw error.error.adding("it was not carried out")
+            case .untouched: throw error.error.adding("the change was not applied")
             case .overtaken:
                 throw error.error.adding(
-                    "somebody else has changed it since, and whether this was carried out is not known"
+                    """
+                    another client has since changed the object, so it is unknown whether this \
+                    change was applied
+                    """
                 )
-            case nil: throw error.error.adding("whether it was carried out is not known")
+            case nil: throw error.error.adding("it is unknown whether the change was applied")
             }
         }
     }
@@ -51,15 +55,17 @@ extension EngineSession {
 
     private static func answer(inPlaceOf error: EngineError, id: String?) -> [UInt8] {
         var answer: JSONValue = [
-            "Warnings": [.string("it was carried out, though no answer came: \(error.message)")]
+            "Warnings": [
+                .string("the change was applied, but no response was received: \(error.message)")
+            ]
         ]
         if let id { answer["ID"] = .string(id) }
         return Array(((try? OrderedJSON.compact(answer)) ?? "{}").utf8)
     }
 
-    /// Asks until the engine, or another manager, says the same twice.
+    /// Polls until the engine or another manager returns the same result twice.
     ///
-    /// Twice, since a request that was on its way may arrive after the first question.
+    /// One result is not enough, because a request in flight may arrive after the first check.
     private func finding(
         of trace: ChangeTrace?,
         since generation: Int
@@ -78,7 +84,7 @@ extension EngineSession {
         return nil
     }
 
-    /// `nil` while nobody can tell.
+    /// Returns `nil` if the state cannot be read.
     private func look(for trace: ChangeTrace) async -> ChangeTrace.Finding? {
         do throws(EngineError) {
             let bytes = try await verifiedResponse(to: trace.question)
@@ -89,20 +95,20 @@ extension EngineSession {
     }
 }
 
-/// A request that was not answered as it should have been.
+/// A request that did not get a successful response.
 struct DeliveryFailure: Error {
     let error: EngineError
-    /// Whether it may have been carried out all the same.
+    /// Whether the request may have been applied despite the error.
     let leavesDoubt: Bool
 }
 
 extension EngineError {
-    /// Whether managers lost one another while they were at it.
+    /// Whether the managers lost contact with each other during the request.
     ///
-    /// What was proposed then may still be accepted, by the next leader.
+    /// The next leader may still commit the proposed change.
     ///
-    /// - Source: swarmkit: manager/state/raft (`ErrLostLeadership`, `ErrStopped`), and gRPC's words for
-    ///   a manager that does not answer another.
+    /// - Source: swarmkit: manager/state/raft (`ErrLostLeadership`, `ErrStopped`), and gRPC's
+    ///   errors for a manager that does not respond to another manager.
     var isLossOfLeader: Bool {
         guard status >= 500 else { return false }
         return [
@@ -112,8 +118,8 @@ extension EngineError {
         ].contains { message.contains($0) } || [502, 504].contains(status)
     }
 
-    /// The same of a request that comes before a change, or never left.
-    var beforeChange: EngineError { status == 0 ? adding("it was not carried out") : self }
+    /// This error for a request that precedes a change or was never sent.
+    var beforeChange: EngineError { status == 0 ? adding("the change was not applied") : self }
 
     fileprivate func adding(_ words: String) -> EngineError {
         EngineError(status: status, message: "\(message); \(words)")

@@ -2,7 +2,7 @@ package import ClusterSession
 import Forecasting
 package import SwarmModel
 
-// Looking ahead of a cluster that is known by its lists only.
+// Forecasts for a cluster that is known only from its API lists.
 extension EngineSession {
     package func forecast(_ request: ForecastRequest) async throws(EngineError) -> Forecast {
         try await forecaster.forecast(request, of: await snapshot())

@@ -5,11 +5,11 @@ import SwarmModel
 extension EngineSession {
     private static let healthLines = 5
 
-    /// What the health check of a task's container said last.
+    /// Returns the latest health check output of a task's container.
     ///
-    /// Only the engine of the container's own node knows.
+    /// Only the engine of the container's node has this output.
     ///
-    /// - Returns: the newest lines; `nil` where this engine does not have the container.
+    /// - Returns: the last lines, or `nil` if this engine does not have the container.
     package func healthOutput(of task: TaskID) async -> [String]? {
         guard let container = try? ownContainer(of: task, "the task's container"),
             let bytes = try? await connection.send(

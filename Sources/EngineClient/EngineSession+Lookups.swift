@@ -3,10 +3,12 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-// What no list of the engine tells.
+// Lookups for information that the engine's lists omit.
 extension EngineSession {
-    /// Finds the swarm's own `host` and `bridge`, too: lists leave them out, but services refer to them
-    /// by their ids (moby: daemon/cluster/networks.go, `populateNetworkID`).
+    /// Also finds the swarm-scoped `host` and `bridge` networks.
+    ///
+    /// Lists omit them, but services refer to them by ID (moby: daemon/cluster/networks.go,
+    /// `populateNetworkID`).
     package func network(called name: String) async throws(EngineError) -> FoundNetwork? {
         if let known = mirror.store.network(named: name), known.name == name {
             return FoundNetwork(id: known.id)
@@ -27,10 +29,11 @@ extension EngineSession {
         }
     }
 
-    /// Asks for an update that cannot be carried out, as no object has version 0.
+    /// Compares a secret's data by sending an update that always fails, because no object has
+    /// version 0.
     ///
-    /// Managers look at the data first, and refuse other data in words of its own (swarmkit:
-    /// manager/controlapi/secret.go, `UpdateSecret`).
+    /// Managers check the data before the version, and return a distinct error if it differs
+    /// (swarmkit: manager/controlapi/secret.go, `UpdateSecret`).
     package func holds(_ data: [UInt8], in secret: Secret) async -> Bool? {
         let request = EngineSecretRequest(
             name: secret.name,
@@ -56,8 +59,8 @@ extension EngineSession {
 }
 
 extension ClusterCommand {
-    /// The spec that takes the old one's place whole, as docker's client sends it; `nil` where what a
-    /// command changes is put into the old one.
+    /// Returns the complete replacement spec, as the Docker CLI sends it, or `nil` if the command's
+    /// changes are merged into the existing spec.
     func wholeSpec(_ options: RequestOptions) throws -> JSONValue? {
         guard options.replacesSpec, case .updateService(_, _, let spec) = self else { return nil }
         return try JSONValue(encoding: spec).withPlacement

@@ -3,13 +3,14 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// What is read again and again, and the events that say so.
+// Polling, and the events that trigger reads.
 extension EngineSession {
     func readAgainAndAgain() async {
         while !Task.isCancelled {
             rounds += 1
             let alarm = Task { [nudge, schedule] in
-                // One that is called off must not ring: it would call the next one off, for ever.
+                // A canceled timer must not fire, or it would cancel the next timer in an endless
+                // loop.
                 guard
                     (try? await Task.sleep(until: schedule.next, clock: .continuous)) != nil
                 else { return }
@@ -36,12 +37,12 @@ extension EngineSession {
             } catch {
                 guard generation == self.generation, !isClosed else { return }
                 if error.status != 0, read == .list(.volumes) || read == .list(.containers) {
-                    // Whoever guards the engine may keep them to itself: the swarm is seen without.
+                    // An authorization proxy may deny these lists. Show the swarm without them.
                     schedule.wasRead(read, at: start, took: .zero, differs: false)
                     continue
                 }
                 if error.status == 404, !read.isList {
-                    // What it names is gone: the lists say so.
+                    // A requested object no longer exists, so reload the lists.
                     schedule.wasRead(read, at: start, took: .zero, differs: true)
                     schedule.readEverything()
                     continue
@@ -57,7 +58,7 @@ extension EngineSession {
         }
     }
 
-    /// After a restart the engine may be another one, which speaks another version.
+    /// Renegotiates the API version, which may have changed if the engine restarted.
     private func greetAgain() async {
         let generation = generation
         var connection = connection
@@ -68,7 +69,7 @@ extension EngineSession {
         self.connection = connection
     }
 
-    /// A machine that was away may have another time.
+    /// Rereads the engine's clock, which may have changed while the engine was unreachable.
     private func readClock() async {
         let generation = generation
         guard let standing = try? await EngineStanding(of: connection),
@@ -92,13 +93,14 @@ extension EngineSession {
         trouble = nil
         rescue?.cancel()
         rescue = nil
-        // What happened while nobody listened is read again.
+        // Reload everything, because changes were missed during the outage.
         schedule.readEverything()
         publisher.publish(current)
         Task { await readClock() }
     }
 
-    /// Asks, and takes the answer over; reading it holds nobody up who asks the session meanwhile.
+    /// Sends a read and merges the response, decoding it off the actor so that other callers are
+    /// not blocked.
     private func feed(_ read: EngineRead) async throws(EngineError) -> EngineMirror.Difference {
         let generation = generation
         let bytes = try await ask(read)
@@ -136,7 +138,7 @@ extension EngineSession {
 
     private func ask(_ read: EngineRead) async throws(EngineError) -> [UInt8] {
         let generation = generation
-        // All tasks of a large swarm take a while.
+        // Listing all tasks of a large swarm is slow.
         let patience = read == .list(.tasks) ? patience * 4 : patience
         let watch = Task {
             guard (try? await Task.sleep(for: patience)) != nil else { return }
@@ -148,7 +150,9 @@ extension EngineSession {
         return try await connection.unverified.send(read.request)
     }
 
-    /// The key is told only where managers are locked, and another one makes another version.
+    /// Reads the unlock key, which exists only with autolock.
+    ///
+    /// Rotating it changes the swarm's version.
     private func readUnlockKey(isNew: Bool) async {
         guard mirror.store.cluster.spec.locksManagers else { return mirror.takeUnlockKey(nil) }
         guard isNew || mirror.store.cluster.unlockKey == nil else { return }
@@ -162,12 +166,13 @@ extension EngineSession {
 
     func followEvents() async {
         var pause = Self.firstPause
-        /// When the last event happened that was heard of, by the engine's clock.
+        /// The time of the last received event, by the engine's clock.
         var newest: Int64?
         var isFirst = true
         while !Task.isCancelled {
             if let stream = try? await connection.stream(Self.events(after: newest)) {
-                // What happened while nobody listened is read again.
+                // Reload everything, because events may have been missed while the stream was
+                // closed.
                 if !isFirst { schedule.readEverything() }
                 isFirst = false
                 pause = Self.firstPause
@@ -200,7 +205,7 @@ extension EngineSession {
         return EngineRequest(.get, "/events", query: query)
     }
 
-    /// Opens another stream of events; the last one told nothing of what happened.
+    /// Reopens the event stream after it has stopped delivering events.
     private func listenAnew() {
         events?.cancel()
         events = Task { await followEvents() }
@@ -208,7 +213,7 @@ extension EngineSession {
 }
 
 extension EngineRead {
-    /// Whether it asks for a whole list, so that nothing it names can be gone.
+    /// Whether this reads a complete list, and so names no object that could have been removed.
     fileprivate var isList: Bool {
         if case .list = self { return true }
         return false
@@ -217,6 +222,6 @@ extension EngineRead {
 
 extension EngineError {
     static func unreadable(_ error: any Error) -> EngineError {
-        EngineError(status: 0, message: "the engine's answer cannot be read: \(error)")
+        EngineError(status: 0, message: "cannot decode the engine's response: \(error)")
     }
 }

@@ -1,7 +1,7 @@
 package import ClusterSession
 package import SwarmModel
 
-// What goes along with a service's image: its digest, and who may fetch it.
+// Resolves the digest of a service's image and attaches registry credentials.
 extension EngineSession {
     package func resolveImage(_ image: String) async throws(EngineError) -> ResolvedImage? {
         do throws(EngineError) {
@@ -25,9 +25,10 @@ extension EngineSession {
 
     var logins: RegistryLogins { RegistryLogins(environment: attached.environment) }
 
-    /// Asks the image's registry by way of the engine, which may reach others than this machine.
+    /// Queries the registry through the engine, which may reach registries that this machine
+    /// cannot.
     ///
-    /// - Throws: what docker says when a registry does not tell, and the engine's reason.
+    /// - Throws: Docker's warning for an inaccessible registry, followed by the engine's error.
     /// - Source: moby/client `service_create.go`: `imageDigestAndPlatforms`, `digestWarning`.
     private func resolve(
         _ image: ImageReference,
@@ -41,14 +42,14 @@ extension EngineSession {
             let bytes = try await connection.send(request)
             guard let answer = try? JSONValue(bytes: bytes),
                 let digest = answer["Descriptor"]?["digest"]?.text
-            else { throw EngineError(status: 502, message: "its answer names no digest") }
+            else { throw EngineError(status: 502, message: "the response contains no digest") }
             return ResolvedImage(
                 reference: image.pinned(to: digest),
                 platforms: Self.platforms(answer["Platforms"]?.elements ?? [])
             )
         } catch {
             let wantsLogin = credentials == nil && error.message.contains("auth")
-            let advice = wantsLogin ? "--with-registry-auth sends your credentials: " : ""
+            let advice = wantsLogin ? "use --with-registry-auth to send your credentials: " : ""
             throw EngineError(
                 status: error.status,
                 message: "image \(name) could not be accessed on a registry to record its digest. "
@@ -58,14 +59,14 @@ extension EngineSession {
         }
     }
 
-    /// The platforms of an image, as nodes call theirs; each once.
+    /// Returns an image's unique platforms, in the form that nodes report.
     ///
-    /// Nodes of ARM name themselves by their variant, and would not match `arm`.
+    /// ARM nodes report their variant as the architecture, which would not match `arm`.
     private static func platforms(_ listed: [JSONValue]) -> [Platform] {
         var platforms: [Platform] = []
         for entry in listed {
             let (machine, system) = (entry["architecture"]?.text ?? "", entry["os"]?.text ?? "")
-            // Such are no images but what is told about them.
+            // These entries are attestations, not images.
             guard machine != "unknown", system != "unknown" else { continue }
             let platform = Platform(
                 architecture: machine.lowercased() == "arm" ? "" : machine,
@@ -76,12 +77,13 @@ extension EngineSession {
         return platforms
     }
 
-    /// A request with what the docker command sends with a service's spec.
+    /// Adds the digest and credentials that the Docker CLI sends with a service spec.
     ///
-    /// Credentials are sent instead of those that the service has, which an update keeps otherwise. When
-    /// a registry does not answer, the image goes as it is named, and that is told.
+    /// The credentials replace the service's stored credentials, which an update otherwise keeps.
+    /// If the registry does not respond, the image is sent unresolved and a warning is returned.
     ///
-    /// - Throws: that the credentials cannot be had; nothing is to be sent then.
+    /// - Throws: an error if the credentials cannot be loaded. The request must not be sent in that
+    ///   case.
     /// - Source: docker/cli `cli/command/service/update.go`; moby/client `service_update.go`.
     func furnished(
         _ request: EngineRequest,
@@ -121,7 +123,8 @@ extension EngineSession {
 }
 
 extension JSONValue {
-    /// This spec of a service with another image; its platforms stay where the new one tells none.
+    /// Returns this service spec with another image, keeping the platforms if the new image lists
+    /// none.
     ///
     /// - Source: moby/client `service_create.go`: `resolveContainerSpecImage`.
     fileprivate func running(_ image: ResolvedImage) -> JSONValue {

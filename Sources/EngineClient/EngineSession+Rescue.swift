@@ -2,22 +2,24 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// What happens while the engine does not answer.
+// Retries and failover while the engine is unreachable.
 extension EngineSession {
-    /// How the reason begins for which a manager does not answer that was made a worker.
+    /// The prefix of the lost-contact reason when the manager has been demoted to a worker.
     package static let demotedWords =
-        "the engine is no manager any more: attach to one that is"
+        "the engine is no longer a manager: attach to another manager"
 
-    /// Reading failed: it is tried again, ever more seldom, and elsewhere.
+    /// Handles a failed read by retrying with backoff and trying other managers.
     func fail(_ error: EngineError) {
         schedule.failed(at: .now)
         begin(trouble: Self.words(for: error))
     }
 
-    /// An engine that is well would have answered by now; it may still.
+    /// Reports that the response is later than a healthy engine's would be.
+    ///
+    /// It may still arrive.
     func noteSilence(of generation: Int, after patience: Duration) {
         guard generation == self.generation, trouble == nil, !isClosed else { return }
-        begin(trouble: "no answer for \(patience.components.seconds) s")
+        begin(trouble: "no response for \(patience.components.seconds)s")
     }
 
     private func begin(trouble words: String) {
@@ -27,7 +29,7 @@ extension EngineSession {
         rescue = Task { await lookElsewhere() }
     }
 
-    /// The engine's own words, with the next step where there is one.
+    /// Returns the engine's error message, or a message with the next step for known errors.
     private static func words(for error: EngineError) -> String {
         if error.message.contains("needs to be unlocked") { return EngineStanding.lockedWords }
         if error.message.contains("not a swarm manager") {
@@ -39,21 +41,21 @@ extension EngineSession {
 
     // MARK: - Other managers
 
-    /// The engine attached to first, and the managers it told of, but for the one in use.
+    /// The original engine and the managers that it listed, except for the engine in use.
     private var otherTargets: [EngineTarget] {
         let others = mirror.managerHosts.compactMap { attached.on(host: $0) }
         return ([attached] + others).filter { $0.address != connection.target.address }
     }
 
-    /// What is done about it, for the user.
+    /// A message suffix that describes the reconnection attempts.
     var searchWords: String {
-        if case .socket = attached.address { return "; trying this socket again, and no other" }
+        if case .socket = attached.address { return "; retrying this socket only" }
         let addresses = otherTargets.map(\.address)
         let skipped = addresses.filter(foreignAddresses.contains)
             .map { "; skipping \($0) (different swarm)" }.joined()
         let hosts = addresses.filter { !foreignAddresses.contains($0) }.map { "\($0)" }
-        guard !hosts.isEmpty else { return skipped + "; trying again" }
-        return skipped + "; trying again, and " + hosts.prefix(4).joined(separator: ", ")
+        guard !hosts.isEmpty else { return skipped + "; retrying" }
+        return skipped + "; retrying, and also trying " + hosts.prefix(4).joined(separator: ", ")
     }
 
     private func lookElsewhere() async {
@@ -73,7 +75,7 @@ extension EngineSession {
         }
     }
 
-    /// Connects to `target` if it is a manager of this swarm that knows of a leader.
+    /// Connects to `target` if it is a manager of this swarm and has a leader.
     private func answering(
         _ target: EngineTarget
     ) async -> (connection: EngineConnection, standing: EngineStanding)? {
@@ -117,7 +119,7 @@ extension EngineSession {
         events?.cancel()
         events = Task { await followEvents() }
         nudge.yield()
-        // Whoever still waits for the last engine's answer is told that it does not come.
+        // Closing fails the requests that are still waiting for the previous engine.
         await last.close()
     }
 }

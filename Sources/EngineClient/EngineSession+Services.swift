@@ -2,14 +2,15 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-// Services whose specs came without a placement, as other clients than docker's send them.
+// Handles services whose specs have no placement, which clients other than the Docker CLI can
+// create.
 extension EngineSession {
-    /// Makes sure that a service can be changed, and rolled back later, without harm to the managers.
+    /// Ensures that a service can be updated and later rolled back without harming the managers.
     ///
-    /// What a change replaces is what a rollback brings back. So the missing placement is added first,
-    /// in an update of its own that no task is replaced for.
+    /// A rollback restores the spec that an update replaced. The missing placement is therefore
+    /// added first, in a separate update that replaces no tasks.
     ///
-    /// - Returns: the version and the spec to go on from.
+    /// - Returns: the version and spec on which to base the change.
     func placed(
         _ service: String,
         version: UInt64,
@@ -19,15 +20,16 @@ extension EngineSession {
         let query = ["registryAuthFrom": "spec"]
         let whole = spec.withPlacement
         _ = try await update(service, version: version, query: query, from: spec, to: whole)
-        // Asked for as it is: an engine that shows no placement must not be sent it again and again.
+        // Read the raw object, so that an engine that omits the placement is not updated endlessly.
         let (found, object) = try await object(service, version: nil)
         return (found, object["Spec"] ?? whole)
     }
 
-    /// Brings a service back to its previous spec.
+    /// Rolls a service back to its previous spec.
     ///
-    /// A manager takes the previous spec as it is stored. Where that one, or the one that it will keep
-    /// instead, has no placement, both are sent with one: the service goes back by an ordinary update.
+    /// A manager restores the previous spec exactly as stored. If the previous or the current spec
+    /// has no placement, both are sent with a placement and the rollback is done as an ordinary
+    /// update.
     func rollBack(_ id: ServiceID, version: UInt64) async throws(EngineError) -> CommandOutcome {
         let path = "/services/\(id)"
         let (found, service) = try await object(path, version: version)
@@ -36,8 +38,9 @@ extension EngineSession {
         if let previous = service["PreviousSpec"], previous != .null,
             spec.lacksPlacement || previous.lacksPlacement
         {
-            // With the credentials that it had then, as docker's own rollback by an update; but what is
-            // replaced to make it safe is the previous spec afterwards, and has newer ones.
+            // Use the previous spec's credentials, like Docker's client-side rollback. If a
+            // placement must be added first, that update overwrites the previous spec with newer
+            // credentials.
             if !spec.lacksPlacement { query["registryAuthFrom"] = "previous-spec" }
             let (safe, now) = try await placed(path, version: found, spec: spec)
             return try await update(path, version: safe, query: query, from: now, to: previous)

@@ -5,12 +5,12 @@ import FoundationEssentials
 package import SwarmModel
 import SwarmStore
 
-/// A session with a live Docker Swarm, by way of one of its managers' engines.
+/// A session with a live Docker Swarm, through the engine of one of its managers.
 ///
-/// What changes is learned from the events stream and from short lists (``ReadSchedule``). When the
-/// engine does not answer, the last state stays, says how old it is, and refuses changes;
-/// reconnecting goes on for as long as the session does, and an engine that was reached over the
-/// network is looked for at the swarm's other managers, too.
+/// Changes are detected from the event stream and by polling small lists (``ReadSchedule``). While
+/// the engine is unreachable, the session keeps the last state, reports its age and rejects
+/// changes. It keeps reconnecting until it is closed. If the engine was reached over the network,
+/// the session also tries the swarm's other managers.
 package actor EngineSession: ClusterSession {
     let attached: EngineTarget
     let patience: Duration
@@ -18,15 +18,15 @@ package actor EngineSession: ClusterSession {
     let pin = ClusterPin()
     /// Addresses of former managers that turned out to belong to a different swarm.
     var foreignAddresses: Set<EngineAddress> = []
-    /// Grows each time that another engine is gone to: answers of the last one count no more.
+    /// Incremented on each failover, so that responses from the previous engine are ignored.
     var generation = 0
     var mirror = EngineMirror()
     var schedule: ReadSchedule
     var publisher = SnapshotFeed()
     var clock = EngineClock(showing: EngineSession.wallNow, at: .now)
-    /// By this machine's clock.
+    /// The time of the last response, by the local clock.
     var lastContact: WallTime
-    /// Why the engine does not answer; `nil` while it does.
+    /// The reason why the engine is unreachable, or `nil` while it responds.
     var trouble: String?
     var work: Task<Void, Never>?
     var events: Task<Void, Never>?
@@ -34,27 +34,27 @@ package actor EngineSession: ClusterSession {
     let nudges: AsyncStream<Void>
     let nudge: AsyncStream<Void>.Continuation
     let forecaster: MirrorForecaster
-    /// Whether the engine is another skep's, whose nodes and containers are simulated.
+    /// Whether the engine is served by another skep, with simulated nodes and containers.
     private(set) var isSimulated = false
-    /// Whether that skep's replicas run for real all the same.
+    /// Whether that skep runs real replicas on its simulated nodes.
     private var hasRealReplicas = false
     var isClosed = false
-    /// How many requests were sent, for those who measure.
+    /// The number of requests sent, for measurements.
     package internal(set) var requestCount = 0
-    /// How often it woke up to see what is due, for those who measure.
+    /// The number of polling rounds, for measurements.
     package internal(set) var rounds = 0
-    /// How often all tasks were asked for.
+    /// The number of requests for the full task list.
     package internal(set) var fullListings = 0
 
     /// Attaches to the engine and reads the whole cluster once.
     ///
-    /// An engine that is locked is attached to all the same: ``unlock(key:)`` opens it.
+    /// Attaching to a locked engine succeeds. Use ``unlock(key:)`` to unlock it.
     ///
-    /// - Throws: ``AttachFailure``, with a next step for the user.
+    /// - Throws: ``AttachFailure`` with a suggested fix.
     /// - Parameters:
-    ///   - target: the engine, and how to reach it.
-    ///   - patience: how long an engine that is well may be silent before it answers.
-    /// - Returns: the session, with all that the engine knows.
+    ///   - target: the engine and its connection settings.
+    ///   - patience: the longest time that a healthy engine takes to respond.
+    /// - Returns: the session, with the cluster's state loaded.
     package static func attach(
         to target: EngineTarget,
         patience: Duration = .seconds(3)
@@ -106,12 +106,12 @@ package actor EngineSession: ClusterSession {
         if let reading = standing.clock { clock.set(by: reading) }
     }
 
-    /// The way to the engine in use, and the node that it is; `nil` as long as nobody has told.
+    /// The current connection and its engine's node ID, which is `nil` until the engine reports it.
     package var engine: (connection: EngineConnection, node: NodeID?) {
         (connection, mirror.ownNode)
     }
 
-    // MARK: - The session's face
+    // MARK: - ClusterSession
 
     package var writeGate: WriteGate { connection.writeGate }
 
@@ -136,7 +136,7 @@ package actor EngineSession: ClusterSession {
     }
 
     package func setClock(_ clock: ClockState) async throws(EngineError) {
-        throw EngineError(status: 501, message: "a live cluster's time is everybody's")
+        throw EngineError(status: 501, message: "the clock of a live cluster cannot be changed")
     }
 
     var current: ClusterSnapshot {

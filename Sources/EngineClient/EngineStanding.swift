@@ -2,21 +2,21 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// What an engine says of its own place in a swarm.
+/// An engine's swarm status, as reported by `/info`.
 struct EngineStanding: Sendable {
-    static let lockedWords = "the engine is locked: :unlock KEY opens it"
+    static let lockedWords = "the engine is locked: run :unlock KEY to unlock it"
 
     let node: NodeID?
     let isLocked: Bool
-    /// Whether it says that nothing of it is real, as a skep that serves its cluster does.
+    /// Whether the engine reports that it is simulated, as skep does when it serves a cluster.
     let isSimulated: Bool
     let hasRealReplicas: Bool
-    /// `nil` where it does not say what time it is.
+    /// `nil` if the engine does not report its time.
     let clock: EngineClock.Reading?
 
-    /// Asks the engine.
+    /// Loads the status from the engine.
     ///
-    /// - Throws: ``AttachFailure`` when it is no manager of a swarm, or does not answer.
+    /// - Throws: ``AttachFailure`` if the engine is not a swarm manager or is unreachable.
     init(of connection: EngineConnection) async throws(AttachFailure) {
         let address = "\(connection.target.address)"
         let asked = ContinuousClock.now
@@ -28,7 +28,7 @@ struct EngineStanding: Sendable {
         }
         guard let info = try? JSONValue(bytes: bytes), let swarm = info["Swarm"],
             let state = swarm["LocalNodeState"]?.text
-        else { throw .noEngine(address, "its info names no swarm") }
+        else { throw .noEngine(address, "its /info response has no swarm state") }
         node = swarm["NodeID"]?.text.flatMap { NodeID($0) }
         isLocked = state == "locked"
         isSimulated = Self.isSimulated(info)
@@ -43,7 +43,7 @@ struct EngineStanding: Sendable {
         }
     }
 
-    /// Whether an engine's own account of itself says so.
+    /// Whether an `/info` response identifies a simulated engine.
     static func isSimulated(_ info: JSONValue) -> Bool {
         let version = info["ServerVersion"]?.text ?? ""
         return version.hasPrefix("skep-") && version.hasSuffix("-simulated")

@@ -5,18 +5,18 @@ import NIOPosix
 package import SwarmModel
 import SwarmStore
 
-/// A command to be started in a container, with what `docker exec` says of it.
+/// A command to run in a container, with its `docker exec` options.
 package struct ExecWish: Hashable, Sendable {
     package var command: [String]
     /// `NAME=VALUE`.
     package var environment: [String] = []
-    /// Empty = as the container has it.
+    /// Empty means the container's default.
     package var user = ""
     package var folder = ""
     package var isPrivileged = false
     package var hasTerminal = false
     package var takesInput = false
-    /// Whether nobody waits for what it writes.
+    /// Whether the command runs in the background without its output being read.
     package var isDetached = false
 
     package init(_ command: [String]) { self.command = command }
@@ -33,7 +33,7 @@ package struct ExecWish: Hashable, Sendable {
 }
 
 extension EngineRequest {
-    /// Starts a command that the engine has made ready.
+    /// Starts an exec instance that the engine has created.
     static func start(
         _ exec: String,
         isDetached: Bool = false,
@@ -47,7 +47,7 @@ extension EngineRequest {
     }
 }
 
-/// A command in a container of the engine, over a connection that HTTP was taken off.
+/// A command in a container, attached through a hijacked HTTP connection.
 ///
 /// - Source: API-9.
 package final class EngineTerminal: Sendable {
@@ -72,14 +72,18 @@ package final class EngineTerminal: Sendable {
         self.exec = exec
     }
 
-    /// Hands on what it writes, no faster than that is taken; without a terminal in ``LogFrames``.
+    /// Passes the output to `take` with backpressure.
     ///
-    /// - Parameter take: whether it wants more.
+    /// Without a terminal, the output is in ``LogFrames`` format.
+    ///
+    /// - Parameter take: returns whether to keep reading.
     package func read(_ take: @Sendable ([UInt8]) async -> Bool) async {
         for await piece in pieces { guard await take(piece) else { return } }
     }
 
-    /// The same, kept until it is taken: for brief answers; to be asked for once.
+    /// The output as a stream with an unbounded buffer.
+    ///
+    /// Use it only once, and only for short output.
     package var output: AsyncStream<[UInt8]> {
         let (stream, feed) = AsyncStream.makeStream(of: [UInt8].self)
         Task { [pieces] in
@@ -89,12 +93,14 @@ package final class EngineTerminal: Sendable {
         return stream
     }
 
-    /// What was typed.
+    /// Sends input to the command.
     package func type(_ bytes: [UInt8]) async {
         try? await channel.writeAndFlush(ByteBuffer(bytes: bytes))
     }
 
-    /// Tells the command that there is nothing more to read; what it writes still comes.
+    /// Closes the command's stdin.
+    ///
+    /// Its output can still be read.
     package func endInput() async { try? await channel.close(mode: .output) }
 
     package func resize(to size: TerminalExtent) async {
@@ -102,14 +108,16 @@ package final class EngineTerminal: Sendable {
         _ = try? await connection.send(EngineRequest(.post, "/exec/\(exec)/resize", query: query))
     }
 
-    /// Hangs up.
+    /// Closes the connection.
     package func close() async { try? await channel.close() }
 
-    /// How the command ended, once its output has.
+    /// Returns the command's exit code.
     ///
-    /// - Throws: ``EngineError``: nobody tells, or it still runs.
+    /// Call it after the output has ended.
+    ///
+    /// - Throws: ``EngineError`` if the engine does not respond or the command is still running.
     package func exitCode() async throws(EngineError) -> Int32 {
-        // The output may end a moment before the command does.
+        // The output may end shortly before the command exits.
         for _ in 0..<20 {
             let answer = try await connection.send(EngineRequest(.get, "/exec/\(exec)/json"))
             let state = try? JSONValue(bytes: answer)
@@ -118,11 +126,11 @@ package final class EngineTerminal: Sendable {
             }
             do { try await Task.sleep(for: .milliseconds(50)) } catch { break }
         }
-        throw EngineError(status: 0, message: "the connection ended before the command did")
+        throw EngineError(status: 0, message: "the connection closed before the command exited")
     }
 }
 
-/// What the reader of a terminal tells the connection that it comes from.
+/// Signals the terminal reader's demand and termination to its connection.
 struct TerminalReader: NIOAsyncSequenceProducerDelegate {
     fileprivate enum Sign: Sendable { case wantsMore }
 
@@ -152,7 +160,8 @@ extension EngineConnection {
 
     /// Starts a command in a container.
     ///
-    /// - Throws: ``EngineError``: why it was not; one that the container lacks ends with 127 instead.
+    /// - Throws: ``EngineError`` if the command was not started. A missing executable exits with
+    ///   127 instead.
     package func start(
         _ wish: ExecWish,
         in container: String
@@ -162,7 +171,7 @@ extension EngineConnection {
         return EngineTerminal(pieces, channel, self, exec)
     }
 
-    /// Starts a command that nobody listens to.
+    /// Starts a command in the background.
     package func startDetached(
         _ wish: ExecWish,
         in container: String
@@ -171,7 +180,7 @@ extension EngineConnection {
         _ = try await send(.start(exec, isDetached: true, hasTerminal: wish.hasTerminal))
     }
 
-    /// Has the engine make a command ready; returns the id by which it is started.
+    /// Creates an exec instance and returns its ID.
     func prepare(
         _ wish: ExecWish,
         in container: String
@@ -179,21 +188,21 @@ extension EngineConnection {
         let path = "/containers/\(container)/exec"
         let answer = try await send(EngineRequest(.post, path, body: wish.json))
         guard let exec = (try? JSONValue(bytes: answer))?["Id"]?.text else {
-            throw EngineError(status: 0, message: "the engine did not say which command it started")
+            throw EngineError(status: 0, message: "the engine did not return an exec ID")
         }
         return exec
     }
 
-    /// Sends somebody's own request for a command's or a container's bytes, both ways.
+    /// Sends a client's own exec or attach request and returns the bidirectional stream.
     ///
-    /// Size and exit code are theirs to see to.
+    /// The client is responsible for resizing and for reading the exit code.
     package func upgrade(_ request: EngineRequest) async throws(EngineError) -> EngineTerminal {
         try await admit(request)
         let (pieces, channel) = try await hijack(request)
         return EngineTerminal(pieces, channel, self, "")
     }
 
-    /// Sends a request and takes HTTP off the connection: what comes back are bytes.
+    /// Sends a request and hijacks the connection as a raw byte stream.
     private func hijack(
         _ request: EngineRequest
     ) async throws(EngineError) -> (EngineTerminal.Pieces, any Channel) {
@@ -220,14 +229,14 @@ extension EngineConnection {
     }
 }
 
-/// Sends the head, reads the answer's head, and hands on what follows.
+/// Sends the request head, reads the response head and forwards the bytes that follow.
 private final class HijackHandler: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
     private static let longestHead = 64 << 10
-    /// Pieces that wait for their reader, before the other side has to wait.
+    /// The low and high watermarks, in chunks, for backpressure.
     private static let waitingPieces = 8...64
 
     private let head: [UInt8]
@@ -267,7 +276,7 @@ private final class HijackHandler: ChannelDuplexHandler {
         let status = String(decoding: waiting.prefix { $0 != 13 }, as: UTF8.self)
             .split(separator: " ").dropFirst().first.flatMap { Int($0) }
         guard let status, status == 101 || status == 200 else {
-            // A refusal is a short text, which comes with the head or right after it.
+            // An error body is short and arrives with the head or right after it.
             let body = Array(waiting[end.upperBound...])
             if (try? JSONValue(bytes: body)) != nil {
                 fail(EngineConnection.refusal(status ?? 0, body), context)
@@ -319,7 +328,7 @@ private final class HijackHandler: ChannelDuplexHandler {
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) { fail(error, context) }
 
-    // MARK: - The reader's pace
+    // MARK: - Backpressure
 
     func read(context: ChannelHandlerContext) {
         if isReaderBusy { isReadWaiting = true } else { context.read() }

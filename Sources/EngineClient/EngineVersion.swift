@@ -1,6 +1,6 @@
 /// A version of the Engine API, such as 1.44.
 struct EngineVersion: Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// The newest that skep was written for: Docker 29.7 (moby: api/docs/CHANGELOG.md).
+    /// The newest version that skep supports: Docker 29.7 (moby: api/docs/CHANGELOG.md).
     static let newest = EngineVersion(minor: 56)
     /// Docker 20.10.
     static let oldest = EngineVersion(minor: 41)
@@ -10,7 +10,7 @@ struct EngineVersion: Hashable, Comparable, Sendable, CustomStringConvertible {
 
     init(minor: Int) { self.minor = minor }
 
-    /// Reads `1.44`; `nil` for what is no version.
+    /// Parses a version such as `1.44`, or returns `nil` if the text is invalid.
     init?(_ text: String) {
         let numbers = text.split(separator: ".", omittingEmptySubsequences: false).map { Int($0) }
         guard numbers.count == 2, let major = numbers[0], let minor = numbers[1] else { return nil }
@@ -24,18 +24,20 @@ struct EngineVersion: Hashable, Comparable, Sendable, CustomStringConvertible {
 
     var description: String { "\(major).\(minor)" }
 
-    /// What is spoken with an engine.
+    /// Chooses the API version to use with an engine.
     ///
-    /// It is the newest that both know: an update in an older version than the engine's own clears what
-    /// that version has no name for, such as a service's `SwapBytes` before 1.52.
+    /// This is the newest version that both sides support. An update in an older version than the
+    /// engine's clears the fields that the older version lacks, such as a service's `SwapBytes`
+    /// before 1.52.
     ///
     /// - Parameters:
-    ///   - newest: the newest version that the engine speaks.
-    ///   - oldest: the oldest that it takes, if it tells.
-    /// - Returns: `nil` for an engine that is too old.
+    ///   - newest: the newest version that the engine supports.
+    ///   - oldest: the oldest version that the engine supports, if known.
+    /// - Returns: the version, or `nil` if the engine is too old.
     static func common(newest: EngineVersion, oldest: EngineVersion?) -> EngineVersion? {
         guard newest >= Self.oldest else { return nil }
-        // An engine that takes nothing that skep knows is best understood in its own oldest.
+        // If the engine supports no version that skep knows, its oldest version is the closest
+        // match.
         return max(min(newest, Self.newest), oldest ?? Self.oldest)
     }
 }

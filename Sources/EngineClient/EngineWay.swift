@@ -2,7 +2,7 @@ import NIOCore
 import NIOPosix
 import TLS
 
-/// How connections to an engine are made.
+/// The transport for connections to an engine.
 struct EngineWay: Sendable {
     enum Place {
         case socket(path: String)
@@ -11,15 +11,15 @@ struct EngineWay: Sendable {
 
     struct Security {
         let context: TLSContext
-        /// Whose certificate is expected.
+        /// The host name that the certificate must match.
         let host: String
     }
 
     let place: Place
-    /// `nil` for plain connections.
+    /// `nil` for connections without TLS.
     let security: Security?
 
-    /// Makes a connection whose pipeline `prepare` has added to.
+    /// Opens a connection and lets `prepare` add handlers to its pipeline.
     func connect(
         _ prepare: @escaping @Sendable (any Channel) throws -> Void
     ) async throws -> any Channel {

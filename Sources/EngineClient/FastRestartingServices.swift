@@ -1,33 +1,33 @@
 import Basics
 import SwarmModel
 
-/// Services that replace a task sooner than the list of services is read again.
+/// Polls services that replace a task faster than the service list is polled.
 ///
-/// Between two lists such a task ends and another one runs, and the numbers are the same. On nodes
-/// other than the one attached to nothing tells of it. So their tasks are read in turn, a few
-/// services every five seconds, and never more than a thousand tasks a minute.
+/// Between two polls, one task can end and its replacement can start without changing the counts.
+/// Nodes other than the attached one send no event for this. The tasks of these services are
+/// therefore read in rotation: a few services every five seconds, and at most 1,000 tasks a minute.
 struct FastRestartingServices: Sendable {
     typealias Instant = ContinuousClock.Instant
 
     static let pace = Duration.seconds(5)
-    /// What a task in an answer costs in time until the next question.
+    /// The delay that each returned task adds before the next request.
     static let timeATask = Duration.milliseconds(60)
-    /// Services are asked for together until they have as many tasks.
+    /// Services are batched until they have this many tasks in total.
     static let tasksATurn = 80
-    /// Who waits at least so long with a replacement is seen to miss one.
+    /// With a restart delay of at least this long, the missing task shows in the counts.
     static let delay = Duration.seconds(1)
 
-    /// How many tasks each of them has.
+    /// The number of tasks of each service.
     var services: [ServiceID: Int] = [:]
     private var last: ServiceID?
     private var dueAt: Instant
 
     init(now: Instant) { dueAt = now + Self.pace }
 
-    /// When some are due; `nil` while there are none.
+    /// The time of the next read, or `nil` if there are no such services.
     var next: Instant? { services.isEmpty ? nil : dueAt }
 
-    /// Whose tasks are to be read now, at most so many.
+    /// Returns up to `limit` services whose tasks are due to be read.
     mutating func due(at now: Instant, atMost limit: Int) -> [ServiceID] {
         guard dueAt <= now, !services.isEmpty else { return [] }
         let order = services.keys.sorted()

@@ -3,10 +3,10 @@ import NIOHTTP1
 import NIOPosix
 import Synchronization
 
-/// Calls over HTTP/1.1 to one place.
+/// An HTTP/1.1 connection pool for one server.
 ///
-/// Each call has a connection to itself, since some answers go on for hours. One whose answer has ended
-/// serves the next call.
+/// Each request has its own connection, because some responses stream for hours. A connection is
+/// reused once its response has ended.
 final class HTTPConnections: Sendable {
     typealias Connect =
         @Sendable (_ prepare: @escaping @Sendable (any Channel) throws -> Void) async throws ->
@@ -21,17 +21,17 @@ final class HTTPConnections: Sendable {
     private let connect: Connect
     private let state = Mutex(State())
 
-    /// - Parameter connect: makes a connection, and lets its pipeline be prepared for HTTP.
+    /// - Parameter connect: opens a connection and calls `prepare` to set up its HTTP pipeline.
     init(_ connect: @escaping Connect) { self.connect = connect }
 
     /// Sends a request.
     ///
     /// - Parameters:
-    ///   - head: the request but its body.
-    ///   - body: `nil` for none.
-    ///   - patience: for how long the other side may be silent; `nil` = for ever.
-    /// - Returns: the answer as soon as it begins.
-    /// - Throws: what the connection threw, or ``HTTPFailure``.
+    ///   - head: the request line and headers.
+    ///   - body: the request body, or `nil`.
+    ///   - patience: the read timeout, or `nil` for no timeout.
+    /// - Returns: the response, as soon as its head arrives.
+    /// - Throws: the connection's error, or ``HTTPFailure``.
     func send(
         _ head: HTTPRequestHead,
         body: [UInt8]?,
@@ -48,7 +48,7 @@ final class HTTPConnections: Sendable {
             do {
                 return try await Self.answer(to: call, on: channel)
             } catch  where head.method == .GET && !Task.isCancelled && !Self.isSilence(error) {
-                // The other side may have given up the connection just then, which is no answer.
+                // The server may have just closed the idle connection, so retry on a new one.
             }
         }
         let call = call()
@@ -80,7 +80,7 @@ final class HTTPConnections: Sendable {
         }
     }
 
-    /// Whether an answer is still under way.
+    /// Whether a response is in progress.
     var isBusy: Bool {
         state.withLock { state in
             let idle = Set(state.idle.map { ObjectIdentifier($0) })
@@ -90,7 +90,7 @@ final class HTTPConnections: Sendable {
 
     var isConnected: Bool { state.withLock { $0.open.values.contains { $0.isActive } } }
 
-    /// Ends all calls, and refuses others.
+    /// Aborts all requests and rejects new ones.
     func close() async {
         let channels = state.withLock { state in
             state.isClosed = true
@@ -109,7 +109,8 @@ final class HTTPConnections: Sendable {
         }
     }
 
-    /// Makes a connection that begins with a call, so that no busy program lets the other side wait for it.
+    /// Opens a connection that sends its request at once, so the server does not wait while this
+    /// process is busy.
     private func newConnection(for call: HTTPCall) async throws -> any Channel {
         let channel = try await connect { channel in
             let pipeline = channel.pipeline.syncOperations
@@ -130,7 +131,7 @@ final class HTTPConnections: Sendable {
         return channel
     }
 
-    /// Keeps a connection for the next call.
+    /// Returns a connection to the pool.
     fileprivate func keep(_ channel: any Channel) {
         state.withLock { state in
             state.idle.removeAll { !$0.isActive }
@@ -138,7 +139,7 @@ final class HTTPConnections: Sendable {
         }
     }
 
-    /// Whether a connection was idle, and is nobody's now.
+    /// Removes a connection from the pool and returns whether it was idle.
     fileprivate func letGo(_ channel: any Channel) -> Bool {
         state.withLock { state in
             let count = state.idle.count
@@ -148,16 +149,16 @@ final class HTTPConnections: Sendable {
     }
 }
 
-/// Why a call came to nothing, where it was nobody's error.
+/// A request failure that has no underlying error.
 enum HTTPFailure: Error {
-    /// The other side was silent for too long.
+    /// The read timed out.
     case silent
-    /// The connection ended before the answer did.
+    /// The connection closed before the response was complete.
     case closed
     case tooLong
 }
 
-/// The beginning of an answer, and the way to the rest of it.
+/// A response head and its streaming body.
 struct HTTPReply: Sendable {
     typealias Body = NIOThrowingAsyncSequenceProducer<
         ByteBuffer, any Error, NIOAsyncSequenceProducerBackPressureStrategies.HighLowWatermark,
@@ -166,23 +167,25 @@ struct HTTPReply: Sendable {
 
     let status: Int
     let headers: HTTPHeaders
-    /// Comes as fast as it is read; who stops reading ends the call.
+    /// The body, with backpressure.
+    ///
+    /// The request is aborted if the consumer stops reading.
     let body: Body
 
-    /// All of the body.
+    /// Reads the whole body.
     func bytes(atMost limit: Int) async throws -> [UInt8] {
         var bytes: [UInt8] = []
         for try await piece in body {
             guard bytes.count + piece.readableBytes <= limit else { throw HTTPFailure.tooLong }
             bytes += piece.readableBytesView
         }
-        // A reader who is called off is told of an end.
+        // A canceled read looks like the end of the body.
         try Task.checkCancellation()
         return bytes
     }
 }
 
-/// What the reader of a body tells the connection that it comes from.
+/// Signals the body reader's demand and termination to its connection.
 struct HTTPReplyReader: NIOAsyncSequenceProducerDelegate {
     fileprivate enum Sign: Sendable {
         case wantsMore(call: Int)
@@ -208,24 +211,26 @@ private struct HTTPCall: Sendable {
     let answer: EventLoopPromise<HTTPReply>
 }
 
-/// Carries out one call after the other on a connection.
+/// Performs requests on one connection, one at a time.
 private final class HTTPCallHandler: ChannelDuplexHandler {
     typealias InboundIn = HTTPClientResponsePart
     typealias InboundOut = Never
     typealias OutboundIn = HTTPCall
     typealias OutboundOut = HTTPClientRequestPart
 
-    /// Connections that nobody needs are given back; other sides do so as well.
+    /// Idle connections are closed after this time.
+    ///
+    /// Servers close them too.
     private static let idleTime = TimeAmount.seconds(60)
-    /// Pieces of a body that wait for their reader, before the other side has to wait.
+    /// The low and high watermarks, in body chunks, for backpressure.
     private static let waitingPieces = 2...16
 
     private let owner: HTTPConnections
     private var first: HTTPCall?
     private var number = 0
-    /// Until its answer begins.
+    /// The current request, until its response starts.
     private var call: HTTPCall?
-    /// Until it ends.
+    /// The current response body, until it ends.
     private var body: HTTPReply.Body.Source?
     private var staysOpen = false
     private var lastHeard = NIODeadline.now()
@@ -320,12 +325,12 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
         body?.finish()
     }
 
-    /// Gives the call up once nothing was heard for too long.
+    /// Fails the request if no data arrives within the timeout.
     private func watch(_ context: ChannelHandlerContext, _ patience: TimeAmount) {
         let number = number
         context.eventLoop.assumeIsolated().scheduleTask(deadline: lastHeard + patience) {
             guard self.number == number, self.call != nil || self.body != nil else { return }
-            // A reader who takes its time is not the other side's silence.
+            // Time spent waiting for a slow reader does not count toward the timeout.
             if self.isReaderBusy { self.lastHeard = .now() }
             guard NIODeadline.now() >= self.lastHeard + patience else {
                 return self.watch(context, patience)
@@ -349,7 +354,7 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
         context.fireChannelInactive()
     }
 
-    // MARK: - The reader's pace
+    // MARK: - Backpressure
 
     func read(context: ChannelHandlerContext) {
         if isReaderBusy { isReadWaiting = true } else { context.read() }

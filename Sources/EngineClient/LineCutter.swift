@@ -1,11 +1,11 @@
-/// Cuts a stream of bytes into lines; pieces may end anywhere.
+/// Splits a byte stream into lines, regardless of chunk boundaries.
 package struct LineCutter: Sendable {
     private static let longest = 4 << 20
     private var waiting: [UInt8] = []
 
     package init() {}
 
-    /// Takes bytes in; gives the lines that are whole by now, without their ends.
+    /// Appends bytes and returns the completed lines, without line endings.
     package mutating func feed(_ bytes: [UInt8]) -> [[UInt8]] {
         waiting += bytes
         var lines = waiting.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)

@@ -1,7 +1,7 @@
-/// Cuts a log stream into lines: framed ones, or those of a terminal, which come raw.
+/// Splits a log stream into lines, whether it is multiplexed or raw terminal output.
 ///
-/// The first byte says which of the two it is: a frame begins with the number of its stream, a raw
-/// line with a digit of its time. The content type does not, before version 1.42 of the API.
+/// The first byte identifies the format: a frame starts with its stream number, and a raw line with
+/// a digit of its timestamp. The content type does not distinguish them before API version 1.42.
 ///
 /// - Source: API-6.
 package struct LogBytes: Sendable {
@@ -13,12 +13,12 @@ package struct LogBytes: Sendable {
     private var frames = LogFrames()
     private var lines = LineCutter()
 
-    /// Whether the stream cannot be understood; nothing is read from then on.
+    /// Whether the stream is malformed, in which case further input is ignored.
     var isBroken: Bool { frames.isBroken }
 
     package init() {}
 
-    /// Takes bytes in; gives the lines that are whole by now.
+    /// Appends bytes and returns the completed lines.
     package mutating func feed(_ bytes: [UInt8]) -> [LogFrames.Frame] {
         if form == nil, let first = bytes.first { form = first < 0x20 ? .framed : .raw }
         switch form {

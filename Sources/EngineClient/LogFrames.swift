@@ -1,17 +1,20 @@
 import ClusterSession
 
-/// Takes a multiplexed log stream apart: frames of eight bytes of header and a payload.
+/// Parses a multiplexed log stream into frames, each with an 8-byte header and a payload.
 ///
-/// Bytes may come in pieces of any size. A frame longer than ``longest`` is a broken stream.
+/// Bytes may arrive in chunks of any size. A frame longer than ``longest`` marks the stream as
+/// malformed.
 ///
 /// - Source: API-6.
 package struct LogFrames: Sendable {
     package struct Frame: Hashable, Sendable {
-        /// 1 standard output, 2 standard error, 3 the engine's own error; others may come to be.
+        /// 1 is stdout, 2 is stderr and 3 is an engine error.
+        ///
+        /// Future versions may add others.
         package let stream: UInt8
         package let payload: [UInt8]
 
-        /// Whether the engine itself speaks, of what went wrong.
+        /// Whether the payload is an error message from the engine.
         var isFromEngine: Bool { stream == 3 }
         var logStream: LogLine.Stream { stream == 2 ? .stderr : .stdout }
     }
@@ -19,12 +22,12 @@ package struct LogFrames: Sendable {
     package static let longest = 16 << 20
 
     private var waiting: [UInt8] = []
-    /// Whether the stream cannot be understood; nothing is read from then on.
+    /// Whether the stream is malformed, in which case further input is ignored.
     package private(set) var isBroken = false
 
     package init() {}
 
-    /// Takes bytes in; gives the frames that are whole by now.
+    /// Appends bytes and returns the completed frames.
     package mutating func feed(_ bytes: some Sequence<UInt8>) -> [Frame] {
         guard !isBroken else { return [] }
         waiting += bytes
@@ -33,7 +36,7 @@ package struct LogFrames: Sendable {
         while waiting.count - start >= 8 {
             let header = waiting[start..<start + 8]
             let length = header.suffix(4).reduce(0) { $0 << 8 | Int($1) }
-            // Three bytes are empty in every header.
+            // Three bytes of every header are zero.
             guard header[(start + 1)..<(start + 4)].allSatisfy({ $0 == 0 }), length <= Self.longest
             else {
                 isBroken = true

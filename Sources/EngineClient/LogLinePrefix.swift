@@ -2,22 +2,24 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Reads a log line's prefix: the time, and whose line it is.
+/// Parses the prefix of a log line, which holds its timestamp and task.
 ///
 /// - Source: API-6.
 struct LogLinePrefix {
-    /// A line, or a piece of a long one.
+    /// A line, or a fragment of a long line.
     struct Part {
         let moment: Moment
         let task: TaskID
         let node: NodeID?
         let stream: LogLine.Stream
-        /// Without the line's end; a piece may begin or end within a character.
-        var bytes: [UInt8]
-        /// Whether more of the line is to come.
+        /// The text without the line ending.
         ///
-        /// An engine ends no piece but the last with a line's end. What is shorter than a piece and has
-        /// none is what a container wrote last.
+        /// A fragment may start or end inside a character.
+        var bytes: [UInt8]
+        /// Whether more fragments of the line follow.
+        ///
+        /// The engine adds a line ending only to the last fragment. A shorter text without a line
+        /// ending is the container's final output.
         var goesOn: Bool
 
         var line: LogLine {
@@ -26,7 +28,7 @@ struct LogLinePrefix {
         }
     }
 
-    /// Engines cut longer lines.
+    /// The size at which engines split long lines.
     ///
     /// - Source: moby: daemon/logger/copier.go (`defaultBufSize`), and the drivers' readers.
     private static let piece = 16 << 10
@@ -34,17 +36,17 @@ struct LogLinePrefix {
     let epoch: WallTime
     let stream: LogLine.Stream
 
-    /// Takes a line apart.
+    /// Parses a line.
     ///
-    /// The pieces of a long line of a terminal come one after the other without anything between them, each
-    /// with a prefix of its own.
+    /// With a terminal, the fragments of a long line follow each other without a separator, each
+    /// with its own prefix.
     ///
     /// - Parameters:
     ///   - payload: the line with its prefix.
-    ///   - task: whose line it is when the prefix does not say.
-    /// - Returns: the line, or its pieces; nothing for one that says not whose it is.
+    ///   - task: the task to use if the prefix names none.
+    /// - Returns: the line or its fragments, or an empty array if the task is unknown.
     func parts(_ payload: [UInt8], of task: TaskID?) -> [Part] {
-        // Bytes, since a mark at the text's beginning makes one character with the blank before it.
+        // Work on bytes, because a leading combining mark would merge with the preceding space.
         var text = payload[...]
         var parts: [Part] = []
         while let prefix = prefix(of: &text, task) {
@@ -99,7 +101,7 @@ struct LogLinePrefix {
     }
 
     private static func word(of text: inout ArraySlice<UInt8>) -> String? {
-        // A long text without a blank is no word of a prefix.
+        // A long run without a space cannot be a prefix field.
         guard let end = text.prefix(4_000).firstIndex(of: UInt8(ascii: " ")) else { return nil }
         defer { text = text[(end + 1)...] }
         return String(decoding: text[..<end], as: UTF8.self)

@@ -3,36 +3,36 @@ import ClusterSession
 import SwarmModel
 import Synchronization
 
-/// What one reader of a log was given, so that no line comes twice, in pieces, or never.
+/// Tracks the lines delivered to one log reader, so that none is duplicated, fragmented or lost.
 final class LogPane: Sendable {
-    /// Whose lines come in order.
+    /// A task's stdout or stderr, within which lines arrive in order.
     private struct Source: Hashable {
         let task: TaskID
         let stream: LogLine.Stream
     }
 
-    /// Where a source was when the stream broke.
+    /// The position of a source, used to resume after the stream is interrupted.
     private struct Mark {
         var moment: Moment
-        /// How many of its lines have that very moment.
+        /// The number of the source's lines with exactly this timestamp.
         var count = 1
     }
 
     private struct State {
         var count = 0
-        /// Beginnings of lines whose ends are still to come.
+        /// Partial lines that are waiting for their remaining fragments.
         var beginnings: [Source: LogLinePrefix.Part] = [:]
         var marks: [Source: Mark] = [:]
-        /// What was seen before the stream broke, until newer lines have come.
+        /// The positions before the interruption, kept until newer lines arrive.
         var old: [Source: Mark] = [:]
         var said: Set<String> = []
     }
 
-    /// A line that never ends is given in parts of this size.
+    /// A line that never ends is delivered in parts of this size.
     private static let longest = 4 << 20
-    /// Nodes' clocks differ, and their lines are under way for a while.
+    /// The overlap when resuming, which allows for clock skew between nodes and delivery delays.
     private static let slack = Duration.seconds(10)
-    /// How long the rest of a line is waited for.
+    /// The timeout for the rest of a partial line.
     private static let patience = Duration.seconds(3)
 
     private let state = Mutex(State())
@@ -44,16 +44,16 @@ final class LogPane: Sendable {
         self.give = give
     }
 
-    /// How many lines were given.
+    /// The number of lines delivered.
     var count: Int { state.withLock { $0.count } }
 
-    /// From when on lines are wanted that were not given yet; `nil` while none was given.
+    /// The time from which to resume, or `nil` if no line has been delivered.
     var resumption: Moment? {
         state.withLock { $0.old.values.map(\.moment).max() }
             .map { max($0 - Self.slack, request.since ?? .zero) }
     }
 
-    /// The stream is opened again: what was given already is passed over.
+    /// Prepares for a reopened stream, whose already delivered lines are skipped.
     func resume() { state.withLock { $0.old = $0.marks } }
 
     func feed(_ frames: [LogFrames.Frame]) {
@@ -68,7 +68,7 @@ final class LogPane: Sendable {
         awaitEnds()
     }
 
-    /// Gives beginnings that do not go on for a while.
+    /// Delivers partial lines that are not continued within the timeout.
     private func awaitEnds() {
         let waiting = state.withLock { $0.beginnings.mapValues(\.bytes.count) }
         guard !waiting.isEmpty else { return }
@@ -78,7 +78,7 @@ final class LogPane: Sendable {
         }
     }
 
-    /// Gives what was begun and does not go on.
+    /// Delivers all remaining partial lines.
     func finish() { finish { _, _ in true } }
 
     private func finish(_ isOver: (Source, LogLinePrefix.Part) -> Bool) {
@@ -91,7 +91,7 @@ final class LogPane: Sendable {
         if !rest.isEmpty { give(rest) }
     }
 
-    /// Says what is no container's line, once.
+    /// Delivers a message that does not come from a container, at most once.
     func say(_ words: String) {
         let lines = state.withLock { self.words(Array(words.utf8), &$0) }
         if !lines.isEmpty { give(lines) }
@@ -99,7 +99,7 @@ final class LogPane: Sendable {
 
     // MARK: - Lines
 
-    /// The line, once all of it is there, unless it was given before.
+    /// Returns the line once it is complete, unless it was already delivered.
     private func whole(_ part: LogLinePrefix.Part, _ state: inout State) -> LogLine? {
         let source = Source(task: part.task, stream: part.stream)
         var whole = part
@@ -116,7 +116,7 @@ final class LogPane: Sendable {
         return record(line, &state) ? line : nil
     }
 
-    /// Notes a line; says whether it is new.
+    /// Records a line and returns whether it is new.
     private func record(_ line: LogLine, _ state: inout State) -> Bool {
         let source = Source(task: line.task, stream: line.stream)
         if let old = state.old[source] {
@@ -136,9 +136,9 @@ final class LogPane: Sendable {
         return true
     }
 
-    /// What the engine itself says, such as that a node's lines could not be had.
+    /// Converts an engine message into a line, for example that a node's logs are unavailable.
     ///
-    /// It is no task's line, and has the digits of what was asked for instead.
+    /// The line belongs to no task, so it carries the ID of the requested task or service.
     private func words(_ payload: [UInt8], _ state: inout State) -> [LogLine] {
         let text = String(decoding: payload, as: UTF8.self).filter { !$0.isNewline }
         let loss = EngineError(status: 500, message: text)

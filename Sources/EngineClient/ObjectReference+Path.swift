@@ -1,7 +1,7 @@
 import SwarmModel
 
 extension ObjectReference {
-    /// Where the Engine API has the object; `nil` for a stack, which is a label only.
+    /// The object's path in the Engine API, or `nil` for a stack, which is only a label.
     var enginePath: String? {
         switch self {
         case .node(let id): "/nodes/\(id)"

@@ -1,17 +1,16 @@
 import Basics
 import SwarmModel
 
-/// When what is read again.
+/// Decides when each part of the cluster's state is read.
 ///
-/// Tasks have no events, and a list of all of them is dear. So an event, or a number of tasks that
-/// moved in the list of services, makes the tasks of that service due; those of services on their
-/// way are read every 150 ms, ever more seldom while nothing moves. The list of services, which is
-/// small, is read every 400 ms, the nodes and the swarm itself every 5 s, and everything once a
-/// minute. Volumes, and containers that no swarm started, are read when an event tells of one, once a
-/// second at most. Services whose tasks
-/// are replaced so quickly that their number need not be seen to move are looked at in turn
-/// (``FastRestartingServices``). A slow engine is asked less often: each kind of
-/// question takes up a fraction of its time at most.
+/// Tasks have no events, and listing all of them is expensive. A service's tasks are therefore read
+/// after an event or after its task count changes in the service list. The tasks of converging
+/// services are read every 150 ms, with backoff while they do not change. The service list is small
+/// and is read every 400 ms, the nodes and the swarm every 5 s, and everything once a minute.
+/// Volumes and standalone containers are read after an event, at most once a second. Services that
+/// replace tasks too quickly for the counts to change are read in rotation
+/// (``FastRestartingServices``). A slow engine is polled less often, so that each kind of request
+/// uses only a fraction of its time.
 struct ReadSchedule: Sendable {
     typealias Instant = ContinuousClock.Instant
 
@@ -22,9 +21,11 @@ struct ReadSchedule: Sendable {
     static let volumesPace = Duration.seconds(1)
     static let fullPace = Duration.seconds(60)
     static let longestPause = Duration.seconds(5)
-    /// How long a service is looked at after something happened to it.
+    /// How long a service is polled after it changes.
     static let warmth = Duration.seconds(2)
-    /// The most objects that one question names; beyond, all tasks are asked for.
+    /// The maximum number of objects in one filter.
+    ///
+    /// Beyond that, all tasks are listed.
     static let mostNamed = 50
 
     private var marked = Set(EngineList.allCases)
@@ -38,13 +39,13 @@ struct ReadSchedule: Sendable {
     private var nodesDue: Instant
     private var tasksDue: Instant
     private var fullDue: Instant
-    /// When volumes that an event told of are read; `nil` = none was told of.
+    /// The time at which to read volumes after an event, or `nil` if there was no event.
     private var volumesDue: Instant?
     private var volumesFrom: Instant
-    /// The same for containers that no swarm started.
+    /// The same for standalone containers.
     private var containersDue: Instant?
     private var containersFrom: Instant
-    /// Before this, not all tasks are asked for again.
+    /// The earliest time at which all tasks may be listed again.
     private var allTasksFrom: Instant
     private var pauseUntil: Instant?
     private(set) var failures = 0
@@ -62,9 +63,9 @@ struct ReadSchedule: Sendable {
         fullDue = now + Self.fullPace
     }
 
-    // MARK: - What is due
+    // MARK: - Due reads
 
-    /// When something is due next.
+    /// The time of the next read.
     var next: Instant {
         if let pauseUntil { return pauseUntil }
         if !marked.isEmpty { return .now }
@@ -82,7 +83,7 @@ struct ReadSchedule: Sendable {
             > Self.mostNamed
     }
 
-    /// What is to be read now, services before the tasks that belong to them.
+    /// Returns the reads that are due, with services before their tasks.
     mutating func due(at now: Instant) -> [EngineRead] {
         if let pauseUntil, pauseUntil > now { return [] }
         pauseUntil = nil
@@ -116,7 +117,7 @@ struct ReadSchedule: Sendable {
         return reads
     }
 
-    // MARK: - What became of it
+    // MARK: - Results
 
     mutating func wasRead(_ read: EngineRead, at start: Instant, took: Duration, differs: Bool) {
         failures = 0
@@ -152,30 +153,30 @@ struct ReadSchedule: Sendable {
         tasksDue = start + max(pace, took * 4)
     }
 
-    /// Which services have tasks on their way, and which tasks have no service any more.
+    /// Records the services with tasks in transition, and the tasks whose service no longer exists.
     mutating func settle(restless services: Set<ServiceID>, orphans tasks: Set<TaskID>) {
         if !services.isSubset(of: restless) || !tasks.isSubset(of: orphans) { hurry(from: .now) }
         restless = services
         orphans = tasks
     }
 
-    /// Which services replace their tasks quickly, and how many tasks each of them has.
+    /// Records the services that replace tasks quickly, with their task counts.
     mutating func watch(quick services: [ServiceID: Int]) { quick.services = services }
 
-    /// Reading failed: waits a little longer each time, up to five seconds.
+    /// Backs off after a failed read, up to five seconds.
     mutating func failed(at now: Instant) {
         failures += 1
         pauseUntil = now + min(.milliseconds(250 * (1 << min(failures, 5))), Self.longestPause)
     }
 
-    // MARK: - Reasons to read
+    // MARK: - Triggers
 
     mutating func readEverything() { marked = Set(EngineList.allCases) }
 
-    /// Something was asked for: the lists will soon differ.
+    /// Schedules the lists that a command is about to change.
     mutating func expectChange() { marked.formUnion([.services, .nodes, .cluster, .volumes]) }
 
-    /// Something happened to the service: its tasks are read now, and again for a while.
+    /// Schedules a changed service's tasks to be read now and polled for a while.
     mutating func touch(_ service: ServiceID, at now: Instant) {
         touched.insert(service)
         warm[service] = now + Self.warmth
@@ -187,9 +188,9 @@ struct ReadSchedule: Sendable {
         tasksDue = min(tasksDue, now + Self.busyPace)
     }
 
-    /// Takes an event in.
+    /// Handles an event.
     ///
-    /// - Returns: whether anything is to be read because of it.
+    /// - Returns: whether the event scheduled a read.
     mutating func record(_ news: EngineEventHint, at now: Instant) -> Bool {
         switch news.type {
         case "node":
@@ -205,7 +206,7 @@ struct ReadSchedule: Sendable {
         case "config": marked.insert(.configs)
         case "volume" where ["create", "destroy"].contains(news.action):
             volumesDue = max(now, volumesFrom)
-        // Health checks run commands all the time.
+        // Ignore exec events, which health checks generate constantly.
         case "container" where !news.action.hasPrefix("exec_"):
             guard let id = ServiceID(news.service) else {
                 containersDue = max(now, containersFrom)
@@ -217,11 +218,12 @@ struct ReadSchedule: Sendable {
         return true
     }
 
-    /// A service's version moved; says whether no event told so for too long.
+    /// Records a change of a service's version and returns whether the event stream appears
+    /// stalled.
     mutating func sawChange(at now: Instant) -> Bool { hearing.sawChange(at: now) }
 }
 
-/// Whether the stream of events still tells what happens.
+/// Detects an event stream that has stopped delivering events.
 struct EventStreamHealth: Sendable {
     typealias Instant = ContinuousClock.Instant
 
@@ -234,9 +236,9 @@ struct EventStreamHealth: Sendable {
         firstMissed = nil
     }
 
-    /// Something happened that a stream of events should have told.
+    /// Records a change that the event stream should have reported.
     ///
-    /// - Returns: whether it has told nothing for so long that it must be deaf.
+    /// - Returns: whether the stream has missed changes for so long that it must be stalled.
     mutating func sawChange(at now: Instant) -> Bool {
         if let lastHeard, now - lastHeard < Self.patience { return false }
         guard let missed = firstMissed else {

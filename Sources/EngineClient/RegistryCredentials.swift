@@ -1,18 +1,18 @@
 import Basics
 import SwarmModel
 
-/// What proves to a registry who asks for an image.
+/// The credentials that authenticate an image request to a registry.
 ///
-/// Cannot be printed, dumped, compared or encoded: only ``header`` tells it, for the one line of a
-/// request that needs it.
+/// They cannot be printed, dumped, compared or encoded. Only ``header`` exposes them, for the
+/// request header that needs them.
 package struct RegistryCredentials: Sendable {
-    /// The name of the request's line.
+    /// The name of the HTTP header.
     static let headerName = "X-Registry-Auth"
 
-    /// The fields of docker's `AuthConfig` that are set, in its order.
+    /// The non-empty fields of Docker's `AuthConfig`, in Docker's order.
     private let fields: [JSONValue.Member]
 
-    /// Fields as docker's types have them; those that are empty are left out.
+    /// Creates credentials from Docker's fields, omitting empty ones.
     ///
     /// - Source: moby `api/types/registry/authconfig.go`.
     init(
@@ -29,22 +29,25 @@ package struct RegistryCredentials: Sendable {
         fields = all.filter { !$0.1.isEmpty }.map { .init(key: $0.0, value: .string($0.1)) }
     }
 
-    /// Whether it proves nothing, as for registries that nobody has logged in to.
+    /// Whether there are no credentials, as for a registry without a login.
     var isEmpty: Bool { !fields.contains { $0.key != "serveraddress" } }
 
     /// JSON in base64url with padding.
     ///
-    /// An engine keeps this text in the service: a byte that docker would write otherwise is a change to it.
+    /// The engine stores this text in the service, so any byte that differs from Docker's encoding
+    /// counts as a change.
     ///
-    /// - Source: moby `api/pkg/authconfig`: `Encode`; escapes as Go's `json.Marshal` has them.
+    /// - Source: moby `api/pkg/authconfig`: `Encode`. Escaping follows Go's `json.Marshal`.
     var header: String {
-        // Texts can always be written.
+        // Encoding strings cannot fail.
         let json = (try? OrderedJSON.compact(JSONValue.object(fields))) ?? "{}"
         return Base64.encode(Array(Self.escaped(json).utf8))
             .replacing("+", with: "-").replacing("/", with: "_")
     }
 
-    /// What Go escapes in texts beside what must be; elsewhere these characters do not stand.
+    /// Adds Go's extra escapes.
+    ///
+    /// These characters occur only inside JSON strings.
     private static func escaped(_ json: String) -> String {
         var text = ""
         for scalar in json.unicodeScalars {

@@ -2,14 +2,14 @@ import Basics
 import FoundationEssentials
 package import SwarmModel
 
-/// Finds the credentials that the docker command would use for a registry.
+/// Finds the credentials that the Docker CLI would use for a registry.
 ///
-/// They are looked up anew each time, as `docker login` may have changed them, and kept nowhere.
+/// They are never cached, because `docker login` may change them at any time.
 ///
 /// - Source: docker/cli `cli/config/configfile/file.go`: `GetAuthConfig`, and `cli/config/credentials`.
 package struct RegistryLogins: Sendable {
     private let environment: [String: String]
-    /// How long a program may take to tell what it keeps; it may have to ask the user.
+    /// The timeout for a credential helper, which may need to prompt the user.
     private let patience: Duration
 
     package init(environment: [String: String], patience: Duration = .seconds(30)) {
@@ -17,10 +17,10 @@ package struct RegistryLogins: Sendable {
         self.patience = patience
     }
 
-    /// The credentials for an image's registry; empty ones where nobody has logged in.
+    /// Returns the credentials for an image's registry, which are empty if there is no login.
     ///
-    /// - Returns: them, and what was passed over on the way.
-    /// - Throws: why they cannot be had, without a word of what they are.
+    /// - Returns: the credentials, and warnings about sources that were ignored.
+    /// - Throws: an error if the credentials cannot be loaded. The message never contains them.
     package func credentials(
         for image: ImageReference
     ) async throws(EngineError) -> (credentials: RegistryCredentials, warnings: [String]) {
@@ -38,7 +38,7 @@ package struct RegistryLogins: Sendable {
             let login = try config.login(to: key)
             return (login?.credentials ?? RegistryCredentials(), warnings)
         }
-        // What such a program cannot keep is in the file.
+        // Helpers cannot store a registry token, so it comes from the file.
         let registryToken = (try? config.login(to: key))?.registryToken ?? ""
         let helper = CredentialProgram(name: program, environment: environment, patience: patience)
         var login = try await helper.login(to: key) ?? RegistryLogin()
@@ -46,7 +46,7 @@ package struct RegistryLogins: Sendable {
         return (login.credentials, warnings)
     }
 
-    /// Where a registry's login is kept.
+    /// Returns the key under which a registry's login is stored.
     ///
     /// - Source: docker/cli `cli/config/configfile/file.go`: `getAuthConfigKey`.
     private static func key(of domain: String) -> String {
@@ -60,7 +60,8 @@ package struct RegistryLogins: Sendable {
         return try DockerConfigFile(at: path)
     }
 
-    /// The program that docker takes on Linux when its configuration knows no login at all.
+    /// Returns the helper that Docker uses by default on Linux when its configuration has no
+    /// logins.
     ///
     /// - Source: docker/cli `cli/config/credentials/default_store.go`: `DetectDefaultStore`.
     private func standardProgram(_ config: DockerConfigFile) -> String? {
@@ -71,17 +72,17 @@ package struct RegistryLogins: Sendable {
     }
 }
 
-/// Logins in an environment variable, which come before all files and programs.
+/// Logins from an environment variable, which take precedence over files and helpers.
 ///
 /// - Source: docker/cli `cli/config/configfile/file.go`: `parseEnvConfig`.
 struct EnvironmentLogins: Sendable {
     static let name = "DOCKER_AUTH_CONFIG"
     static let refusal =
-        "\(name) is passed over: it may hold auths with an auth each, and nothing else"
+        "ignoring \(name): it may only contain auths, with a single auth field for each registry"
 
     let all: [String: RegistryLogin]
 
-    /// Reads the variable; `nil` for what docker passes over as a whole.
+    /// Parses the variable, or returns `nil` if Docker would ignore it entirely.
     init?(_ text: String) {
         guard let tree = try? JSONValue(bytes: Array(text.utf8)), case .object(let fields) = tree,
             fields.allSatisfy({ $0.key.lowercased() == "auths" })
@@ -98,12 +99,14 @@ struct EnvironmentLogins: Sendable {
     }
 }
 
-/// What the docker command's configuration says of registries.
+/// The registry settings in the Docker CLI's configuration file.
 struct DockerConfigFile: Sendable {
     private let path: String
     private let tree: JSONValue
 
-    /// Reads the file; there need not be one.
+    /// Reads the file.
+    ///
+    /// A missing file counts as empty.
     init(at path: String) throws(EngineError) {
         self.path = path
         guard FileManager.default.fileExists(atPath: path) else {
@@ -111,12 +114,12 @@ struct DockerConfigFile: Sendable {
             return
         }
         guard let data = FileManager.default.contents(atPath: path) else {
-            throw .unusableLogin("\(path) cannot be read")
+            throw .unusableLogin("cannot read \(path)")
         }
         do {
             tree = try data.isEmpty ? .object([]) : JSONValue(bytes: Array(data))
         } catch {
-            throw .unusableLogin("\(path) is not JSON")
+            throw .unusableLogin("\(path) is not valid JSON")
         }
     }
 
@@ -125,7 +128,8 @@ struct DockerConfigFile: Sendable {
             || tree["auths"]?.members.isEmpty == false
     }
 
-    /// The program that keeps the logins of a registry, or of all; `nil` where this file does.
+    /// Returns the registry's credential helper or the default store, or `nil` if logins are in
+    /// this file.
     ///
     /// - Source: docker/cli `cli/config/configfile/file.go`: `getConfiguredCredentialStore`.
     func program(for key: String) -> String? {
@@ -134,7 +138,8 @@ struct DockerConfigFile: Sendable {
         return name.isEmpty ? nil : name
     }
 
-    /// The login that stands in the file itself, also under an old form of the registry's name.
+    /// Returns the login stored in the file itself, also matching legacy forms of the registry
+    /// name.
     ///
     /// - Source: docker/cli `cli/config/credentials/file_store.go`: `Get`.
     func login(to key: String) throws(EngineError) -> RegistryLogin? {
@@ -148,7 +153,7 @@ struct DockerConfigFile: Sendable {
     }
 }
 
-/// A login as docker's configuration has it.
+/// A login from Docker's configuration.
 struct RegistryLogin: Sendable {
     var username = ""
     var password = ""
@@ -168,7 +173,9 @@ struct RegistryLogin: Sendable {
 }
 
 extension RegistryLogin {
-    /// Reads an entry of `auths`; `auth` is a user's name and password, and wins over both.
+    /// Parses an entry of `auths`.
+    ///
+    /// Its `auth` field overrides the user name and password.
     ///
     /// - Source: docker/cli `cli/config/configfile/file.go`: `LoadFromReader`, `decodeAuth`.
     init(_ entry: JSONValue, for key: String, in place: String) throws(EngineError) {
@@ -182,7 +189,10 @@ extension RegistryLogin {
             colon > 0
         else {
             throw .unusableLogin(
-                "the auth of \(RegistryHost.name(of: key)) in \(place) is no name and password"
+                """
+                invalid auth for \(RegistryHost.name(of: key)) in \(place): expected a \
+                base64-encoded username:password
+                """
             )
         }
         username = String(decoding: bytes[..<colon], as: UTF8.self)
@@ -191,7 +201,7 @@ extension RegistryLogin {
     }
 }
 
-/// Names of registries as old configurations have them: with a scheme and a path.
+/// Normalizes registry names from old configurations, which include a scheme and a path.
 enum RegistryHost {
     /// - Source: docker/cli `cli/config/credentials/file_store.go`: `ConvertToHostname`.
     static func name(of text: String) -> String {
@@ -199,13 +209,13 @@ enum RegistryHost {
             return String(text.prefix { $0 != "/" })
         }
         let authority = text[scheme.upperBound...].prefix { !"/?#".contains($0) }
-        // A user's name before the host is none of it.
+        // Strip a user name before the host.
         let host = authority.split(separator: "@", omittingEmptySubsequences: false).last ?? ""
         guard !host.isEmpty else { return String(text.prefix { $0 != "/" }) }
         return bracketed(String(host))
     }
 
-    /// An address of IPv6 has brackets where a port follows, and none where it does not.
+    /// An IPv6 address is bracketed only if a port follows.
     private static func bracketed(_ host: String) -> String {
         if host.hasPrefix("[") {
             return host.hasSuffix("]") ? String(host.dropFirst().dropLast()) : host
@@ -220,13 +230,15 @@ enum RegistryHost {
 }
 
 extension EngineError {
-    /// Credentials cannot be had; nothing was sent.
+    /// An error for credentials that cannot be loaded.
+    ///
+    /// No request was sent.
     static func unusableLogin(_ why: String) -> EngineError {
         EngineError(status: 400, message: loginTrouble + why)
     }
 
     private static let loginTrouble = "error getting credentials: "
 
-    /// Whether it says that credentials cannot be had.
+    /// Whether this error means that credentials could not be loaded.
     var isAboutLogins: Bool { message.hasPrefix(Self.loginTrouble) }
 }

@@ -1,35 +1,37 @@
 import SwarmModel
 
-/// Whom `ssh` is asked for.
+/// The destination of an `ssh` connection.
 ///
-/// - Source: `ssh://[USER@]HOST[:PORT][/PATH]`, the path being a socket's (docker/cli:
+/// - Source: `ssh://[USER@]HOST[:PORT][/PATH]`, where PATH is a socket (docker/cli:
 ///   cli/connhelper).
 package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
     package var user: String?
     package var host: String
     package var port: Int?
-    /// A socket on the other side, instead of the one that its `docker` takes.
+    /// A remote socket to use instead of the remote `docker` command's default.
     package var socket: String?
-    /// Hosts on the way there, as `ssh -J` takes them.
+    /// The jump hosts, in the format of `ssh -J`.
     package var jump: String?
 
-    /// Somebody on a host, by whatever name `ssh` knows it.
+    /// Creates a destination from any host name that `ssh` accepts.
     ///
-    /// - Throws: ``AttachFailure`` for what `ssh` would take for an option, or a shell for
-    ///   more than a word: nodes name themselves, and a `ProxyCommand` may be told the name.
+    /// - Throws: ``AttachFailure`` if `ssh` would read the name as an option, or a shell as more
+    ///   than one word. Nodes choose their own names, and a name may be passed to a `ProxyCommand`.
     package init(host: String, user: String? = nil) throws(AttachFailure) {
         let isWord = host.utf8.allSatisfy { $0 > 0x20 && !Self.shellSigns.contains($0) }
         guard !host.isEmpty, isWord, !host.hasPrefix("-"), user?.hasPrefix("-") != true else {
-            throw Self.refusal("\"\(host)\" is no host")
+            throw Self.refusal("invalid host \"\(host)\"")
         }
         self.host = host
         self.user = user
     }
 
-    /// What shells give a meaning; only newer versions of `ssh` refuse such names themselves.
+    /// Shell metacharacters.
+    ///
+    /// Only newer versions of `ssh` reject them in host names.
     private static let shellSigns = Set("'`\"$\\;&<>|(){}".utf8)
 
-    /// Reads what follows `ssh://`.
+    /// Parses the text after `ssh://`.
     init(_ rest: String) throws(AttachFailure) {
         if let mark = rest.firstIndex(of: "#") {
             let fragment = rest[rest.index(after: mark)...]
@@ -53,7 +55,7 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
             throw Self.refusal("invalid port after host \"\(authority)\"")
         }
         guard !host.isEmpty else { throw Self.refusal("hostname is empty") }
-        // A word that begins with a dash would be an option to ssh.
+        // `ssh` would treat an argument that starts with a dash as an option.
         guard !host.hasPrefix("-"), user?.hasPrefix("-") != true else {
             throw Self.refusal("\"\(rest)\" begins with a dash")
         }
@@ -66,7 +68,7 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
         .badAddress("ssh host connection is not valid: invalid SSH URL: \(words)")
     }
 
-    /// A part of a URL with what `%20` and the like stand for.
+    /// Decodes percent escapes such as `%20` in a URL component.
     private static func unescaped(_ text: String) -> String {
         var bytes: [UInt8] = []
         var rest = Array(text.utf8)[...]
@@ -87,16 +89,18 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
         (user.map { $0 + "@" } ?? "") + host + (port.map { ":\($0)" } ?? "") + (socket ?? "")
     }
 
-    /// What `ssh` is started with: never a question, host keys as the user's settings have them.
+    /// Returns the `ssh` arguments, which disable prompts and leave host key checking to the user's
+    /// settings.
     ///
     /// - Parameters:
-    ///   - master: the socket of the connection that all share; `nil` as the user's settings say.
-    ///   - address: what the other side carries the bytes on to; `nil` = to its engine.
-    /// - Returns: the words after the program's name.
+    ///   - master: the control socket of the shared connection, or `nil` to use the user's
+    ///     settings.
+    ///   - address: the address to forward to from the remote host, or `nil` for its engine.
+    /// - Returns: the arguments, without the program name.
     func arguments(sharedBy master: String? = nil, toward address: String? = nil) -> [String] {
         var words = ["-o", "BatchMode=yes", "-o", "ConnectTimeout=10"]
         if let master {
-            // Whoever is cut off is noticed, and nothing outlives a program that was killed for long.
+            // Detect dead connections, and let the master exit soon if skep is killed.
             words += [
                 "-o", "ControlMaster=auto", "-o", "ControlPath=\(master)", "-o",
                 "ControlPersist=60",
@@ -109,10 +113,10 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
         return words + ["system", "dial-stdio"]
     }
 
-    /// What asks `ssh` for the settings that hold for this host.
+    /// The arguments that make `ssh` print its effective settings for this host.
     var settingsArguments: [String] { ["-G"] + place }
 
-    /// What ends the connection that all share.
+    /// Returns the arguments that close the shared connection.
     func endArguments(of master: String) -> [String] {
         ["-o", "ControlPath=\(master)", "-O", "exit"] + place
     }
@@ -122,11 +126,11 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
         if let jump { words += ["-J", jump] }
         if let user { words += ["-l", user] }
         if let port { words += ["-p", "\(port)"] }
-        // An address in brackets is bare to ssh.
+        // `ssh` expects IPv6 addresses without brackets.
         return words + ["--", host.filter { $0 != "[" && $0 != "]" }]
     }
 
-    /// What a user types to see for themselves what `ssh` says: `ssh -p 2222 ann@node4`.
+    /// The command that a user can run to test the connection, such as `ssh -p 2222 ann@node4`.
     package var typed: String {
         let options =
             (jump.map { "-J \(Self.quoted($0)) " } ?? "") + (port.map { "-p \($0) " } ?? "")
@@ -136,7 +140,7 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
         return "ssh \(options)\(name)"
     }
 
-    /// One word to the shell on the other side, which gets all of them in one line.
+    /// Quotes an argument for the remote shell, which receives all arguments as one line.
     private static func quoted(_ word: String) -> String {
         let isPlain = word.utf8.allSatisfy { byte in
             switch byte {

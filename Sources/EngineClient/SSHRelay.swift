@@ -3,26 +3,29 @@ import Glibc
 import NIOPosix
 import Synchronization
 
-/// A unix socket of our own, behind which each connection is an `ssh` to an engine.
+/// A private Unix socket that relays each connection to an engine through `ssh`.
 ///
-/// `ssh` gets the connection itself as its input and output, so that nothing is copied here. Its
-/// settings, its agent and its known hosts are the user's; it never asks anything. All share one way to
-/// the host, in a folder that nobody else can read, unless the user's settings have them share another.
+/// The connection itself becomes the stdin and stdout of `ssh`, so no bytes are copied here. `ssh`
+/// uses the user's settings, agent and known hosts, and never prompts. All connections share a
+/// control socket in a private directory, unless the user's settings already define one.
 final class SSHRelay: Sendable {
     let socket: String
     private let folder: String
     private let listener: Int32
     private let program: String
     private let destination: SSHDestination
-    /// What lies behind it; `nil` = its engine.
+    /// The forwarding address, or `nil` for the remote engine.
     private let goal: String?
     private let environment: [String: String]
     private let thread = NIOThreadPool(numberOfThreads: 1)
     private let isClosed = Mutex(false)
 
-    /// Begins to listen; nothing is connected before somebody comes.
+    /// Starts listening.
     ///
-    /// With an address, connections lead there from the other side, and not to its engine.
+    /// `ssh` is not started until a client connects.
+    ///
+    /// If `goal` is set, the remote host forwards connections to that address instead of its
+    /// engine.
     static func start(
         to destination: SSHDestination,
         environment: [String: String],
@@ -30,13 +33,13 @@ final class SSHRelay: Sendable {
     ) throws(AttachFailure) -> SSHRelay {
         let address = "ssh://\(destination)"
         guard let program = ChildProcess.find("ssh", on: environment["PATH"] ?? "/usr/bin:/bin")
-        else { throw .noShell(address, "there is no ssh on this machine") }
+        else { throw .noShell(address, "ssh is not installed on this machine") }
         guard let folder = PrivateFolder.make(for: "ssh") else {
-            throw .noShell(address, "no folder for its socket")
+            throw .noShell(address, "cannot create a directory for the relay socket")
         }
         guard let listener = listen(at: folder + "/socket") else {
             rmdir(folder)
-            throw .noShell(address, "no socket of its own")
+            throw .noShell(address, "cannot create the relay socket")
         }
         return SSHRelay(
             folder,
@@ -61,7 +64,7 @@ final class SSHRelay: Sendable {
         self.program = program
         self.destination = destination
         self.goal = goal
-        // A host on the way is asked for by an ssh of its own, which must not open a window either.
+        // A jump host gets its own `ssh` process, which must not open a password dialog either.
         self.environment = environment.merging(["SSH_ASKPASS_REQUIRE": "never"]) { $1 }
         socket = folder + "/socket"
         thread.start()
@@ -89,7 +92,7 @@ final class SSHRelay: Sendable {
 
     private var master: String { folder + "/master" }
 
-    /// How long others wait for the first `ssh` to make the way that all share.
+    /// How long later connections wait for the first `ssh` to create the control socket.
     private static let patience = Duration.seconds(3)
 
     private func serve() {
@@ -99,7 +102,7 @@ final class SSHRelay: Sendable {
         var hasAsked = false
         while true {
             var wish = pollfd(fd: listener, events: Int16(POLLIN), revents: 0)
-            // Whoever has ended is to be waited for, though nobody comes any more.
+            // Wake up periodically to reap exited children, even if no client connects.
             let count = poll(&wish, 1, children.isEmpty ? -1 : 1_000)
             if isClosed.withLock({ $0 }) { break }
             children.removeAll { $0.hasEnded() }
@@ -112,7 +115,7 @@ final class SSHRelay: Sendable {
             }
             let connection = accept(listener, nil, nil)
             guard connection >= 0 else {
-                // Too many files are open, which passes.
+                // Too many files are open, which is temporary.
                 poll(nil, 0, 100)
                 continue
             }
@@ -126,7 +129,7 @@ final class SSHRelay: Sendable {
         for child in children where !child.hasEnded() { child.end() }
     }
 
-    /// Whether the user's settings already let connections to this host share one.
+    /// Whether the user's settings already enable connection sharing for this host.
     private var hasOwnWay: Bool {
         let path = folder + "/settings"
         defer { unlink(path) }
@@ -137,7 +140,7 @@ final class SSHRelay: Sendable {
         return lines.contains { $0.hasPrefix("controlpath ") && $0 != "controlpath none" }
     }
 
-    /// Runs `ssh` for something that takes no time; whether it ended within a second.
+    /// Runs a quick `ssh` command and returns whether it exited within a second.
     @discardableResult
     private func run(_ arguments: [String], output: String = "/dev/null") -> Bool {
         let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
@@ -174,7 +177,7 @@ final class SSHRelay: Sendable {
         )
     }
 
-    /// What the last `ssh` complained about; `nil` when it did not.
+    /// The last error message from `ssh`, or `nil`.
     var complaint: String? {
         guard let data = FileManager.default.contents(atPath: folder + "/errors") else {
             return nil
@@ -190,7 +193,7 @@ final class SSHRelay: Sendable {
             return closed
         }
         guard !wasClosed else { return }
-        // Wakes the thread that waits for somebody.
+        // Wakes the thread that is waiting for connections.
         shutdown(listener, Int32(SHUT_RDWR))
         Glibc.close(listener)
         thread.shutdownGracefully { _ in }

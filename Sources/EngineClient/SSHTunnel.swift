@@ -1,18 +1,17 @@
 import SwarmModel
 
-/// A socket of our own behind which each connection is carried on by ssh to an address that the other
-/// machine reaches.
+/// A private socket whose connections `ssh` forwards to an address that the remote host can reach.
 ///
-/// - Source: `ssh -W` (OpenSSH, ssh(1)); a server with `AllowTcpForwarding no` refuses it.
+/// - Source: `ssh -W` (OpenSSH, ssh(1)). A server with `AllowTcpForwarding no` rejects it.
 package final class SSHTunnel: Sendable {
     private let relay: SSHRelay
 
-    /// Where to connect.
+    /// The socket to connect to.
     package var end: ContainerEnd { .socket(path: relay.socket) }
-    /// What the last `ssh` complained about; `nil` when it did not.
+    /// The last error message from `ssh`, or `nil`.
     package var complaint: String? { relay.complaint }
 
-    /// `nil` for an engine that is not reached by ssh.
+    /// Returns `nil` if the engine is not connected over SSH.
     package init?(by engine: EngineConnection, to address: String, port: Int) {
         guard case .ssh(let destination) = engine.target.address,
             let relay = try? SSHRelay.start(

@@ -1,6 +1,8 @@
 import ClusterSession
 
-/// Hands snapshots to whoever listens, newest only: a slow reader misses some.
+/// Publishes snapshots to subscribers.
+///
+/// Only the latest is buffered, so a slow subscriber skips some.
 struct SnapshotFeed: Sendable {
     private var listeners: [AsyncStream<ClusterSnapshot>.Continuation] = []
 
@@ -13,7 +15,7 @@ struct SnapshotFeed: Sendable {
         return stream
     }
 
-    /// Gives everybody the snapshot; those who have gone are forgotten.
+    /// Sends the snapshot to all subscribers and removes those that have terminated.
     mutating func publish(_ snapshot: ClusterSnapshot) {
         listeners.removeAll { listener in
             if case .terminated = listener.yield(snapshot) { return true }

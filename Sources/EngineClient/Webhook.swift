@@ -3,14 +3,14 @@ import NIOCore
 import NIOHTTP1
 import TLS
 
-/// An address on the web that is told things by POST.
+/// An HTTP endpoint that receives notifications by POST.
 package struct Webhook: Sendable {
-    /// Why nobody was told.
+    /// The reason why a notification was not delivered.
     package struct Failure: Error, Hashable, Sendable, CustomStringConvertible {
         package let description: String
     }
 
-    /// The host with its port, without what may be secret in the path.
+    /// The host and port, without the path, which may contain a secret.
     package let place: String
     private let host: String
     private let port: Int
@@ -22,19 +22,21 @@ package struct Webhook: Sendable {
     private static let quoteLength = 120
 
     /// - Parameter address: `https://HOST[:PORT]/PATH`, or the same with `http`.
-    /// - Throws: what is wrong with it.
+    /// - Throws: an error if the address is invalid.
     package init(_ address: String) throws(Failure) {
         let parts = address.split(separator: "://", maxSplits: 1).map(String.init)
         let scheme = parts.first?.lowercased() ?? ""
         guard parts.count == 2, scheme == "http" || scheme == "https" else {
-            throw Failure(description: "a webhook is http://HOST/PATH or https://HOST/PATH")
+            throw Failure(
+                description: "invalid webhook URL: use http://HOST/PATH or https://HOST/PATH"
+            )
         }
         let authority = parts[1].prefix { !"/?#".contains($0) }
         let isPlain = parts[1].utf8.allSatisfy { $0 > 0x20 && $0 < 0x7F }
         guard isPlain, !authority.contains("@"),
             let (host, port) = EngineAddress.hostAndPort(String(authority)), !host.isEmpty
         else {
-            throw Failure(description: "the webhook's address has no host that can be understood")
+            throw Failure(description: "the webhook URL has no valid host")
         }
         let rest = parts[1].dropFirst(authority.count).prefix { $0 != "#" }
         place = String(authority)
@@ -57,12 +59,12 @@ package struct Webhook: Sendable {
         }
     }
 
-    /// Sends a body; returns once the other side has taken it.
+    /// Posts a body and waits for the server to accept it.
     ///
     /// - Parameters:
-    ///   - body: the bytes.
-    ///   - type: their media type.
-    /// - Throws: that it cannot be reached, or answers with anything but success.
+    ///   - body: the request body.
+    ///   - type: the media type of the body.
+    /// - Throws: an error if the server is unreachable or does not return a 2xx status.
     package func post(_ body: [UInt8], type: String) async throws(Failure) {
         let way = EngineWay(
             place: .host(host, port: port),
@@ -85,13 +87,13 @@ package struct Webhook: Sendable {
             outcome = .success((answer.status, String(decoding: words, as: UTF8.self)))
         } catch {
             let words = EngineConnection.words(for: error)
-            outcome = .failure(Failure(description: "\(place) cannot be told: \(words)"))
+            outcome = .failure(Failure(description: "cannot post to \(place): \(words)"))
         }
         await calls.close()
         let (status, words) = try outcome.get()
         guard (200..<300).contains(status) else {
             let quote = words.isEmpty ? "" : ": \(words.prefix(Self.quoteLength))"
-            throw Failure(description: "\(place) refuses with \(status)\(quote)")
+            throw Failure(description: "\(place) returned HTTP \(status)\(quote)")
         }
     }
 }

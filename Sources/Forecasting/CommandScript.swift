@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Commands that are all given in the same moment, whatever becomes of each.
+/// A script that sends all of its commands at once and ignores their results.
 struct CommandScript: ForecastScript {
     private var commands: [ClusterCommand]
 

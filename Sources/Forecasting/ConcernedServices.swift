@@ -3,7 +3,7 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// Which services commands are about, so that a forecast does not tell of what goes on anyway.
+/// The services that commands affect, so that a forecast can leave out unrelated activity.
 struct ConcernedServices {
     private let store: Store
     private(set) var ids: Set<ServiceID> = []
@@ -41,7 +41,7 @@ struct ConcernedServices {
         case .powerOn(let id):
             addTasks(id)
             addThoseThatMayGain()
-        // A slow disk and a wrong clock move nothing by themselves.
+        // A slow disk or a skewed clock does not move any task by itself.
         case .slowDisk, .skewClock: break
         case .cut, .link, .mend, .heal: ids.formUnion(store.services.map(\.id))
         }
@@ -51,17 +51,18 @@ struct ConcernedServices {
         guard let node = store.node(id) else { return }
         if spec.availability != node.spec.availability || spec.labels != node.spec.labels {
             addTasks(id)
-            // A paused or drained node takes nothing, whatever its labels are.
+            // A paused or drained node accepts no tasks, regardless of its labels.
             if spec.availability == .active { addThoseThatMayGain() }
         }
     }
 
-    /// Services with tasks on a node.
+    /// Adds the services that have tasks on a node.
     private mutating func addTasks(_ id: NodeID) {
         for task in store.tasks(on: id) where task.isLive { ids.insert(task.serviceID) }
     }
 
-    /// Services that another place to run may help: global ones, and those whose tasks wait.
+    /// Adds the services that another node could help: global services and those with pending
+    /// tasks.
     private mutating func addThoseThatMayGain() {
         for service in store.services {
             let tally = store.tally(of: service.id)

@@ -5,14 +5,14 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// Follows a World that is run ahead: what is under way, and how many replicas run.
+/// Tracks the pending work and the running replicas of a World during a forecast.
 ///
-/// Costs what changes, as it looks at differences only.
+/// It examines only differences, so its cost is proportional to the changes.
 struct ForecastRecord {
-    /// How often a place may fail before it counts as one that never will run.
+    /// The number of failures after which a slot is considered permanently failing.
     private static let failuresMaximum = 3
 
-    /// One place of a service.
+    /// A slot of a service.
     private struct Place: Hashable {
         let service: ServiceID
         let place: TaskSlot
@@ -21,27 +21,28 @@ struct ForecastRecord {
     private var services: Set<ServiceID> = []
     private let first: Store
     private var last: Store
-    /// Tasks that are on their way somewhere.
+    /// Tasks that have not reached their desired state.
     private var travelling: Set<TaskID> = []
-    /// Tasks of the services concerned for which no node was found.
+    /// Tasks of the affected services that could not be scheduled.
     private var waiting: Set<TaskID> = []
-    /// Tasks of whatever service that will make room.
+    /// Stopping tasks of any service, which will free resources.
     private var stopping: Set<TaskID> = []
     private var updating: Set<ServiceID> = []
     private var failures: [Place: Int] = [:]
-    /// The longest that a task ran there which then failed.
+    /// For each slot, the longest time that a task ran before it failed.
     private var longestRuns: [Place: Duration] = [:]
-    /// Machines that are switched off, whatever the managers think.
+    /// Machines that are powered off, whether or not the managers have noticed.
     private var dark: Set<NodeID> = []
-    /// Machines whose loss the managers must still notice.
+    /// Machines whose loss the managers have not detected yet.
     private var unnoticed: Set<NodeID> = []
     private var curves: [ServiceID: RunningCurve] = [:]
-    /// Services that a command has made, until the store shows them.
+    /// Services that a command created and that are not in the store yet.
     private var made: Set<ServiceID> = []
     private let start: Moment
-    /// When something last happened to what is followed; managers and logs go on by themselves.
+    /// The time of the last change to a tracked object, ignoring background activity of managers
+    /// and logs.
     private(set) var lastChange: Moment
-    /// The same of tasks alone.
+    /// The time of the last change to a tracked task.
     private var lastMove: Moment
 
     init(in world: World) {
@@ -55,15 +56,15 @@ struct ForecastRecord {
         for task in first.allTasks where isStopping(task) { stopping.insert(task.id) }
     }
 
-    /// Follows the services that a command is about from now on.
+    /// Starts tracking the services that a command affects.
     mutating func concern(_ command: ClusterCommand, in world: World) {
         for id in ConcernedServices([command], in: world).ids { follow(id, at: world.now) }
     }
 
-    /// Follows a service that was made by a command.
+    /// Starts tracking a service that a command created.
     mutating func record(_ outcome: CommandOutcome) {
         guard let id = outcome.createdID.flatMap({ ServiceID($0) }) else { return }
-        // Its first change is still to be read: nothing of it runs before.
+        // The service is not in the last store yet, and none of its tasks can run before it is.
         if last.service(id) == nil { made.insert(id) }
     }
 
@@ -78,7 +79,7 @@ struct ForecastRecord {
         if let service = last.service(id) { record(service) }
     }
 
-    /// Notes what a command does to machines, which the store does not show at once.
+    /// Records a command's effect on machines, which the store shows only later.
     mutating func willGive(_ command: ClusterCommand, at now: Moment) {
         switch command {
         case .fault(.powerOff(let id)), .leaveSwarm(let id, _): darken(id, at: now)
@@ -97,7 +98,7 @@ struct ForecastRecord {
         unnoticed.insert(id)
     }
 
-    // MARK: Following
+    // MARK: Tracking
 
     mutating func follow(_ world: World) {
         let store = world.store
@@ -122,7 +123,7 @@ struct ForecastRecord {
     private mutating func noticeLoss(of node: Node) {
         guard node.status.state == .down else { return }
         unnoticed.remove(node.id)
-        // Who is missed reports no more: nothing is waited for there.
+        // A down node sends no more reports, so stop waiting for its tasks.
         for task in last.tasks(on: node.id) where !isTravelling(task) {
             travelling.remove(task.id)
             stopping.remove(task.id)
@@ -143,7 +144,7 @@ struct ForecastRecord {
         } else {
             stopping.remove(task.id)
         }
-        // That old tasks are forgotten is no news.
+        // Ignore the removal of old tasks from the history.
         guard services.contains(task.serviceID), change.after != nil || task.isLive else { return }
         lastChange = now
         lastMove = now
@@ -167,12 +168,12 @@ struct ForecastRecord {
         if isTravelling(after) { travelling.insert(after.id) } else { travelling.remove(after.id) }
     }
 
-    // MARK: Rest
+    // MARK: Convergence
 
-    /// Whether anything that is concerned has not come to rest.
+    /// Whether any affected object has not converged yet.
     func isUnderWay(in world: World) -> Bool {
         if !updating.isEmpty || !unnoticed.isEmpty { return true }
-        // What waits for room may soon have it.
+        // A pending task may get the resources that a stopping task frees.
         if !waiting.isEmpty, !stopping.isEmpty { return true }
         if world.store.nodes.contains(where: { $0.role != $0.spec.role }) { return true }
         return travelling.contains { id in
@@ -189,11 +190,11 @@ struct ForecastRecord {
         task.desiredState > .complete && isTravelling(task)
     }
 
-    /// Whether the task's state is not yet what is wanted of it, and still can become so.
+    /// Whether the task has not reached its desired state and still can.
     private func isTravelling(_ task: SwarmTask) -> Bool {
         if task.isDead { return false }
         if task.desiredState > .complete {
-            // A node that is missed will not report an end.
+            // An unreachable node will not report that the task has stopped.
             guard let id = task.nodeID else { return true }
             return last.node(id)?.status.state == .ready && !dark.contains(id)
         }
@@ -206,7 +207,7 @@ struct ForecastRecord {
         return task.nodeID.map { !dark.contains($0) } ?? false
     }
 
-    // MARK: The result
+    // MARK: Result
 
     func fill(_ forecast: inout Forecast, in world: World) {
         forecast.duration = lastChange - start
@@ -286,7 +287,7 @@ struct ForecastRecord {
         }
     }
 
-    /// Where the old task stays, since none that was to take over from it came up.
+    /// Returns the failure of a slot that keeps its old task because no replacement task started.
     private func failure(
         beside task: SwarmTask,
         _ all: [SwarmTask],
@@ -307,12 +308,12 @@ struct ForecastRecord {
     }
 
     private func place(of task: SwarmTask) -> Place {
-        // Of a service that is removed meanwhile, only the beginning knows the mode.
+        // If the service was removed during the forecast, only the initial store has its mode.
         let store = task.jobIteration != nil && last.service(task.serviceID) == nil ? first : last
         return Place(service: task.serviceID, place: store.shownPlace(of: task))
     }
 
-    /// The newest task of a place that is wanted.
+    /// Returns the newest task of a slot that is meant to run.
     private static func wanted(_ tasks: [SwarmTask]) -> SwarmTask? {
         tasks.last { $0.desiredState <= .complete && !$0.isDead } ?? nil
     }
@@ -334,7 +335,7 @@ struct ForecastRecord {
     ) -> Forecast.Replica.Outcome {
         if let failed = failures[place], failed >= Self.failuresMaximum || task == nil {
             let errors = all.filter(\.hasEndedBadly)
-            // One that runs no longer than those before it did will end as they have.
+            // A task that has not outlived its failed predecessors is assumed to fail like them.
             let ran = task.map { end - $0.status.timestamp } ?? .zero
             let isAlive = task?.state == .running && ran > (longestRuns[place] ?? .zero) * 2
             if let error = errors.last?.status.error, !isAlive {
@@ -357,7 +358,7 @@ extension SwarmTask {
     fileprivate var hasEndedBadly: Bool { state == .failed || state == .rejected }
 }
 
-/// How many replicas of a service run, over time.
+/// The number of running replicas of a service over time.
 private struct RunningCurve {
     private var points: [(moment: Moment, count: Int)]
 
@@ -365,9 +366,9 @@ private struct RunningCurve {
 
     var first: Int { points[0].count }
     var last: Int { points[points.count - 1].count }
-    /// The lowest number that held for more than an instant.
+    /// The lowest count that lasted longer than an instant.
     private(set) var lowest = 0
-    /// How long fewer ran than before and in the end.
+    /// The total time during which the count was below both its initial and its final value.
     private(set) var below = Duration.zero
 
     mutating func add(_ delta: Int, at moment: Moment) {

@@ -4,24 +4,24 @@ import SwarmModel
 import SwarmStore
 package import SwarmWorld
 
-/// Runs a copy of a World ahead to see what would come of commands.
+/// Forecasts the result of commands by running a copy of a World.
 ///
-/// The copy shares its structure with the World and its chance, so that what it does is what the
-/// World would do. It is run from deadline to deadline until all that is concerned has come to
-/// rest, so that it costs what happens, not how long it takes.
+/// The copy shares the World's storage and random state, so it behaves exactly as the World would.
+/// It jumps from deadline to deadline until all affected objects have converged, so the cost
+/// depends on the number of events and not on the simulated duration.
 package struct Forecaster {
-    /// What one forecast may cost whoever waits for it.
+    /// The maximum real time that one forecast may take.
     package static let workLimit = Duration.seconds(5)
 
-    /// How long nothing may be under way before this counts as the end.
+    /// The idle time after which the cluster counts as converged.
     private static let calm = Duration.seconds(2)
-    /// Without a leader that could ever be, nothing more is waited for than this.
+    /// The maximum time to wait when no leader can be elected.
     private static let patience = Duration.seconds(30)
-    /// Where nothing happens for so long, nothing will.
+    /// The time without changes after which the cluster counts as stalled.
     private static let standstill = Duration.seconds(60)
-    /// The host is asked after so many steps whether to go on.
+    /// The number of steps between cancellation checks.
     private static let stepsBetweenQuestions = 32
-    /// Numbers that no request of the World itself will have.
+    /// The start of a range of request IDs that the World itself never uses.
     private static let firstRequest: RequestID = 1 << 62
 
     private var world: World
@@ -32,7 +32,7 @@ package struct Forecaster {
     private var edition: UInt64
     private var given = 0
     private var answered = 0
-    /// When the script was asked last.
+    /// The time at which the script was last polled.
     private var askedAt: Moment
     private var refusals: [String] = []
     private var quietSince: Moment?
@@ -55,14 +55,14 @@ package struct Forecaster {
         record = ForecastRecord(in: self.world)
     }
 
-    /// Works a forecast out.
+    /// Computes a forecast.
     ///
     /// - Parameters:
-    ///   - request: the commands, and how far to look.
-    ///   - world: what they are given to; a copy is run.
-    ///   - moment: when they are given; the World's own time or later.
-    ///   - basis: what the World stands for.
-    ///   - mustStop: asked now and then; when it says so, the forecast ends where it is.
+    ///   - request: the commands and the time horizon.
+    ///   - world: the World that receives the commands. Only a copy is run.
+    ///   - moment: the time at which to send the commands, no earlier than the World's time.
+    ///   - basis: whether the World is exact or an estimate of another cluster.
+    ///   - mustStop: polled periodically, and returns true to end the forecast early.
     /// - Returns: the forecast.
     package static func forecast(
         _ request: ForecastRequest,
@@ -81,15 +81,15 @@ package struct Forecaster {
         )
     }
 
-    /// Works out what would come of a deed of several commands.
+    /// Computes a forecast for an operation with several commands.
     ///
     /// - Parameters:
-    ///   - script: gives the commands, and sees what comes of each.
-    ///   - world: what they are given to; a copy is run.
-    ///   - moment: when the first is given; the World's own time or later.
-    ///   - horizon: how far to look.
-    ///   - basis: what the World stands for.
-    ///   - mustStop: asked now and then; when it says so, the forecast ends where it is.
+    ///   - script: produces the commands and receives their results.
+    ///   - world: the World that receives the commands. Only a copy is run.
+    ///   - moment: the time at which to send the first command, no earlier than the World's time.
+    ///   - horizon: the maximum time to simulate.
+    ///   - basis: whether the World is exact or an estimate of another cluster.
+    ///   - mustStop: polled periodically, and returns true to end the forecast early.
     /// - Returns: the forecast.
     package static func play(
         _ script: any ForecastScript,
@@ -111,7 +111,7 @@ package struct Forecaster {
         return forecast
     }
 
-    /// Gives what the script has now: more than once where answers come at once.
+    /// Sends the script's next commands, and repeats while they are answered immediately.
     private mutating func giveCommands() {
         repeat {
             askedAt = world.now
@@ -128,7 +128,7 @@ package struct Forecaster {
         } while answered == given
     }
 
-    /// - Returns: false if it was stopped half way.
+    /// - Returns: false if the run was stopped early.
     private mutating func runAhead(_ mustStop: () -> Bool) -> Bool {
         var steps = 0
         while !isAtRest(before: nextMoment), let due = nextMoment, due <= horizon {
@@ -143,7 +143,7 @@ package struct Forecaster {
         return true
     }
 
-    /// When something is due next, in the World or in the script.
+    /// The next deadline of the World or the script.
     private var nextMoment: Moment? {
         [world.nextDeadline, wakening].compactMap(\.self).min()
     }
@@ -176,7 +176,7 @@ package struct Forecaster {
         record.follow(world)
     }
 
-    /// Whether everything that is concerned has been quiet for long enough by the next deadline.
+    /// Whether all affected objects will have been idle for long enough by the next deadline.
     private mutating func isAtRest(before next: Moment?) -> Bool {
         if isUnderWay {
             quietSince = nil
@@ -193,7 +193,8 @@ package struct Forecaster {
             || record.isUnderWay(in: world)
     }
 
-    /// Whether the managers cannot agree on anything any more, so that nothing will ever follow.
+    /// Whether the managers have lost their quorum for so long that no further progress is
+    /// expected.
     private var isHopeless: Bool {
         guard !world.managersSummary.hasQuorum, let leaderlessSince else { return false }
         return world.now - leaderlessSince >= Self.patience
@@ -217,7 +218,7 @@ package struct Forecaster {
 }
 
 extension ClusterCommand {
-    /// As a World takes it: a secret's value goes to no copy, only how long it is.
+    /// The command with a secret's data replaced by its size, so that no World copy holds the data.
     fileprivate var withoutSecrets: ClusterCommand {
         guard case .createSecret(var spec) = self, case .plain(let bytes) = spec.data else {
             return self

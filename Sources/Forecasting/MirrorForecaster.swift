@@ -1,23 +1,24 @@
 package import ClusterSession
 package import SwarmModel
 
-/// Looks ahead of clusters that are known by their objects only: estimates, one after the other.
+/// Computes estimated forecasts, one at a time, for clusters that are known only from their
+/// objects.
 ///
-/// A World cannot be made half: a forecast that nobody wants any more still ends what it is at. Those
-/// behind it wait, and giving them up meanwhile costs nothing.
+/// Building a World cannot be interrupted, so a canceled forecast still finishes its current phase.
+/// Queued forecasts can be canceled at no cost.
 package actor MirrorForecaster {
     private let clock: @Sendable () -> Duration
 
-    /// - Parameter clock: a time that only goes forward.
+    /// - Parameter clock: a monotonic clock.
     package init(clock: @escaping @Sendable () -> Duration) { self.clock = clock }
 
-    /// Works a forecast out, until it is through, its task is cancelled, or it has taken too long.
+    /// Computes a forecast until it is complete, canceled or timed out.
     ///
     /// - Parameters:
-    ///   - request: the commands, and how far to look.
-    ///   - snapshot: the cluster as it is known.
+    ///   - request: the commands and the time horizon.
+    ///   - snapshot: the last known state of the cluster.
     /// - Returns: the forecast.
-    /// - Throws: that the managers have no quorum.
+    /// - Throws: an error if the managers have no quorum.
     package func forecast(
         _ request: ForecastRequest,
         of snapshot: ClusterSnapshot
@@ -27,13 +28,13 @@ package actor MirrorForecaster {
         }
     }
 
-    /// Works out what would come of a deed of several commands, in the same way.
+    /// Computes a forecast for an operation with several commands, with the same limits.
     ///
     /// - Parameters:
-    ///   - script: gives the commands, from what it sees.
-    ///   - snapshot: the cluster as it is known.
+    ///   - script: produces the commands from the state that it observes.
+    ///   - snapshot: the last known state of the cluster.
     /// - Returns: the forecast.
-    /// - Throws: that the managers have no quorum.
+    /// - Throws: an error if the managers have no quorum.
     package func rehearse(
         _ script: any ForecastScript,
         of snapshot: ClusterSnapshot
@@ -43,13 +44,13 @@ package actor MirrorForecaster {
         }
     }
 
-    /// Says where a task may go and why, without waiting for forecasts.
+    /// Explains which nodes can run a task, without waiting for queued forecasts.
     ///
     /// - Parameters:
-    ///   - question: which task.
-    ///   - snapshot: the cluster as it is known.
-    /// - Returns: what each node says to it.
-    /// - Throws: that there is no such task.
+    ///   - question: the task to explain.
+    ///   - snapshot: the last known state of the cluster.
+    /// - Returns: the scheduler's verdict for each node.
+    /// - Throws: an error if the task does not exist.
     @concurrent
     package nonisolated func placement(
         of question: PlacementQuestion,

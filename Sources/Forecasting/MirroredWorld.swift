@@ -4,29 +4,29 @@ package import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// A World made of what is known of somebody else's cluster, to look ahead of it.
+/// Builds a World from the known state of an external cluster in order to forecast it.
 package enum MirroredWorld {
-    /// Any number will do: the other cluster's chance cannot be known.
+    /// The value is arbitrary, because the external cluster's randomness is unknown.
     private static let seed: UInt64 = 0x5345_4544
 
-    /// Why managers cannot be looked ahead of; `nil` if they can.
+    /// Returns an error if the state of the managers makes a forecast impossible.
     ///
-    /// One that has lost the others tells what it last knew: who else is alive, and what comes of it
-    /// when they meet, cannot be seen from there.
+    /// An isolated manager reports only its last known state. It cannot know which managers are
+    /// alive or what will happen when they reconnect.
     package static func whyNoForecast(_ managers: ManagersSummary) -> EngineError? {
         guard !managers.hasQuorum else { return nil }
         return EngineError(
             status: 503,
-            message: "the managers have no quorum: what comes next cannot be seen from here"
+            message: "cannot compute a forecast because the managers have no quorum"
         )
     }
 
-    /// Works a forecast out for a cluster that is known by its objects only: an estimate.
+    /// Computes an estimated forecast for a cluster that is known only from its objects.
     ///
     /// - Parameters:
-    ///   - request: the commands, and how far to look.
-    ///   - snapshot: the cluster as it is known.
-    ///   - mustStop: asked now and then; when it says so, the forecast ends where it is.
+    ///   - request: the commands and the time horizon.
+    ///   - snapshot: the last known state of the cluster.
+    ///   - mustStop: polled periodically, and returns true to end the forecast early.
     /// - Returns: the forecast.
     package static func forecast(
         _ request: ForecastRequest,
@@ -53,12 +53,12 @@ package enum MirroredWorld {
         }
     }
 
-    /// Works out what would come of a deed of several commands: an estimate.
+    /// Computes an estimated forecast for an operation with several commands.
     ///
     /// - Parameters:
-    ///   - script: gives the commands, and sees what comes of each.
-    ///   - snapshot: the cluster as it is known.
-    ///   - mustStop: asked now and then; when it says so, the forecast ends where it is.
+    ///   - script: produces the commands and receives their results.
+    ///   - snapshot: the last known state of the cluster.
+    ///   - mustStop: polled periodically, and returns true to end the forecast early.
     /// - Returns: the forecast.
     package static func play(
         _ script: any ForecastScript,
@@ -76,9 +76,9 @@ package enum MirroredWorld {
         }
     }
 
-    /// Runs a World that is made of the store ahead.
+    /// Builds a World from the store and runs it.
     ///
-    /// Updates that are under way go on, but for those of services that were `asked` about.
+    /// Updates in progress continue, except for those of the services in `asked`.
     private static func estimate(
         of snapshot: ClusterSnapshot,
         but asked: Set<ServiceID>,
@@ -86,7 +86,7 @@ package enum MirroredWorld {
         run: (World) -> Forecast
     ) -> Forecast {
         let (store, managers, now) = (snapshot.store, snapshot.managers, snapshot.now)
-        // A World of a large cluster is much work, which is not begun for nobody.
+        // Building a World for a large cluster is expensive, so check for cancellation first.
         var cut = Forecast(basis: .estimate, start: now, managers: managers)
         cut.isSettled = false
         cut.isCut = true
@@ -101,16 +101,17 @@ package enum MirroredWorld {
         )
         resumeUpdates(of: store, but: asked, in: &world)
         var forecast = run(world)
-        // Managers that are out of reach are not part of the World; they still count.
+        // Unreachable managers are not part of the World but still count toward the total.
         let lost = managers.total - forecast.managersBefore.total
         forecast.managersBefore = managers
         forecast.managersAfter.total += max(0, lost)
         return forecast
     }
 
-    /// The store with each update that is under way paused.
+    /// Returns the store with every update in progress paused.
     ///
-    /// Managers need some seconds to let each other in; no update is to go on meanwhile.
+    /// The simulated managers need a few seconds to join each other, and updates must not advance
+    /// during that time.
     private static func holdingUpdates(in store: Store) -> Store {
         let services = store.services.map { service in
             guard service.updateStatus?.state == .updating else { return service }
@@ -124,8 +125,9 @@ package enum MirroredWorld {
         return store
     }
 
-    /// Lets those updates go on, as the same spec once more does (UPD-64), but for services that
-    /// the commands are about: what is asked for comes first.
+    /// Resumes the paused updates by resending their specs (UPD-64).
+    ///
+    /// Services that the commands target are skipped, because the commands take precedence.
     private static func resumeUpdates(
         of store: Store,
         but asked: Set<ServiceID>,
@@ -145,7 +147,9 @@ package enum MirroredWorld {
         }
     }
 
-    /// Whether its updater waits for a node (UPD-25): begun anew, it would stop the next task.
+    /// Whether the update is stalled waiting for a node (UPD-25).
+    ///
+    /// Restarting it would stop the next task.
     private static func stands(_ service: Service, in store: Store) -> Bool {
         let coming = store.tasks(of: service.id).filter {
             $0.desiredState <= .running && $0.state < .running && $0.spec == service.taskSpec
@@ -153,6 +157,6 @@ package enum MirroredWorld {
         return !coming.isEmpty && coming.allSatisfy(\.isRefused)
     }
 
-    /// Nobody waits for the answer.
+    /// The request ID for resuming updates, whose responses are ignored.
     private static let resumption: RequestID = 1 << 61
 }

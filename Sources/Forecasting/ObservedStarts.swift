@@ -3,19 +3,18 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// How containers of each image fared so far, in a cluster that is looked at: how long they took to
-/// start, and whether they end by themselves.
+/// The observed behavior of each image's containers in an external cluster: how long they take to
+/// start, and whether they exit by themselves.
 struct ObservedStarts {
-    /// Starts that took longer than this were held up by something that will not be so again.
+    /// Longer starts are treated as outliers with a one-time cause.
     private static let longest = Duration.seconds(120)
-    /// The newest so many of an image count: a machine's load changes.
+    /// Only this many recent starts of an image count, because machine load changes.
     private static let mostCounted = 15
-    /// How long a container ran of which only the end was seen.
+    /// The assumed run time of a container for which only the exit was observed.
     private static let unseenRun = Duration.milliseconds(500)
-    /// What managers and agents need to pass a task on, which a World does of its own.
+    /// The time that managers and agents take to dispatch a task, which a World simulates itself.
     private static let passing = Duration.milliseconds(200)
-    /// What containers end with that were told to (SIGTERM), or whose machine stopped under them:
-    /// that says nothing of their image.
+    /// Exit codes caused by SIGTERM or a machine shutdown, which reveal nothing about the image.
     private static let endsFromOutside: Set<Int32> = [143, 255]
 
     private struct Start {
@@ -23,11 +22,12 @@ struct ObservedStarts {
         let time: Duration
     }
 
-    /// From being made to running, of tasks that nothing held back; by repository.
+    /// By repository, the time from creation to running for tasks that were not delayed.
     private var whole: [String: [Start]] = [:]
-    /// From the end of the task before, or of the restart delay, to running, of those that waited.
+    /// For delayed tasks, the time to running from the end of the previous task or the restart
+    /// delay.
     private var held: [String: [Start]] = [:]
-    /// How tasks of a tag ended by themselves, and how long another one runs already; by repository.
+    /// By repository and tag, the tasks that exited by themselves and the longest observed run.
     private var fates: [String: [String: Fate]] = [:]
     private var repositories: Set<String> = []
     private let now: Moment
@@ -36,9 +36,9 @@ struct ObservedStarts {
         var ends: [(created: Moment, time: Duration, code: Int32)] = []
         var longestRun = Duration.zero
 
-        /// What becomes of the next one; `nil` where nothing says that it ends.
+        /// The expected exit of the next task, or `nil` if there is no evidence that it will exit.
         ///
-        /// Two ends alone say so, and no task that has outlived them.
+        /// This requires at least two exits and no task that ran much longer.
         var rule: ExitRule? {
             let newest = ends.sorted { $0.created > $1.created }.prefix(5)
             guard newest.count > 1, let last = newest.first else { return nil }
@@ -48,7 +48,7 @@ struct ObservedStarts {
         }
     }
 
-    /// Reads them off the tasks that run; O(all tasks).
+    /// Collects the observations from the store's tasks in O(tasks).
     init(in store: Store, at now: Moment) {
         self.now = now
         for service in store.services {
@@ -56,7 +56,7 @@ struct ObservedStarts {
                 repositories.insert(reference.repository)
             }
             var before: SwarmTask?
-            // Place by place, the oldest first.
+            // The tasks are ordered by slot, oldest first.
             for task in store.tasks(of: service.id) {
                 let last = before?.place == task.place ? before : nil
                 record(
@@ -68,7 +68,8 @@ struct ObservedStarts {
         }
     }
 
-    /// When a task may start whose predecessor has ended: at once, or after the restart delay.
+    /// Returns when a task may start after its predecessor has ended: at once, or after the restart
+    /// delay.
     private static func release(
         of task: SwarmTask,
         after last: SwarmTask,
@@ -76,7 +77,8 @@ struct ObservedStarts {
     ) -> Moment? {
         let delay = (service.spec.task.restart ?? RestartPolicy()).effectiveDelay
         guard last.isDead else {
-            // Its node was lost: nobody will tell that it ended, and it is replaced all the same.
+            // The predecessor's node was lost, so it is replaced although its end is never
+            // reported.
             return last.desiredState > .running ? task.milestones.created + delay : nil
         }
         let ended = last.milestones.ended ?? last.status.timestamp
@@ -114,12 +116,12 @@ struct ObservedStarts {
             guard let container = task.status.container,
                 !Self.endsFromOutside.contains(container.exitCode)
             else { return }
-            // When it began to run was perhaps not seen: it was soon after the start, then.
+            // If the running state was not observed, assume that it began shortly after the start.
             let began = task.milestones.running ?? task.milestones.starting
             let time = began.map { ended - $0 } ?? Self.unseenRun
             fate.ends.append((task.milestones.created, max(.zero, time), container.exitCode))
         case .shutdown:
-            // It was stopped: until then it ran.
+            // The task was stopped, so it ran at least until then.
             guard let running = task.milestones.running else { return }
             fate.longestRun = max(fate.longestRun, ended - running)
         default: return
@@ -127,7 +129,7 @@ struct ObservedStarts {
         fates[reference.repository, default: [:]][tag] = fate
     }
 
-    /// Images that behave so again.
+    /// An image catalog that reproduces the observed behavior.
     var catalog: ImageCatalog {
         ImageCatalog(entries: repositories.sorted().map { entry($0) })
     }
@@ -139,7 +141,7 @@ struct ObservedStarts {
             profile.create = DurationRange(own / 2)
             profile.start = DurationRange(own / 2)
         } else if let time = Self.usual(held[repository]) {
-            // They were made while they had to wait: how fast was not seen.
+            // These tasks were created while they waited, so their creation time was not observed.
             profile.create = DurationRange(time)
             profile.start = DurationRange(time)
         }
@@ -154,7 +156,8 @@ struct ObservedStarts {
         return ImageEntry(repository: repository, tags: tags)
     }
 
-    /// The middle one of the newest: one slow pull says nothing about the next start.
+    /// Returns the median of the recent starts, because one slow pull does not predict the next
+    /// start.
     private static func usual(_ starts: [Start]?) -> Duration? {
         guard let starts else { return nil }
         let newest = starts.sorted { $0.created > $1.created }.prefix(mostCounted)

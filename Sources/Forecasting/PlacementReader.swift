@@ -11,16 +11,16 @@ package struct PlacementReader {
     private let isEstimate: Bool
 
     /// - Parameters:
-    ///   - scheduler: one that knows the store.
-    ///   - store: the cluster.
-    ///   - isEstimate: whether it is somebody else's cluster.
+    ///   - scheduler: a scheduler that is in sync with the store.
+    ///   - store: the cluster's state.
+    ///   - isEstimate: whether the cluster is external.
     package init(_ scheduler: Scheduler, in store: Store, isEstimate: Bool) {
         self.scheduler = scheduler
         self.store = store
         self.isEstimate = isEstimate
     }
 
-    /// Of a cluster that is known from outside only: a scheduler of our own learns its state.
+    /// Creates a reader for an external cluster by loading its state into a local scheduler.
     ///
     /// O(tasks).
     package init(mirror store: Store) {
@@ -37,7 +37,7 @@ package struct PlacementReader {
         self.init(scheduler, in: store, isEstimate: true)
     }
 
-    /// - Throws: that there is no such object.
+    /// - Throws: an error if the task or service does not exist.
     package func report(
         on question: PlacementQuestion
     ) throws(EngineError) -> PlacementReport {
@@ -76,18 +76,19 @@ package struct PlacementReader {
         }
     }
 
-    /// Nodes that have their task of a global service: it is not in its own way there.
+    /// Returns the nodes that already run their task of a global service, which does not block
+    /// itself.
     private func nodesServed(_ question: PlacementQuestion) -> Set<NodeID> {
         guard case .next(let id) = question, let service = store.service(id),
             service.spec.mode == .global || service.spec.mode == .globalJob
         else { return [] }
         let tasks = store.tasks(of: id).filter { $0.isLive && $0.desiredState <= .complete }
-        // Where a successor waits beside it, it is.
+        // The task does block a replacement task that is pending on the same node.
         return Set(tasks.filter { $0.state >= .assigned }.compactMap(\.nodeID))
             .subtracting(tasks.filter(\.isRefused).compactMap(\.nodeID))
     }
 
-    /// A task as the service would make one, which has no node yet.
+    /// Returns an unscheduled task like the next one that the service would create.
     private func next(of service: Service) -> SwarmTask {
         var random = SeededGenerator(seed: service.meta.version)
         var task = SwarmTask(
@@ -118,7 +119,8 @@ package struct PlacementReader {
         return row
     }
 
-    /// How long tasks that are stopping may still hold what is missed; `nil` if others do, too.
+    /// Returns how long stopping tasks may still hold the missing resource, or `nil` if other tasks
+    /// hold it too.
     private func freeWithin(
         _ verdict: NodeVerdict,
         on node: Node,
@@ -150,14 +152,16 @@ package struct PlacementReader {
         }.max()
     }
 
-    /// Tasks that take room on a node; a global one that waits for it is bound to it, but has none.
+    /// Returns the tasks that hold resources on a node.
+    ///
+    /// A pending global task is bound to the node but holds none.
     private func holders(on node: Node, beside task: SwarmTask) -> [SwarmTask] {
         store.tasks(on: node.id).filter { other in
             other.id != task.id && other.isLive && other.state >= .assigned
         }
     }
 
-    /// moby: `defaultStopTimeout` in daemon/container, for specs that name none.
+    /// The default stop grace period (moby: `defaultStopTimeout` in daemon/container).
     private static let standardGrace = Duration.seconds(10)
 
     private static func left(on node: Node, beside tasks: [SwarmTask]) -> Resources {
@@ -188,24 +192,24 @@ package struct PlacementReader {
         case .unsupportedPlatform: platform(of: node, task)
         case .hostPortInUse: port(on: node, task)
         case .replicaLimit:
-            "\(verdict.serviceTasks) here, at most \(task.spec.value.placement.maxReplicas)"
+            "has \(verdict.serviceTasks), max \(task.spec.value.placement.maxReplicas) per node"
         }
     }
 
     private func notReady(_ node: Node) -> String {
-        guard node.status.state == .ready else { return "it is \(node.status.state.rawValue)" }
-        return "its availability is \(node.spec.availability.rawValue)"
+        guard node.status.state == .ready else { return "node is \(node.status.state.rawValue)" }
+        return "availability is \(node.spec.availability.rawValue)"
     }
 
     private func unmet(on node: Node, _ task: SwarmTask) -> String {
         let rules = (try? Constraint.parse(task.spec.value.placement.constraints)) ?? []
-        return rules.first { !$0.matches(node) }.map { "asks \($0)" } ?? ""
+        return rules.first { !$0.matches(node) }.map { "needs \($0)" } ?? ""
     }
 
     private func platform(of node: Node, _ task: SwarmTask) -> String {
         let wanted = task.spec.value.placement.platforms.map { "\($0.os)/\($0.architecture)" }
         let own = node.description.platform
-        return "\(own.os)/\(own.architecture), wanted \(wanted.joined(separator: " or "))"
+        return "\(own.os)/\(own.architecture), needs \(wanted.joined(separator: " or "))"
     }
 
     private func port(on node: Node, _ task: SwarmTask) -> String {
@@ -213,7 +217,7 @@ package struct PlacementReader {
         for other in holders(on: node, beside: task) {
             if let shared = Self.hostPorts(of: other).first(where: { wanted.contains($0) }) {
                 let isStopping = other.desiredState > .complete
-                return "\(shared) is \(other.rowName)'s" + (isStopping ? ", which is stopping" : "")
+                return "\(shared) is used by \(other.rowName)" + (isStopping ? " (stopping)" : "")
             }
         }
         return wanted.joined(separator: ", ")
@@ -224,19 +228,19 @@ package struct PlacementReader {
             .map { "\($0.publishedPort)/\($0.transport.rawValue)" }
     }
 
-    /// What is short: what is asked for, and what is left on the node.
+    /// Describes the missing resource, with the requested and the remaining amount.
     private func shortage(on node: Node, _ task: SwarmTask) -> String {
         let wanted = task.spec.value.resources.reservations
         let left = Self.left(on: node, beside: holders(on: node, beside: task))
         if wanted.nanoCPUs > left.nanoCPUs {
-            return "asks \(Self.cores(wanted.nanoCPUs)) CPU, \(Self.cores(left.nanoCPUs)) left"
+            return "needs \(Self.cores(wanted.nanoCPUs)) CPU, \(Self.cores(left.nanoCPUs)) left"
         }
         if wanted.memoryBytes > left.memoryBytes {
-            return "asks \(Self.mebibytes(wanted.memoryBytes)), "
+            return "needs \(Self.mebibytes(wanted.memoryBytes)), "
                 + "\(Self.mebibytes(left.memoryBytes)) left"
         }
         let kinds = wanted.generic.map(\.kind)
-        return "not enough of \(kinds.joined(separator: ", "))"
+        return "not enough \(kinds.joined(separator: ", "))"
     }
 
     private static func cores(_ nanoCPUs: Int64) -> String {

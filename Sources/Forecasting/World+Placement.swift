@@ -3,9 +3,9 @@ package import SwarmModel
 package import SwarmWorld
 
 extension World {
-    /// Why a task waits, or is where it is; where a service's next replica would go.
+    /// Explains why a task is pending or on its node, or where a service's next replica would run.
     ///
-    /// - Throws: that there is no such object.
+    /// - Throws: an error if the task or service does not exist.
     package func placement(of question: PlacementQuestion) throws(EngineError) -> PlacementReport {
         try PlacementReader(placing, in: store, isEstimate: false).report(on: question)
     }

@@ -5,33 +5,36 @@ import NIOCore
 import NIOPosix
 import SwarmModel
 
-/// A port of one container, and the way there.
+/// A container's port and the transport that reaches it.
 ///
-/// Engines have no call for it, so something on the other side has to hand the bytes on: a program in the
-/// container, which also reaches what listens on its own loopback; else ssh to the container's address.
-/// Where the container runs on this machine and answers at that address, nobody else is needed.
+/// The Engine API cannot forward ports, so a relay is needed on the remote side. The first choice
+/// is a program in the container, which can also reach the container's loopback interface. The
+/// fallback is SSH to the container's address. A local container that accepts connections at that
+/// address needs no relay.
 struct ContainerPort: Sendable {
-    /// What carries the bytes.
+    /// The transport.
     enum Way: Sendable {
         case end(ContainerEnd)
         case tunnel(SSHTunnel)
-        /// Simulated containers answer requests, and know no bytes; by the name of the replica.
+        /// A simulated container, which handles HTTP requests instead of raw bytes.
+        ///
+        /// Carries the replica name.
         case simulated(String)
     }
 
-    /// To be asked for anew at each use, since idle ones are closed.
+    /// Must be refreshed before each use, because idle connections are closed.
     var engine: EngineConnection
     let container: String
     let port: Int
     let way: Way
-    /// What that is called: `perl`, `ssh`.
+    /// The name of the transport, such as `perl` or `ssh`.
     let name: String
-    /// Whether anybody listens; `nil` where that cannot be seen.
+    /// Whether a process listens on the port, or `nil` if unknown.
     let isListening: Bool?
 
-    /// Finds out which way there is.
+    /// Finds a transport to the port.
     ///
-    /// - Throws: what is missing.
+    /// - Throws: an error that names the missing requirement.
     static func find(
         _ port: Int,
         of container: String,
@@ -39,10 +42,10 @@ struct ContainerPort: Sendable {
     ) async throws(EngineError) -> ContainerPort {
         let answer = try await engine.send(EngineRequest(.get, "/containers/\(container)/json"))
         guard let inspection = try? JSONValue(bytes: answer) else {
-            throw EngineError(status: 0, message: "the engine's answer cannot be read")
+            throw EngineError(status: 0, message: "cannot decode the engine's response")
         }
         guard inspection["State"]?["Running"]?.flag == true else {
-            throw EngineError(status: 409, message: "its container does not run")
+            throw EngineError(status: 409, message: "the task's container is not running")
         }
         func found(_ way: Way, _ name: String, _ isListening: Bool? = nil) -> ContainerPort {
             ContainerPort(
@@ -84,14 +87,16 @@ struct ContainerPort: Sendable {
         let programs = "socat, perl, python3, nc or bash"
         throw EngineError(
             status: 501,
-            message: "its image has no shell with one of \(programs), and \(engine.target.address) "
-                + "is not reached by ssh: reach the node by ssh://, or publish the port"
+            message: "cannot forward the port: the image has no shell with \(programs), and "
+                + "\(engine.target.address) is not an ssh connection. Connect to the node "
+                + "with ssh://, or publish the port"
         )
     }
 
-    /// Where the container's machine reaches it.
+    /// Returns the container's address as seen from its host.
     ///
-    /// Tasks on overlay networks hang on `docker_gwbridge` as well, which only lists them itself.
+    /// Tasks on overlay networks are also attached to `docker_gwbridge`, which only that network's
+    /// inspect output shows.
     private static func address(
         of container: String,
         _ inspection: JSONValue,
@@ -109,14 +114,14 @@ struct ContainerPort: Sendable {
         return plain(bridge["Containers"]?[container]?["IPv4Address"])
     }
 
-    /// An address without the length of its prefix; `nil` for anything else.
+    /// Returns an IPv4 address without its prefix length, or `nil` for any other value.
     private static func plain(_ value: JSONValue?) -> String? {
         let text = value?.text?.prefix { $0 != "/" } ?? ""
         let parts = text.split(separator: ".")
         return parts.count == 4 && parts.allSatisfy { UInt8($0) != nil } ? String(text) : nil
     }
 
-    /// Whether the container's process is one of this machine's, and its bridge one of its interfaces.
+    /// Whether the container's process and its bridge interface are on this machine.
     private static func isHere(_ container: String, _ inspection: JSONValue) -> Bool {
         guard let process = inspection["State"]?["Pid"]?.integer, process > 0,
             let groups = FileManager.default.contents(atPath: "/proc/\(process)/cgroup"),
@@ -128,7 +133,7 @@ struct ContainerPort: Sendable {
     }
 }
 
-/// Ports that this machine reaches by itself.
+/// Probes ports that this machine can reach directly.
 private enum LocalPort {
     private static let patience = TimeAmount.milliseconds(500)
 
@@ -143,15 +148,16 @@ private enum LocalPort {
     }
 }
 
-/// A program that many images have and that connects its input and output with a port.
+/// A program, common in images, that can connect its stdin and stdout to a port.
 ///
-/// Those come first that hand on the end of one direction while the other goes on.
+/// Programs that support half-closed connections come first.
 enum RelayProgram: String, CaseIterable {
     case socat, perl, python3, netcat = "nc-N", nc, bash
 
     var name: String { self == .netcat ? "nc" : rawValue }
 
-    /// Says which of them a container has, and whether somebody listens on the port.
+    /// Returns a command that lists a container's relay programs and checks whether the port is
+    /// listening.
     static func search(_ port: Int) -> [String] {
         let digits = String(port, radix: 16, uppercase: true)
         let hex = String(repeating: "0", count: 4 - digits.count) + digits
@@ -166,10 +172,10 @@ enum RelayProgram: String, CaseIterable {
         return ["sh", "-c", script]
     }
 
-    /// What is started in the container.
+    /// Returns the relay command to run in the container.
     ///
-    /// Once a client has said all, the other side has an hour to do so, but with `nc`: nothing else
-    /// ends a command whose client has gone.
+    /// After the client finishes sending, the server has an hour to finish (except with `nc`).
+    /// Without this timeout, a command whose client has disconnected would never exit.
     func command(to port: Int) -> [String] {
         switch self {
         case .socat: ["socat", "-t", "3600", "-", "TCP4:127.0.0.1:\(port)"]
@@ -227,7 +233,7 @@ enum RelayProgram: String, CaseIterable {
         os._exit(0)
         """#
 
-    /// It cannot hand on the end of its input alone, so it ends a while after that.
+    /// Bash cannot half-close a connection, so this script exits a while after its input ends.
     private static let bashText = #"""
         exec 3<>/dev/tcp/127.0.0.1/$1 4<&0 || exit 1
         cat <&3 & r=$!

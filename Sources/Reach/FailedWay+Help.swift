@@ -2,7 +2,7 @@ import Console
 import EngineClient
 
 extension FailedWay {
-    /// Why a way led nowhere, in the words of whoever refused, and what would help.
+    /// Creates a failure with the original error message and a suggested fix.
     init(_ failure: AttachFailure, on target: EngineTarget) {
         let reason =
             switch failure {
@@ -16,28 +16,28 @@ extension FailedWay {
         self.init(address: "\(target.address)", reason: reason, help: help)
     }
 
-    /// What a user types so that `ssh` lets skep in without a question.
+    /// Returns the steps that let skep log in with `ssh` without a prompt.
     private static func help(_ complaint: String, _ destination: SSHDestination) -> LocalizedText {
         let words = complaint.lowercased()
         let line = destination.typed
         if words.contains("host key") {
-            return "\(line)  shows its key, and remembers it once you have agreed"
+            return "\(line)  shows the host key and saves it when you accept"
         }
         if words.contains("docker daemon socket") || words.contains("docker.sock") {
             return
-                "\(line)  and join the group docker there, or name another user: nodes: in config.yml"
+                "\(line)  and add the user to the docker group, or set another user under nodes: in config.yml"
         }
         if words.contains("permission denied") || words.contains("too many authentication") {
             let copy = line.replacing("ssh ", with: "ssh-copy-id ", maxReplacements: 1)
-            return "\(copy)  lets your key in; ssh-add unlocks one that has a passphrase"
+            return "\(copy)  installs your key; if the key has a passphrase, run ssh-add"
         }
         if words.contains("not found") {
             return
-                "there is no docker command for this user there: install it, or name another way: nodes: in config.yml"
+                "docker was not found for this user on the node: install it, or set another connection under nodes: in config.yml"
         }
         if words.contains("resolve") || words.contains("no route") || words.contains("no answer") {
-            return "if it has another address from here, name it: nodes: in config.yml"
+            return "if the node is reachable at another address, set it under nodes: in config.yml"
         }
-        return "\(line) docker version  shows more"
+        return "\(line) docker version  shows the full error"
     }
 }

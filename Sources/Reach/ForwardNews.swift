@@ -2,7 +2,7 @@ import Console
 import SwarmModel
 import Synchronization
 
-/// Tells how it goes with a forwarded port, a few times a second at most.
+/// Reports the status of a forwarded port, at most a few times a second.
 final class ForwardNews: Sendable {
     private struct State {
         var port: ForwardedPort

@@ -6,7 +6,8 @@ import SwarmModel
 import Synchronization
 
 extension NodeEngines {
-    /// Asks the engines; `report` gets what they reply, until that has ended.
+    /// Performs a call on the nodes' engines and passes the replies to `report` until the call
+    /// ends.
     package func ask(
         _ call: NodeCall,
         report: @escaping @Sendable (NodeReply) -> Void
@@ -38,14 +39,17 @@ extension NodeEngines {
         }
     }
 
-    /// Opens a published port until the task that runs this is canceled.
+    /// Opens a published port until the calling task is canceled.
     private func show(
         _ port: UInt32,
         report: @escaping @Sendable (Result<ForwardedPort, EngineError>) -> Void
     ) async {
         let snapshot = await session.snapshot()
         guard snapshot.source.isEmbedded else {
-            let words = "the skep that runs the cluster opens its ports: skep serve --publish"
+            let words = """
+                only the skep process that runs the cluster can open its ports: use skep serve \
+                --publish
+                """
             return report(.failure(EngineError(status: 501, message: words)))
         }
         let way = snapshot.hasRealReplicas ? "skep local" : "simulated"
@@ -68,7 +72,7 @@ extension NodeEngines {
         }
     }
 
-    /// Reaches a node's engine now, whatever was found out before.
+    /// Tests the connection to a node's engine, ignoring any cached failure.
     package func test(_ node: NodeID) async -> Result<ReachedNode, UnreachedNode> {
         let start = ContinuousClock.now
         do throws(UnreachedNode) {
@@ -77,7 +81,7 @@ extension NodeEngines {
             do throws(EngineError) {
                 facts = try await EngineFacts(of: link.connection)
             } catch {
-                // It was open since before, and its engine has gone meanwhile.
+                // The cached connection is stale because its engine has stopped, so reconnect.
                 link = try await self.link(to: node, isFresh: true)
                 facts = try await Self.facts(of: link)
             }

@@ -7,23 +7,24 @@ import SwarmStore
 
 extension NodeEngines {
     private static let lines = 15
-    /// A node that is gone says so late or never.
+    /// The timeout for logs, because a request for a lost node may never fail.
     private static let patience = Duration.seconds(4)
     private static let pause = Duration.seconds(2)
 
-    /// Tells of a task's container until that has ended, or nobody listens any more.
+    /// Reports a task's container state repeatedly until the task ends or the call is canceled.
     func followPostMortem(of id: TaskID, _ report: @Sendable (PostMortem) -> Void) async {
         while !Task.isCancelled {
-            // Asked before, so that its end is told of though it comes meanwhile.
+            // Check first, so that a task that ends during the report is reported once more.
             let isLive = await session.snapshot().store.task(id)?.isLive == true
             report(await postMortem(of: id))
             guard isLive, (try? await Task.sleep(for: Self.pause)) != nil else { return }
         }
     }
 
-    /// What is left of a task: its container's state, and its last lines.
+    /// Returns a task's container state and its last log lines.
     ///
-    /// What one node does not tell is told as such; what another way still brings is there.
+    /// A part that the node cannot provide is returned as an error. The logs then come from a
+    /// manager, if possible.
     package func postMortem(of id: TaskID) async -> PostMortem {
         do throws(EngineError) {
             let (engine, container) = try await self.container(of: id)
@@ -31,7 +32,7 @@ extension NodeEngines {
             async let log = lastLines(of: container, by: engine)
             return PostMortem(container: await state, log: await log)
         } catch {
-            // Without a container there was nothing that could have written.
+            // A task without a container has no logs.
             let log = error.status == 409 ? .success([]) : await linesByManager(of: id, error)
             return PostMortem(container: .failure(error), log: log)
         }
@@ -46,7 +47,7 @@ extension NodeEngines {
                 EngineRequest(.get, "/containers/\(container)/json")
             )
             guard let tree = try? JSONValue(bytes: answer) else {
-                throw EngineError(status: 0, message: "the engine's answer cannot be read")
+                throw EngineError(status: 0, message: "cannot decode the engine's response")
             }
             return .success(ContainerRemains(inspection: tree))
         } catch {
@@ -65,7 +66,8 @@ extension NodeEngines {
         }
     }
 
-    /// A manager fetches the lines of any node that is up, however its engine is reached.
+    /// A manager can fetch logs from any node that is up, even if skep cannot reach the node's
+    /// engine.
     private func linesByManager(
         of id: TaskID,
         _ error: EngineError

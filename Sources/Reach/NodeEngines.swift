@@ -5,19 +5,19 @@ package import EngineClient
 package import SwarmModel
 import SwarmStore
 
-/// The engines of a cluster's nodes, each connected to when somebody needs it.
+/// Connects to the engines of a cluster's nodes on demand.
 ///
-/// A manager tells nothing of what runs on other nodes: their engines do. A connection that nobody uses is
-/// closed. Of a node that cannot be reached the reason is told at once, until it is worth another try.
+/// Only a node's own engine can report on its containers. Idle connections are closed. An
+/// unreachable node fails immediately with the cached error until its backoff expires.
 package actor NodeEngines {
     private enum Standing {
         case opening(Task<Result<NodeLink, UnreachedNode>?, Never>, wanted: Int)
         case open(NodeLink)
-        /// It is left alone until then, unless the swarm has seen it come or go since.
+        /// The node is not retried before `until`, unless its state in the swarm changes.
         case failed(UnreachedNode, until: ContinuousClock.Instant, times: Int, NodeStatus.State)
     }
 
-    /// Times that tests make short.
+    /// Timeouts and intervals, which tests shorten.
     package struct Limits: Sendable {
         package var patience = Duration.seconds(5)
         package var idle = Duration.seconds(60)
@@ -32,26 +32,28 @@ package actor NodeEngines {
     let session: any ClusterSession
     private let limits: Limits
     private let settings: Settings
-    /// By what the user's settings know the cluster: it has another name once another manager is asked.
+    /// The cluster's name in the user's settings.
+    ///
+    /// The session's name changes after a failover.
     private let context: Task<String, Never>
     private let simulated: SimulatedEngines
-    /// Published ports, where the cluster is simulated here.
+    /// The published ports of a cluster that is simulated in this process.
     package nonisolated let sites: PublishedSites
     private let turns = OpeningTurns(atOnce: 10)
     let leftovers = Leftovers()
     private var standings: [NodeID: Standing] = [:]
-    /// Ways on which a call has failed while others go on there, such as somebody's shell.
+    /// Connections that had a failed request but are still in use, for example by a shell.
     private var outworn: [EngineConnection] = []
     private var tunnels: [SSHTunnel] = []
     private var sweep: Task<Void, Never>?
-    /// The kind of way that has led to a node last: it is the first one for the next.
+    /// The transport that last reached a node, which is tried first for the next node.
     private var lastWay: EngineAddress.Kind?
 
     /// - Parameters:
-    ///   - session: whose nodes are meant.
-    ///   - version: what skep's own engines say they are.
-    ///   - limits: how long what may take.
-    ///   - settings: what the user's configuration says of a context's nodes now.
+    ///   - session: the session of the cluster.
+    ///   - version: the version that skep's simulated engines report.
+    ///   - limits: the timeouts.
+    ///   - settings: returns the current node settings for a context from the user's configuration.
     package init(
         session: any ClusterSession,
         version: String,
@@ -66,9 +68,11 @@ package actor NodeEngines {
         sites = PublishedSites(session: session)
     }
 
-    /// The way to a node's engine; to be asked for at each use, since idle ones are closed.
+    /// Returns the connection to a node's engine.
     ///
-    /// - Throws: why it cannot be reached, and what would help.
+    /// Call it for each use, because idle connections are closed.
+    ///
+    /// - Throws: an error with the reason why the node is unreachable and a suggested fix.
     package func engine(of node: NodeID) async throws(EngineError) -> EngineConnection {
         do throws(UnreachedNode) {
             return try await link(to: node).connection
@@ -76,20 +80,21 @@ package actor NodeEngines {
             guard let name = await session.snapshot().store.node(node)?.displayName else {
                 throw .notFound("node", "\(node)")
             }
-            throw EngineError(status: 503, message: "node \(name) cannot be reached: \(error)")
+            throw EngineError(status: 503, message: "node \(name) is unreachable: \(error)")
         }
     }
 
-    /// The same, once it has shown that it answers: for calls whose own answer takes its time.
+    /// Returns the connection after checking that the engine responds, for use before slow
+    /// requests.
     package func answeringEngine(of node: NodeID) async throws(EngineError) -> EngineConnection {
         let engine = try await engine(of: node)
         _ = try await engine.send(EngineRequest(.get, "/version"))
         return engine
     }
 
-    /// The engine and the container of a task.
+    /// Returns the engine and the container ID of a task.
     ///
-    /// - Throws: that there is none, or why its node cannot be reached.
+    /// - Throws: an error if the task has no container or its node is unreachable.
     package func container(
         of id: TaskID
     ) async throws(EngineError) -> (engine: EngineConnection, id: String) {
@@ -130,20 +135,20 @@ package actor NodeEngines {
         await simulated.stop()
     }
 
-    /// Has a tunnel closed at the end, should whoever made it still be busy then.
+    /// Registers a tunnel to be closed at shutdown, in case its owner is still busy.
     func keep(_ tunnel: SSHTunnel) { tunnels.append(tunnel) }
 }
 
-// MARK: - Opening
+// MARK: - Connecting
 
 extension NodeEngines {
-    /// The way to a node's engine, with what is known of it.
+    /// Returns the connection to a node's engine, with details of how it was established.
     ///
     /// - Parameters:
     ///   - id: the node.
-    ///   - isFresh: whether it is tried although it has just failed.
-    /// - Returns: the way, to be asked for anew at each use.
-    /// - Throws: ``UnreachedNode``: each way that was tried, with the reason.
+    ///   - isFresh: whether to retry even if the node failed recently.
+    /// - Returns: the connection, which must be requested again for each use.
+    /// - Throws: ``UnreachedNode`` with each transport that was tried and its error.
     func link(to id: NodeID, isFresh: Bool = false) async throws(UnreachedNode) -> NodeLink {
         var link = try await findLink(to: id, isFresh: isFresh)
         link.connection.writeGate = await session.writeGate
@@ -199,12 +204,12 @@ extension NodeEngines {
             Task { await self.leave(node.id, task) }
         }
         guard let result else {
-            throw UnreachedNode([FailedWay(address: "", reason: "it was called off")])
+            throw UnreachedNode([FailedWay(address: "", reason: "the request was canceled")])
         }
         return try result.get()
     }
 
-    /// Nobody connects for who has gone on to another screen.
+    /// Cancels the connection attempt when its last caller stops waiting.
     private func leave(_ node: NodeID, _ task: Task<Result<NodeLink, UnreachedNode>?, Never>) {
         guard case .opening(task, let wanted) = standings[node] else { return }
         if wanted > 1 {
@@ -222,7 +227,7 @@ extension NodeEngines {
         _ task: Task<Result<NodeLink, UnreachedNode>?, Never>
     ) {
         guard case .opening(task, _) = standings[node.id] else {
-            // Whoever wanted it has left.
+            // All callers have stopped waiting.
             if case .success(let link)? = result { Task { await link.connection.close() } }
             return
         }
@@ -243,7 +248,7 @@ extension NodeEngines {
         }
     }
 
-    /// Gives connections back that nobody uses.
+    /// Closes idle connections periodically.
     private func closeIdle() async {
         while (try? await Task.sleep(for: limits.idle / 4)) != nil {
             var idle: [EngineConnection] = []
@@ -263,9 +268,9 @@ extension NodeEngines {
         }
     }
 
-    // MARK: - Ways
+    // MARK: - Transports
 
-    /// The engine that the session is attached to, if it is attached to any.
+    /// The engine to which the session is attached, if any.
     private var attached: (connection: EngineConnection, node: NodeID?)? {
         get async { await (session as? EngineSession)?.engine }
     }
@@ -273,7 +278,7 @@ extension NodeEngines {
     private func search(for node: Node) async -> Result<NodeLink, UnreachedNode> {
         do throws(AttachFailure) {
             var ways = try await ways(to: node)
-            // What has led to another node probably leads to this one.
+            // The transport that reached another node is likely to reach this node too.
             if let index = ways.firstIndex(where: { $0.address.kind == lastWay }) {
                 ways.insert(ways.remove(at: index), at: 0)
             }
@@ -287,7 +292,8 @@ extension NodeEngines {
         }
     }
 
-    /// Without the socket to simulated machines, which no user has named, or could mend.
+    /// Removes the internal socket of simulated machines from a failure, because the user cannot
+    /// fix it.
     func told(_ failure: UnreachedNode) async -> UnreachedNode {
         guard await session.snapshot().source.isEmbedded else { return failure }
         return UnreachedNode(failure.ways.map { FailedWay(address: "", reason: $0.reason) })
@@ -297,11 +303,12 @@ extension NodeEngines {
         let source = await session.snapshot().source
         if source.isEmbedded { return [try await simulated.target(of: node.description.hostname)] }
         guard let attached = await attached else {
-            throw .notSupported("the engines of nodes", "this cluster is only shown")
+            throw .notSupported("access to node engines", "this cluster can only be viewed")
         }
         let settings = settings(await context.value)
         if source.isSimulated, settings[node.description.hostname] == nil {
-            // The addresses of simulated machines are no machine's: the skep that runs them has all.
+            // Simulated machines have fake addresses. The skep that runs them serves all of their
+            // engines.
             var target = attached.connection.target
             target.machine = node.description.hostname
             return [target]

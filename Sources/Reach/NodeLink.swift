@@ -4,12 +4,12 @@ import EngineClient
 import FoundationEssentials
 import SwarmModel
 
-/// A node's engine that answers, and how it was reached.
+/// An established connection to a node's engine.
 struct NodeLink: Sendable {
     var connection: EngineConnection
-    /// Ways that were tried before, in vain.
+    /// The transports that were tried first and failed.
     var tried: [FailedWay] = []
-    /// Whether the connection is the session's, which closes it itself.
+    /// Whether the connection belongs to the session, which is responsible for closing it.
     var isShared = false
 }
 
@@ -17,25 +17,27 @@ extension EngineConnection {
     /// Returns why this engine is not the given node's, or `nil` if it is.
     func mismatch(with node: NodeID) async throws(EngineError) -> String? {
         let found = try await EngineFacts(of: self).node
-        // A simulated machine was asked for by its name; a real one has to be in the swarm.
+        // A simulated machine is selected by name, but a real machine must be in the swarm.
         if found == node || found == nil && target.machine != nil { return nil }
-        return found != nil ? "another node answers there" : "its engine is locked or in no swarm"
+        return found != nil
+            ? "this address belongs to a different node"
+            : "the engine is locked or not part of a swarm"
     }
 }
 
-/// What an engine says of itself when it is asked.
+/// The identity, version and clock that an engine reports.
 struct EngineFacts: Sendable {
     let node: NodeID?
     let version: String
     let answeredIn: Duration
-    /// How far its clock is ahead of this machine's.
+    /// How far the engine's clock is ahead of the local clock.
     let clockLead: Duration?
 
-    /// How long `/info` has before the engine is asked in another way as well.
+    /// How long to wait for `/info` before also trying the fallback.
     private static let headStart = Duration.seconds(1)
 
-    /// A manager asks its leader for `/info`, and is silent while there is none: just when somebody
-    /// needs a shell there.
+    /// Loads the facts with a fallback, because `/info` on a manager hangs while there is no
+    /// leader, which is exactly when an operator needs a shell.
     init(of connection: EngineConnection) async throws(EngineError) {
         let first = await withTaskGroup(of: Result<Self, EngineError>?.self) { group in
             group.addTask {
@@ -48,12 +50,13 @@ struct EngineFacts: Sendable {
             }
             defer { group.cancelAll() }
             for await case let answer? in group { return answer }
-            return .failure(EngineError(status: 0, message: "it was called off"))
+            return .failure(EngineError(status: 0, message: "the request was canceled"))
         }
         self = try first.get()
     }
 
-    /// From what an engine knows without its swarm; `nil` if it runs no task that names its node.
+    /// Loads the facts without swarm requests, or returns `nil` if no task container has the node's
+    /// ID label.
     private init?(containersOf connection: EngineConnection) async throws {
         let start = ContinuousClock.now
         let about = try JSONValue(bytes: await connection.send(EngineRequest(.get, "/version")))
@@ -75,11 +78,11 @@ struct EngineFacts: Sendable {
         let bytes = try await connection.send(EngineRequest(.get, "/info"))
         answeredIn = .now - start.tick
         guard let info = try? JSONValue(bytes: bytes) else {
-            throw EngineError(status: 0, message: "it does not speak as a Docker engine")
+            throw EngineError(status: 0, message: "the server is not a Docker engine")
         }
         node = info["Swarm"]?["NodeID"]?.text.flatMap { NodeID($0) }
         version = info["ServerVersion"]?.text ?? ""
-        // It read its clock somewhere on the way there and back.
+        // Assume that the engine read its clock halfway through the round trip.
         let then = start.wall + answeredIn / 2
         clockLead = info["SystemTime"]?.text.flatMap { WallTime(rfc3339: $0) }.map { $0 - then }
     }

@@ -2,16 +2,16 @@ import Console
 import EngineClient
 import SwarmModel
 
-/// The ways to the engine of a node, in the order in which they are tried.
+/// The candidate transports to a node's engine, in the order in which they are tried.
 struct NodeWays {
     let attached: EngineTarget
-    /// What the user's configuration says, by the names of nodes.
+    /// The user's settings, keyed by node name.
     let settings: [String: NodeSettings]
     let names: SSHNames
-    /// Whether an address is one of this machine's own.
+    /// Whether an address belongs to this machine.
     var isOwn: (String) -> Bool = OwnAddresses.contain
 
-    /// - Throws: ``AttachFailure``: what is wrong with the user's settings.
+    /// - Throws: ``AttachFailure`` if the user's settings are invalid.
     func ways(to node: Node) throws(AttachFailure) -> [EngineTarget] {
         var own =
             settings[node.description.hostname] ?? settings["\(node.id)"] ?? NodeSettings()
@@ -54,14 +54,14 @@ struct NodeWays {
         return .ssh(destination)
     }
 
-    /// By `ssh`, as the attached engine is reached if that is by `ssh`, too.
+    /// Returns the SSH address, reusing the attached engine's SSH options if it has any.
     private func shell(
         to node: Node,
         at address: String?,
         _ own: NodeSettings
     ) throws(AttachFailure) -> EngineAddress {
         let name = node.description.hostname
-        // Whom the settings name, they also know how to reach.
+        // A host in the user's SSH configuration is reached with that configuration.
         let isKnown = own.address == nil && names.hosts.contains(name)
         let host = isKnown ? name : address ?? name
         var destination = try SSHDestination(host: host, user: own.user)
@@ -76,7 +76,8 @@ struct NodeWays {
         return .ssh(destination)
     }
 
-    /// Where the swarm says that a node is; `nil` where that is no use to others.
+    /// Returns the address that the swarm reports for a node, or `nil` if other hosts cannot use
+    /// it.
     private static func address(of node: Node) -> String? {
         let manager = node.manager.flatMap { manager -> String? in
             manager.address.lastIndex(of: ":").map { String(manager.address[..<$0]) }

@@ -1,7 +1,9 @@
-/// Lets so many begin at a time; who takes long gives its place to the next.
+/// Limits concurrent connection attempts.
 ///
-/// Beginning costs both machines something, waiting costs nobody anything. Who came last goes first: it is
-/// what is on the screen now.
+/// A slow attempt releases its slot to the next one.
+///
+/// Starting an attempt costs both machines resources, but waiting for it does not. The newest
+/// request goes first, because it belongs to the current screen.
 actor OpeningTurns {
     private var free: Int
     private let patience: Duration
@@ -14,7 +16,7 @@ actor OpeningTurns {
         self.patience = patience
     }
 
-    /// Does something when its turn has come; `nil` when nobody wants it any more by then.
+    /// Runs `body` when a slot is free, or returns `nil` if the task is canceled first.
     func take<Value: Sendable>(_ body: @Sendable () async -> Value) async -> Value? {
         next += 1
         let number = next

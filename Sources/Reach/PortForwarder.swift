@@ -9,16 +9,18 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// A port on this machine's loopback whose connections end in a task's container.
+/// Forwards a local loopback port to a task's container.
 struct PortForwarder: Sendable {
     let engines: NodeEngines
     let forward: PortForward
     let report: @Sendable (Result<ForwardedPort, EngineError>) -> Void
 
-    /// Each connection is a process on the other side.
+    /// The connection limit.
+    ///
+    /// Each connection needs a process on the remote side.
     private static let most = 200
 
-    /// Opens the port, and serves it until the task that runs this is canceled.
+    /// Opens the port and serves it until the calling task is canceled.
     func run() async {
         let route = ForwardRoute(engines: engines, forward: forward)
         do throws(EngineError) {
@@ -27,7 +29,9 @@ struct PortForwarder: Sendable {
             let local = server.channel.localAddress?.port ?? 0
             let news = ForwardNews(ForwardedPort(localPort: local, way: first.name), report)
             if first.isListening == false {
-                news.change { $0.trouble = "nothing listens on port \(forward.port) there yet" }
+                news.change {
+                    $0.trouble = "the container is not listening on port \(forward.port) yet"
+                }
             } else {
                 news.change { _ in }
             }
@@ -56,16 +60,16 @@ struct PortForwarder: Sendable {
             } catch {
                 let reason = PortTrouble(error)
                 trouble = reason.words(for: ListeningPort(UInt32(port)))
-                if reason == .taken { trouble += ": name another one" }
-                if reason == .forbidden { trouble += ": name one from 1024 on" }
+                if reason == .taken { trouble += ": choose another port" }
+                if reason == .forbidden { trouble += ": choose port 1024 or higher" }
             }
         }
         throw EngineError(status: 409, message: trouble)
     }
 
-    /// Takes connections until it is called off.
+    /// Accepts connections until canceled.
     ///
-    /// - Throws: why nobody can come any more.
+    /// - Throws: an error if the listener fails.
     private func serve(
         _ server: NIOAsyncChannel<ByteChannel, Never>,
         over route: ForwardRoute,
@@ -81,7 +85,7 @@ struct PortForwarder: Sendable {
             }
         } catch {
             guard !Task.isCancelled else { return }
-            throw EngineError(status: 0, message: "it takes no more connections: \(error)")
+            throw EngineError(status: 0, message: "cannot accept connections: \(error)")
         }
     }
 
@@ -91,7 +95,7 @@ struct PortForwarder: Sendable {
             $0.open += 1
             return $0.open <= Self.most
         }
-        var trouble = isWelcome ? "" : "more than \(Self.most) connections at once"
+        var trouble = isWelcome ? "" : "more than \(Self.most) concurrent connections"
         try? await client.executeThenClose { input, _ in
             guard isWelcome else { return }
             do {
@@ -102,7 +106,7 @@ struct PortForwarder: Sendable {
                 trouble = error.message
             } catch is CancellationError {
             } catch {
-                // Clients go when they have what they came for.
+                // A client disconnect is normal and is not reported.
                 if !(error is IOError), !(error is ChannelError) { trouble = "\(error)" }
             }
         }
@@ -114,7 +118,7 @@ struct PortForwarder: Sendable {
 }
 
 extension ContainerPort {
-    /// Hands a connection on; gives what went wrong.
+    /// Forwards a connection and returns an error message, which is empty on success.
     fileprivate func carry(
         _ client: ByteChannel,
         _ input: ByteStream,
@@ -141,7 +145,7 @@ extension ContainerPort {
     }
 }
 
-/// Which container a forwarded port leads to at the moment: that of its place's newest task.
+/// Resolves a forwarded port to its current container, which belongs to the slot's newest task.
 private actor ForwardRoute {
     nonisolated let turnstile = Turnstile()
     private let engines: NodeEngines
@@ -165,17 +169,17 @@ private actor ForwardRoute {
         guard let task else { throw .notFound("task", "\(forward.task)") }
         if let known, known.task == task.id {
             if case .tunnel = known.port.way { return known.port }
-            // The way to an engine is closed when nobody has used it for a while.
+            // Refresh the engine connection, which is closed when idle.
             var port = known.port
             port.engine = try await engines.container(of: task.id).engine
             return port
         }
         guard task.isLive else {
-            throw EngineError(status: 409, message: "\(task.rowName) does not run")
+            throw EngineError(status: 409, message: "\(task.rowName) is not running")
         }
         let (engine, container) = try await engines.container(of: task.id)
         let port = try await ContainerPort.find(forward.port, of: container, by: engine)
-        // Somebody else may have been faster, and use what was found.
+        // A concurrent call may have found the port first and may already be using it.
         if let known, known.task == task.id {
             if case .tunnel(let tunnel) = port.way { tunnel.close() }
             return known.port
@@ -192,7 +196,7 @@ private actor ForwardRoute {
     }
 }
 
-/// Lets a few in at a time: an engine that starts many commands at once answers none of them in time.
+/// Limits concurrent exec starts, because too many at once make all of them time out.
 private actor Turnstile {
     private var free = 8
     private var waiting: [CheckedContinuation<Void, Never>] = []
@@ -207,7 +211,7 @@ private actor Turnstile {
     }
 }
 
-/// A place behind a ``Turnstile`` that is given back once.
+/// A ``Turnstile`` slot that is released only once.
 private final class Pass: Sendable {
     private let turnstile: Turnstile
     private let isBack = Mutex(false)

@@ -6,23 +6,23 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// What simulated services answer to who asks for a published port from outside of the swarm.
+/// Produces the responses of simulated services to external requests for a published port.
 ///
-/// Each request is one of the cluster's: it counts, health follows, and the turns are those of the
-/// routing mesh.
+/// Each request goes through the simulated cluster, so it is counted, affects health and is
+/// balanced by the routing mesh.
 final class PublishedPages: Sendable {
     private let session: any ClusterSession
-    /// Ports that nodes publish for tasks of their own are asked for node by node.
+    /// The round-robin position for ports that are published in host mode.
     private let turn = Mutex(0)
 
     init(session: any ClusterSession) { self.session = session }
 
-    /// The answer, and what went wrong if nobody gave one.
+    /// Returns the response, and an error message if no replica responded.
     func answer(_ path: String, at port: UInt32) async -> (page: SimulatedPage, trouble: String) {
-        // Browsers ask for it beside every page, and would take every other replica's turn.
+        // Browsers request the icon with every page, which would skip every other replica.
         if path == "/favicon.ico" { return (SimulatedPage(status: 404, body: "", by: nil), "") }
         let store = await session.snapshot().store
-        var trouble = "no node runs"
+        var trouble = "no node is running"
         for node in nodes(publishing: port, in: store) {
             let target = RequestTarget.published(node: node, port: port)
             do throws(EngineError) {
@@ -44,10 +44,10 @@ final class PublishedPages: Sendable {
     private func page(of report: RequestReport, _ path: String, _ store: Store) async
         -> SimulatedPage
     {
-        // It may be younger than what we have looked at.
+        // The task may be newer than the earlier snapshot.
         let now = await session.snapshot().store
         guard let trace = report.traces.first, let task = now.task(trace.task) else {
-            return SimulatedPage(status: 502, body: "(simulated) nobody answered\n", by: nil)
+            return SimulatedPage(status: 502, body: "(simulated) no replica responded\n", by: nil)
         }
         let body = await session.page(of: report, path: path, now)
         return SimulatedPage(
@@ -57,7 +57,8 @@ final class PublishedPages: Sendable {
         )
     }
 
-    /// Whom to ask, in this order: the next task's own node, or any that is up.
+    /// Returns the nodes to try in order: the host-mode tasks' nodes in rotation, or else all ready
+    /// nodes.
     private func nodes(publishing port: UInt32, in store: Store) -> [NodeID] {
         let own = store.hostPortTasks(port).compactMap(\.nodeID)
         guard !own.isEmpty else {
@@ -72,7 +73,7 @@ final class PublishedPages: Sendable {
 }
 
 extension Store {
-    /// Tasks that run and whose nodes publish a port for them alone.
+    /// Returns the running tasks that publish a port in host mode.
     fileprivate func hostPortTasks(_ port: UInt32) -> [SwarmTask] {
         services.filter { $0.endpoint?.ports.contains { $0.publishMode == .host } ?? false }
             .flatMap { tasks(of: $0.id) }

@@ -7,14 +7,19 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// Published ports of a simulated cluster, open on this machine: its services answer in a browser.
+/// Opens a simulated cluster's published ports on this machine, so that a browser can reach its
+/// services.
 package final class PublishedSites: Sendable {
-    /// What there is to tell of a port.
+    /// An event on a port.
     package enum News: Sendable {
         case open
-        /// Why it is not open yet, in words for the user.
+        /// The port could not be opened.
+        ///
+        /// Carries the user-facing reason.
         case refused(String)
-        /// Somebody was answered; what went wrong is empty if nothing did.
+        /// A request was handled.
+        ///
+        /// The error message is empty on success.
         case visit(trouble: String)
     }
 
@@ -40,11 +45,11 @@ package final class PublishedSites: Sendable {
         }
     }
 
-    /// Opens a port until the task that runs this is canceled.
+    /// Opens a port until the calling task is canceled.
     package func open(_ port: UInt32, report: @escaping Report) async {
         let snapshot = await session.snapshot()
         if snapshot.hasRealReplicas {
-            // Their own balancer has opened it, whatever its number.
+            // The load balancer for real replicas has already opened the port, whatever its number.
             report(PublishedSite(port, among: [], lowest: 0), .open)
             return await Self.untilCanceled()
         }
@@ -55,7 +60,7 @@ package final class PublishedSites: Sendable {
         board.remove(wish, ports)
     }
 
-    /// Opens all that services publish, now and later, until the task that runs this is canceled.
+    /// Opens all current and future published ports until the calling task is canceled.
     package func openAll(report: @escaping Report) async {
         guard await !session.snapshot().hasRealReplicas else { return }
         let wish = board.add(report)
@@ -76,7 +81,7 @@ package final class PublishedSites: Sendable {
         return Set(ports.lazy.filter { $0.transport == .tcp }.map(\.number))
     }
 
-    /// Lets nobody in any more; returns when all ports are free again.
+    /// Stops accepting connections and waits until all ports are released.
     package func close() async { await ports.close() }
 
     private static func serve(
@@ -89,7 +94,7 @@ package final class PublishedSites: Sendable {
         try? await client.executeThenClose { input, _ in
             guard let head = try await SimulatedRequest.head(input) else { return }
             guard let request = SimulatedRequest(head: head) else {
-                return board.tell(site, .visit(trouble: "simulated containers answer HTTP alone"))
+                return board.tell(site, .visit(trouble: "simulated containers support only HTTP"))
             }
             let (page, trouble) = await pages.answer(request.path, at: site.published)
             board.tell(site, .visit(trouble: trouble))
@@ -108,30 +113,30 @@ extension PublishedSites.News {
     }
 }
 
-/// A published port, and the one of this machine that leads there.
+/// A published port and the local port that leads to it.
 package struct PublishedSite: Hashable, Sendable {
     package let published: UInt32
     package let local: UInt32
 
-    /// What a browser takes.
+    /// The URL to open in a browser.
     package var address: String { "http://localhost:\(local)" }
 
     /// - Parameters:
     ///   - published: the port in the cluster.
-    ///   - others: all that are published there.
-    ///   - lowest: the first port that this user may open here.
+    ///   - others: all published ports of the cluster.
+    ///   - lowest: the lowest port that this user may open locally.
     init(_ published: UInt32, among others: Set<UInt32>, lowest: UInt32 = OpenPorts.lowest) {
         self.published = published
         guard published < lowest else {
             local = published
             return
         }
-        // As a forwarded port: 80 becomes 8080, which many publish beside it.
+        // As with port forwarding, 80 becomes 8080, or 18080 if 8080 is also published.
         local = published + (others.contains(published + 8_000) ? 18_000 : 8_000)
     }
 }
 
-/// Who wants which ports to be open, and how they stand.
+/// Tracks the ports that each caller requested, and their status.
 private final class SiteBoard: Sendable {
     private struct Wish {
         var sites: Set<PublishedSite> = []
@@ -140,11 +145,13 @@ private final class SiteBoard: Sendable {
 
     private struct State {
         var wishes: [Int: Wish] = [:]
-        /// By the port of this machine.
+        /// Keyed by local port.
         var standings: [UInt32: OpenPorts.State] = [:]
         var last = 0
 
-        /// One for each port of this machine: who publishes that very number comes first.
+        /// One site per local port.
+        ///
+        /// A service that publishes exactly that port takes precedence.
         var sites: [UInt32: PublishedSite] {
             Dictionary(wishes.values.flatMap(\.sites).map { ($0.local, $0) }) {
                 $0.published == $0.local ? $0 : $1
@@ -168,10 +175,10 @@ private final class SiteBoard: Sendable {
             state.wishes[wish]?.sites = sites
             keep(&state, ports)
             let leading = state.sites
-            // Those that are open already have nothing to report any more.
+            // Report the current status of ports that are already open, which produce no new event.
             let known = new.compactMap { site -> (PublishedSite, OpenPorts.State)? in
                 guard leading[site.local] == site else {
-                    let words = "port \(site.local) is that of another service"
+                    let words = "port \(site.local) is used by another service"
                     return (site, .refused(words))
                 }
                 return state.standings[site.local].map { (site, $0) }

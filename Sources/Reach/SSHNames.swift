@@ -9,12 +9,12 @@ import Musl
 import Darwin
 #endif
 
-/// The hosts that a user's `ssh` settings name.
+/// The hosts in the user's SSH configuration.
 struct SSHNames {
-    /// Names without patterns.
+    /// The host names, excluding patterns.
     private(set) var hosts: Set<String> = []
 
-    /// The settings that `ssh` itself reads, whatever `HOME` says.
+    /// The file that `ssh` reads, regardless of `HOME`.
     static let usualFile = home + "/.ssh/config"
 
     private static let home = getpwuid(getuid()).map { String(cString: $0.pointee.pw_dir) } ?? ""
@@ -43,7 +43,7 @@ struct SSHNames {
         }
     }
 
-    /// The files of an `Include`, which begins in the folder of the settings.
+    /// Returns the files that an `Include` matches, relative to the configuration file's directory.
     private static func files(_ pattern: String, beside path: String) -> [String] {
         var pattern = pattern
         if pattern.hasPrefix("~/") { pattern = home + pattern.dropFirst() }
@@ -60,7 +60,7 @@ struct SSHNames {
     }
 }
 
-/// The addresses of the machine that skep runs on.
+/// The network addresses of the local machine.
 enum OwnAddresses {
     static func contain(_ address: String) -> Bool {
         var first: UnsafeMutablePointer<ifaddrs>?

@@ -4,9 +4,9 @@ import EngineClient
 import EngineServer
 import FoundationEssentials
 
-/// The engines of an embedded cluster's machines, at a socket that only this program knows.
+/// Serves the engines of an embedded cluster's machines on a private socket.
 ///
-/// So what is asked of a real node's engine is asked of a simulated one in the same words.
+/// Simulated nodes can therefore be queried with the same requests as real nodes.
 actor SimulatedEngines {
     private let session: any ClusterSession
     private let version: String
@@ -19,7 +19,7 @@ actor SimulatedEngines {
         self.version = version
     }
 
-    /// The way to a machine's engine.
+    /// Returns the target for a machine's engine.
     func target(of machine: String) async throws(AttachFailure) -> EngineTarget {
         let task = beginning ?? Task { await begin() }
         beginning = task
@@ -33,7 +33,9 @@ actor SimulatedEngines {
 
     private func begin() async -> Result<String, AttachFailure> {
         guard let folder = PrivateFolder.make(for: "nodes") else {
-            return .failure(.helpless("the nodes", "no folder for their socket"))
+            return .failure(
+                .console("cannot start the simulated engines: cannot create a socket directory")
+            )
         }
         let path = folder + "/engines"
         let server = EngineServer(
@@ -46,7 +48,7 @@ actor SimulatedEngines {
             _ = try await server.start([EngineServer.Listener(.unix(path: path))])
             return .success(path)
         } catch {
-            return .failure(.helpless("the nodes", "\(error)"))
+            return .failure(.console("cannot start the simulated engines: \(error)"))
         }
     }
 

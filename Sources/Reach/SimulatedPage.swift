@@ -1,15 +1,15 @@
 import EngineClient
 import NIOCore
 
-/// What a client asks a simulated container for, which knows no protocol but HTTP.
+/// A request to a simulated container, which supports only HTTP.
 struct SimulatedRequest {
     let path: String
-    /// Whether the head of the answer is enough.
+    /// Whether this is a HEAD request.
     let isHead: Bool
 
     private static let longestHead = 64 << 10
 
-    /// - Returns: `nil` for what is no request.
+    /// - Returns: `nil` if the text is not an HTTP request.
     init?(head: String) {
         let words = head.prefix { $0 != "\r" && $0 != "\n" && $0 != "\r\n" }
             .split(separator: " ").map(String.init)
@@ -20,7 +20,7 @@ struct SimulatedRequest {
         isHead = words[0] == "HEAD"
     }
 
-    /// A request's head; `nil` for a client that leaves before.
+    /// Reads a request head, or returns `nil` if the client disconnects without sending anything.
     static func head(_ input: ByteStream) async throws -> String? {
         var head: [UInt8] = []
         for try await piece in input {
@@ -28,7 +28,8 @@ struct SimulatedRequest {
             if head.firstRange(of: Array("\r\n\r\n".utf8)) != nil || head.count > longestHead {
                 return String(decoding: head, as: UTF8.self)
             }
-            // What begins otherwise is another protocol, whose client may wait for us.
+            // Any other first byte indicates another protocol, whose client may be waiting for a
+            // reply.
             if let first = head.first, !(UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(first) {
                 return String(decoding: head, as: UTF8.self)
             }
@@ -37,31 +38,31 @@ struct SimulatedRequest {
     }
 }
 
-/// A simulated container's answer to a browser, which names the replica that gave it.
+/// A simulated container's HTTP response, which names the replica that served it.
 struct SimulatedPage {
-    /// `HTTP/1.1 200`, and what else stands above the body.
+    /// The status line, such as `HTTP/1.1 200`, and the headers.
     private var head: [String]
     private var body: String
 
     /// - Parameters:
-    ///   - status: the one that the application answered.
+    ///   - status: the application's HTTP status.
     ///   - body: the page.
-    ///   - replica: `web.2`; `nil` if nobody answered.
+    ///   - replica: the replica name, such as `web.2`, or `nil` if no replica responded.
     init(status: Int, body: String, by replica: String?) {
         self.init(head: ["HTTP/1.1 \(status)"], body: body, by: replica)
     }
 
     /// - Parameters:
-    ///   - head: the lines above the body, the status first.
+    ///   - head: the status line and the headers.
     ///   - body: the page.
-    ///   - replica: `web.2`; `nil` if nobody answered.
+    ///   - replica: the replica name, such as `web.2`, or `nil` if no replica responded.
     init(head: [String], body: String, by replica: String?) {
         (self.head, self.body) = (head, body)
-        // The reason may be empty, the blank before it not.
+        // The reason phrase may be empty, but the space before it is required.
         if head[0].split(separator: " ").count < 3 { self.head[0] += " " }
         let kind = Self.kind(of: body)
         if let replica {
-            // Programs read JSON, people the rest.
+            // Add the note only to pages that people read, so that JSON stays valid.
             if kind.hasPrefix("text/html") {
                 self.body += "<p><small>simulated: answered by \(replica)</small></p>\n"
             } else if kind.hasPrefix("text/plain") {

@@ -6,14 +6,14 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// Asks engines what containers use, at a pace that none of them feels.
+/// Samples container resource usage at a rate that does not load the engines.
 ///
-/// One reading costs an engine about as much as a line of `docker stats`, which it would write for
-/// every container every second (moby: daemon/stats/collector.go). `one-shot` has it read once, and
-/// waits for no second reading: two answers are compared here instead. So a node with many tasks is
-/// asked for some after the other, and each figure is the exact mean since the last.
+/// One sample costs an engine about as much as one line of `docker stats`, which samples every
+/// container every second (moby: daemon/stats/collector.go). With `one-shot`, the engine takes a
+/// single sample, and this type compares consecutive samples itself. The containers of a busy node
+/// are sampled in batches, and each value is the exact mean since the previous sample.
 final class UsageSampler: Sendable {
-    /// A container to ask for.
+    /// A container to sample.
     private struct Target: Sendable {
         let task: SwarmTask
         let container: ContainerID
@@ -21,30 +21,31 @@ final class UsageSampler: Sendable {
 
     private struct State {
         var targets: [NodeID: [Target]] = [:]
-        /// Nodes that somebody is asking now.
+        /// The nodes that are being sampled.
         var atWork: Set<NodeID> = []
-        /// Since when an answer is waited for.
+        /// The start time of each node's pending request.
         var waiting: [NodeID: ContinuousClock.Instant] = [:]
         var reply = UsageReply()
     }
 
-    /// How many containers of one node are asked for in a second, as a mean.
+    /// The average number of samples per second on one node.
     private static let pace = 1.5
-    /// So many are asked for in a row, and then none for a while.
+    /// The number of containers that are sampled in a row before a pause.
     ///
-    /// An engine that is woken costs as much as some readings, and more if it is asked for several at
-    /// once: eight in a row take half of what they take two by two.
+    /// Waking an engine costs as much as several samples, and concurrent requests cost more. Eight
+    /// sequential samples cost half as much as eight samples in pairs.
     private static let row = 8
     private static let shortestRest = 2.0
-    /// How many of those are asked for in a second of which nothing is known, so that nobody waits.
+    /// The number of new containers sampled per second, which is higher so that values appear
+    /// quickly.
     private static let firstPace = 16
-    /// How many are asked for in a second altogether: this program has other things to do.
+    /// The total number of samples per second, which limits skep's own CPU usage.
     private static let wholePace = 200
     private static let breath = Duration.milliseconds(500)
-    /// When a silent engine is told of.
+    /// The time after which an engine is reported as unresponsive.
     private static let patience = Duration.seconds(3)
     private static let retry = Duration.seconds(5)
-    /// How often it is looked which tasks there are.
+    /// The number of ticks between refreshes of the task list.
     private static let breathsPerPlan = 4
 
     private let engines: NodeEngines
@@ -62,7 +63,7 @@ final class UsageSampler: Sendable {
         self.report = report
     }
 
-    /// Goes on until it is called off.
+    /// Samples until canceled.
     func run() async {
         await withDiscardingTaskGroup { group in
             var breath = 0
@@ -80,7 +81,7 @@ final class UsageSampler: Sendable {
         }
     }
 
-    /// Notes which tasks are asked for now; returns the nodes that nobody asks yet.
+    /// Updates the tasks to sample and returns the nodes that are not being sampled yet.
     private func plan(_ store: Store) -> [NodeID] {
         var targets: [NodeID: [Target]] = [:]
         for task in call.tasks(in: store) {
@@ -97,12 +98,12 @@ final class UsageSampler: Sendable {
         }
     }
 
-    /// Hands on what was heard, and whose answers are overdue.
+    /// Reports the collected samples and the nodes whose responses are overdue.
     private func tell() {
         let reply = state.withLock { state in
             let now = ContinuousClock.now
             for (node, since) in state.waiting where now - since > Self.patience {
-                state.reply.refusals[node] = EngineError(status: 0, message: "no answer for 3 s")
+                state.reply.refusals[node] = EngineError(status: 0, message: "no response for 3s")
                 state.waiting[node] = nil
             }
             defer { state.reply = UsageReply() }
@@ -117,7 +118,7 @@ final class UsageSampler: Sendable {
         var known: Set<TaskID> = []
         var next = 0
         while !Task.isCancelled, let (all, nodes) = targets(on: node) {
-            // One reading alone says nothing of what is used in a second: new ones get two at once.
+            // A rate needs two samples, so new containers are sampled twice in quick succession.
             let new = Array(all.filter { !known.contains($0.task.id) }.prefix(Self.firstPace))
             let count = min(all.count, Self.row)
             let some = new.isEmpty ? (0..<count).map { all[(next + $0) % all.count] } : new
@@ -149,7 +150,7 @@ final class UsageSampler: Sendable {
         }
     }
 
-    /// Leaves a node alone until then, or until there is something new on it.
+    /// Waits until `end` or until the node has a new container.
     private func rest(
         on node: NodeID,
         until end: ContinuousClock.Instant,
@@ -165,7 +166,8 @@ final class UsageSampler: Sendable {
         }
     }
 
-    /// The containers of a node, and how many nodes are asked; `nil` once nobody wants any.
+    /// Returns a node's containers and the number of sampled nodes, or `nil` if the node has none
+    /// to sample.
     private func targets(on node: NodeID) -> (all: [Target], nodes: Int)? {
         state.withLock { state in
             guard let all = state.targets[node], !all.isEmpty else {
@@ -176,9 +178,10 @@ final class UsageSampler: Sendable {
         }
     }
 
-    /// Asks for some containers at the same time.
+    /// Samples several containers concurrently.
     private func measure(_ targets: [Target], on node: NodeID) async throws(EngineError) {
-        // The way there has a patience of its own, and says more.
+        // Connect before starting the timer. Connecting has its own timeout and a better error
+        // message.
         let engine = try await engines.engine(of: node)
         state.withLock { $0.waiting[node] = .now }
         defer { state.withLock { $0.waiting[node] = nil } }
@@ -191,7 +194,7 @@ final class UsageSampler: Sendable {
         if let trouble { throw trouble }
     }
 
-    /// Returns why the engine cannot be asked.
+    /// Samples one container and returns an error if the engine is unusable.
     private func measure(
         _ target: Target,
         on node: NodeID,
@@ -201,7 +204,7 @@ final class UsageSampler: Sendable {
         do throws(EngineError) {
             answer = try await engine.send(.statistics(of: target.container))
         } catch {
-            // It ended just now, or the engine has trouble with it alone.
+            // The container has just exited, or the error affects only this container.
             return [404, 409, 500].contains(error.status) ? nil : error
         }
         guard let reading = (try? JSONValue(bytes: answer)).flatMap({ UsageReading($0) }) else {
@@ -214,7 +217,7 @@ final class UsageSampler: Sendable {
 }
 
 extension EngineRequest {
-    /// One reading, without waiting for a second.
+    /// Requests a single sample without waiting for a second one.
     fileprivate static func statistics(of container: ContainerID) -> EngineRequest {
         EngineRequest(
             .get,
@@ -225,7 +228,7 @@ extension EngineRequest {
 }
 
 extension NodeEngines {
-    /// Tells what containers use until it is called off.
+    /// Reports container resource usage until canceled.
     func watch(_ call: UsageCall, report: @escaping @Sendable (NodeReply) -> Void) async {
         await UsageSampler(call, self, report: report).run()
     }

@@ -3,16 +3,16 @@ import EngineClient
 import SwarmModel
 import Synchronization
 
-/// Tries the ways to a node's engine until one leads there.
+/// Tries the transports to a node's engine until one connects.
 ///
-/// The next way is begun when the one before it has failed, or is silent for a moment: what is behind a
-/// firewall costs no more than that.
+/// The next attempt starts when the previous one fails or has not responded for a moment, so a
+/// firewalled address causes only a short delay.
 struct WaySearch: Sendable {
     let node: Node
-    /// After so long nobody is waited for any more.
+    /// The timeout for the whole search.
     var patience = Duration.seconds(5)
     var moment = Duration.seconds(1)
-    /// Who is still busy with ways that nobody needs any more.
+    /// Tracks abandoned attempts that are still running.
     var leftovers = Leftovers()
 
     private enum News: Sendable {
@@ -60,7 +60,7 @@ struct WaySearch: Sendable {
         return .failure(UnreachedNode(told))
     }
 
-    /// Calls all attempts off; whoever has succeeded meanwhile is not needed.
+    /// Cancels all attempts and closes any connection that succeeded too late.
     private func end(
         _ news: AsyncStream<News>,
         _ post: AsyncStream<News>.Continuation,
@@ -92,7 +92,7 @@ struct WaySearch: Sendable {
         leftovers.task(isAwaited: target.address.kind == .ssh) {
             do throws(FailedWay) {
                 let connection = try await open(target)
-                // Another way was faster.
+                // Another transport connected first.
                 if case .terminated = post.yield(.reached(index, connection)) {
                     await connection.close()
                 }
@@ -102,7 +102,7 @@ struct WaySearch: Sendable {
         }
     }
 
-    /// A connection to the engine of this very node.
+    /// Connects and verifies that the engine belongs to this node.
     private func open(_ target: EngineTarget) async throws(FailedWay) -> EngineConnection {
         let connection: EngineConnection
         do throws(AttachFailure) {
@@ -124,13 +124,13 @@ struct WaySearch: Sendable {
         throw FailedWay(
             address: "\(target.address)",
             reason: reason,
-            help: "name the address of \(node.displayName): nodes: in config.yml"
+            help: "set the address of \(node.displayName) under nodes: in config.yml"
         )
     }
 }
 
-/// What is under way; attempts by `ssh` and forwarded ports have files to take away before
-/// the program ends.
+/// Tracks background tasks, because SSH attempts and forwarded ports must remove their files before
+/// skep exits.
 final class Leftovers: Sendable {
     private let tasks = Mutex<[Int: Task<Void, Never>]>([:])
     private let last = Mutex(0)
@@ -153,7 +153,7 @@ final class Leftovers: Sendable {
         }
     }
 
-    /// Calls all off, and waits until nothing is left of them.
+    /// Cancels all tasks and waits for them to finish.
     func end() async {
         let rest = tasks.withLock { Array($0.values) }
         for task in rest { task.cancel() }

@@ -2,11 +2,12 @@ package import ClusterSession
 package import SwarmModel
 
 extension ClusterSession {
-    /// Asks for a command as ``perform(_:options:)`` does, until the task that asks is cancelled.
+    /// Sends a command like ``perform(_:options:)``, but stops waiting when the calling task is
+    /// canceled.
     ///
-    /// What was asked is not taken back then: it may be carried out all the same.
+    /// Cancellation does not withdraw the command, which may still be applied.
     ///
-    /// - Throws: ``EngineError/calledOff`` when nobody waits for the answer any more.
+    /// - Throws: ``EngineError/calledOff`` if the task is canceled.
     package func performUnlessCalledOff(
         _ command: ClusterCommand,
         options: RequestOptions = RequestOptions()
@@ -28,6 +29,6 @@ extension ClusterSession {
 }
 
 extension EngineError {
-    /// Nobody waits for the answer any more.
-    package static let calledOff = EngineError(status: 0, message: "it was called off")
+    /// The caller stopped waiting for the response.
+    package static let calledOff = EngineError(status: 0, message: "the request was canceled")
 }

@@ -14,7 +14,7 @@ extension ClusterSession {
         }
     }
 
-    /// The same for a spec that was edited as JSON.
+    /// Applies a spec that was edited as JSON and keeps the release history current.
     package func changeSpecRecorded(
         of reference: ObjectReference,
         version: UInt64,

@@ -2,10 +2,10 @@ import Basics
 import SwarmModel
 package import SwarmStore
 
-/// A number for all that a stack was told, by which somebody knows that nobody else was faster.
+/// A fingerprint of a stack's specs, used to detect concurrent changes.
 ///
-/// It is another one after each change of a spec, whoever made it, and stays the same while the swarm
-/// itself follows. 0 = there is no such stack.
+/// It changes whenever any client changes a spec, but not while the swarm converges. A value of 0
+/// means that the stack does not exist.
 package struct PlanIndex: Hashable, Sendable, CustomStringConvertible {
     package let value: UInt64
 
@@ -22,12 +22,12 @@ package struct PlanIndex: Hashable, Sendable, CustomStringConvertible {
             value = 0
             return
         }
-        // FNV-1a: the same in every process, which the language's own hashes are not.
+        // FNV-1a is stable across processes, unlike Swift's hashing.
         var hash: UInt64 = 0xcbf2_9ce4_8422_2325
         for byte in objects.sorted().joined(separator: "\n").utf8 {
             hash = (hash ^ UInt64(byte)) &* 0x100_0000_01b3
         }
-        // JSON readers keep 53 bits; fewer digits are easier to pass on.
+        // JSON parsers keep only 53 bits, and a shorter number is easier to copy.
         value = max(1, hash >> 24)
     }
 

@@ -3,17 +3,17 @@ import Compose
 package import SwarmModel
 package import SwarmStore
 
-/// Has nodes pull the images of a deployment before it touches a service.
+/// Pulls a deployment's images on the nodes before any service is changed.
 ///
-/// No manager can be asked for that. But a node pulls the image of every task, and so it gets one for
-/// it whose command no image has: it ends before anything runs.
+/// Managers have no API for this, but a node pulls the image of every task. Each node therefore
+/// gets a task with a nonexistent command, which fails before anything runs.
 package struct PullAhead: Sendable {
     private static let command = "/nonexistent/the-image-is-only-pulled"
 
-    /// What to make, and to remove again.
+    /// The temporary services to create and later remove.
     package let services: [ServiceSpec]
 
-    /// Looks for services that get another image, or are new.
+    /// Finds the services that are new or whose image changes.
     package init(for request: StackRequest, in store: Store) {
         let steps = StackSteps(request, in: store).services(resolver: nil)
         var found: [ServiceSpec] = []
@@ -46,7 +46,7 @@ package struct PullAhead: Sendable {
         services = found
     }
 
-    /// A service whose tasks pull an image, and end before anything of it runs.
+    /// Returns a service whose tasks pull an image and fail before running anything.
     package static func service(
         named name: String,
         image: String,
@@ -62,12 +62,12 @@ package struct PullAhead: Sendable {
     }
 }
 
-/// How far the nodes are with one image.
+/// The progress of one image's pull across the nodes.
 package struct PullProgress: Hashable, Sendable {
-    /// Nodes that have the image.
+    /// The number of nodes that have the image.
     package private(set) var done = 0
     package private(set) var total = 0
-    /// Why nodes cannot have it, by their names.
+    /// The pull errors, each prefixed with the node's name.
     package private(set) var failures: [String] = []
 
     package var isOver: Bool { done + failures.count == total }
@@ -75,7 +75,7 @@ package struct PullProgress: Hashable, Sendable {
     package init(of service: ServiceID, in store: Store) {
         for task in store.tasks(of: service) {
             total += 1
-            // A task is rejected for what goes wrong until its container is there.
+            // A task is rejected if an error occurs before its container is created.
             if task.state == .rejected {
                 let node = task.nodeID.flatMap { store.node($0) }?.displayName ?? ""
                 failures.append("\(node): \(task.status.error)")

@@ -2,12 +2,12 @@ package import Compose
 package import SwarmModel
 package import SwarmStore
 
-/// What a deployment sends, for those who have a store and no session.
+/// Computes a deployment's commands for callers that have a store but no session.
 package enum StackCommands {
-    /// The commands that can be sent now: networks, secrets and configs first; once the store has
-    /// them, the services.
+    /// Returns the next commands: first networks, secrets and configs, then the services once those
+    /// exist.
     ///
-    /// - Returns: `[]` when nothing is left to be done, or nothing can be.
+    /// - Returns: `[]` if the deployment is complete or cannot proceed.
     /// - Throws: `invalidStackName`.
     package static func next(
         for stack: ComposeStack,

@@ -5,25 +5,25 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// Brings a cluster to what a stack says, in docker's order, and sends only what is new.
+/// Deploys a stack in the same order as Docker, sending only the changes.
 ///
-/// Docker finds out on the way that an external object is missing or that a config has changed,
-/// and leaves behind what it had made by then. Here all that is looked at before the first command.
+/// Docker discovers a missing external object or a changed config midway and leaves a partial
+/// deployment behind. This type checks for those errors before the first command.
 package struct StackDeployer: Sendable {
     private let session: any ClusterSession
 
     package init(session: any ClusterSession) { self.session = session }
 
-    /// Deploys the stack under a name; a stack of that name is updated.
+    /// Deploys a stack under a name, updating any existing stack with that name.
     ///
     /// - Parameters:
-    ///   - stack: what was read from the files.
+    ///   - stack: the parsed Compose files.
     ///   - name: the stack's name.
-    ///   - options: how it is deployed.
-    ///   - isStopped: asked between two steps whether to go no further.
-    ///   - report: gets each step before it is carried out.
-    /// - Returns: the stack's services, new and old, in order of their names.
-    /// - Throws: the first refusal, or `stopped`; what was done until then stays.
+    ///   - options: the deployment options.
+    ///   - isStopped: checked between steps, and returns true to stop.
+    ///   - report: receives each step before it runs.
+    /// - Returns: the stack's new and existing services, sorted by name.
+    /// - Throws: the first error, or `stopped`. Completed steps are not undone.
     @discardableResult
     package func deploy(
         _ stack: ComposeStack,
@@ -45,14 +45,15 @@ package struct StackDeployer: Sendable {
         )
     }
 
-    /// Deploys what was looked up for a plan: the very images that it showed.
+    /// Deploys a request that was resolved for a plan, with exactly the images that the plan
+    /// showed.
     ///
     /// - Parameters:
     ///   - request: the stack.
-    ///   - isStopped: asked between two steps whether to go no further.
-    ///   - report: gets each step before it is carried out.
-    /// - Returns: the stack's services, new and old, in order of their names.
-    /// - Throws: the first refusal, or `stopped`; what was done until then stays.
+    ///   - isStopped: checked between steps, and returns true to stop.
+    ///   - report: receives each step before it runs.
+    /// - Returns: the stack's new and existing services, sorted by name.
+    /// - Throws: the first error, or `stopped`. Completed steps are not undone.
     @discardableResult
     package func deploy(
         _ request: StackRequest,
@@ -65,7 +66,7 @@ package struct StackDeployer: Sendable {
         for case .unknown(let warning) in steps.notes { report(.warning(warning)) }
         var run = StackRun(request, session: session, planned: store, resolver: steps.stored)
         let objects = steps.leftOvers + steps.networks + steps.secrets + steps.configs
-        // Services refer to what was made before them.
+        // Services refer to objects that earlier steps create.
         let later = steps.services(resolver: nil)
         if (objects + later).contains(where: { $0.command != nil }) {
             await StackHistory.storeOutcomes(of: request.name.text, in: session)
@@ -82,12 +83,12 @@ package struct StackDeployer: Sendable {
     }
 }
 
-/// One deployment on its way.
+/// A deployment in progress.
 private struct StackRun {
     let request: StackRequest
     let session: any ClusterSession
     let options: RequestOptions
-    /// The cluster for which the steps were made.
+    /// The cluster state from which the steps were planned.
     private let planned: Store
     private(set) var resolver: StackResolver
     private(set) var services: [ServiceID] = []
@@ -117,7 +118,7 @@ private struct StackRun {
     ) async throws(StackError) {
         if isStopped() {
             let left = lines(of: [step] + rest)
-            // What is left changes nothing: then it is as good as done.
+            // If the remaining steps change nothing, treat the deployment as complete.
             if !left.isEmpty { throw .stopped(left: left, unanswered: nil) }
         }
         if case .refused(let error) = step.item.change { throw afterwards(error) }
@@ -145,7 +146,7 @@ private struct StackRun {
             + "skep rolls back instead while --wait, skep wait or a console is running."
     }
 
-    /// Sends a command; once more where the swarm has written something at this very moment.
+    /// Sends a command, and retries if the swarm itself updated the service concurrently.
     private func perform(_ command: ClusterCommand) async throws(EngineError) -> CommandOutcome {
         var command = await renewed(command)
         while true {
@@ -159,9 +160,10 @@ private struct StackRun {
         }
     }
 
-    /// The command with the version that its service has by now, unless somebody has changed it.
+    /// Returns the command with the service's current version, unless another client changed the
+    /// spec.
     ///
-    /// The swarm itself writes how a service's last update goes.
+    /// The swarm increments the version whenever it writes the status of the service's last update.
     private func renewed(_ command: ClusterCommand) async -> ClusterCommand {
         guard case .updateService(let id, _, let spec) = command,
             let service = await session.snapshot().store.service(id),
@@ -170,12 +172,12 @@ private struct StackRun {
         return .updateService(id, version: service.meta.version, spec: spec)
     }
 
-    /// The reason with what was made until then.
+    /// Attaches the completed steps to an error.
     private func afterwards(_ error: StackError) -> StackError {
         made.isEmpty ? error : .halfDone(error, made: made)
     }
 
-    /// What steps would send, in docker's words.
+    /// Returns Docker's progress lines for the steps that send a command.
     private func lines(of steps: some Sequence<StackSteps.Step>) -> [String] {
         steps.filter { $0.command != nil }.compactMap { event(for: $0)?.line }
     }
@@ -205,7 +207,7 @@ private struct StackRun {
         }
     }
 
-    /// Remembers what was made.
+    /// Records a completed step so that it can be undone.
     private mutating func record(_ step: StackSteps.Step, _ outcome: CommandOutcome) {
         resolver.record(step, outcome)
         switch step.command {
@@ -222,7 +224,8 @@ private struct StackRun {
 }
 
 extension ClusterCommand {
-    /// What removes the object that the command has created; `nil` if it has created none.
+    /// Returns the command that removes the object this command created, or `nil` if it created
+    /// none.
     fileprivate func removal(of outcome: CommandOutcome) -> ClusterCommand? {
         let id = outcome.createdID ?? ""
         return switch self {

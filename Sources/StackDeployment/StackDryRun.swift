@@ -4,22 +4,22 @@ package import Compose
 package import SwarmModel
 package import SwarmStore
 
-/// A deployment to be played on a copy of a cluster: the same steps in the same order.
+/// Simulates a deployment on a copy of a cluster, with the same steps in the same order.
 package struct StackDryRun: ForecastScript {
     private let request: StackRequest
-    /// `nil` before it has seen the cluster, and once the services' steps are in the queue.
+    /// `nil` before the first call and after the service steps have been queued.
     private var plan: StackSteps?
     private var hasBegun = false
     private var queue: [StackSteps.Step] = []
     private var resolver = StackResolver()
-    /// The step whose answer is waited for.
+    /// The step that is waiting for a response.
     private var current: StackSteps.Step?
     package private(set) var obstacles: [String] = []
 
     package init(_ request: StackRequest) { self.request = request }
 
     /// - Parameters:
-    ///   - stack: what was read from the files.
+    ///   - stack: the parsed Compose files.
     ///   - name: the stack's name.
     /// - Throws: `invalidStackName`.
     package init(_ stack: ComposeStack, as name: String) throws(ComposeError) {
@@ -46,7 +46,7 @@ package struct StackDryRun: ForecastScript {
         current = nil
         switch answer {
         case .success(let outcome): resolver.record(step, outcome)
-        // What comes after the first refusal is not done; the refusal is told by who gave it.
+        // Stop at the first error. The forecaster reports the error itself.
         case .failure: stop(nil)
         }
     }
@@ -66,7 +66,7 @@ package struct StackDryRun: ForecastScript {
         queue = steps.leftOvers + steps.networks + steps.secrets + steps.configs
     }
 
-    /// Services are looked at when everything that they refer to has its id.
+    /// Service steps are computed once all objects that they refer to have IDs.
     private mutating func nextStep() -> StackSteps.Step? {
         if queue.isEmpty, let plan {
             queue = plan.services(resolver: resolver)
@@ -83,7 +83,7 @@ package struct StackDryRun: ForecastScript {
 }
 
 extension StackResolver {
-    /// Remembers what a step has made, for the services that refer to it.
+    /// Records the ID of the object that a step created, for the services that refer to it.
     mutating func record(_ step: StackSteps.Step, _ outcome: CommandOutcome) {
         let (name, id) = (step.item.name, outcome.createdID ?? "")
         switch step.command {

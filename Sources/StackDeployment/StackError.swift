@@ -1,39 +1,47 @@
 package import Compose
 package import SwarmModel
 
-/// Why a stack could not be deployed or removed.
+/// The reasons why a stack cannot be deployed or removed.
 package enum StackError: Error, Hashable, Sendable {
     case compose(ComposeError)
-    /// An external network that is not there.
+    /// An external network does not exist.
     case missingNetwork(String)
-    /// An external network that the swarm does not have, but an engine: its scope.
+    /// An external network exists on an engine but is not swarm-scoped.
+    ///
+    /// Carries its name and scope.
     case networkOutOfScope(String, String)
-    /// The file of a secret or config has changed; what would take its place.
+    /// The file of a secret or config has changed.
+    ///
+    /// `next` is the name of its replacement.
     case dataChanged(StackPlan.Kind, String, next: String)
-    /// Somebody has changed the stack since the plan was made that is to be carried out.
+    /// The stack was changed after the plan was created.
     case outrun(String, expected: PlanIndex, found: PlanIndex)
-    /// What an earlier deployment's services used is gone.
+    /// An object that an earlier deployment's services used no longer exists.
     case missingObject(StackPlan.Kind, String, deploy: Int)
-    /// Of an earlier deployment it is known that it was, and no more.
+    /// The record of an earlier deployment does not contain the service specs.
     case notKept(Int)
-    /// The cluster refused: what was being done, and its words.
+    /// The cluster rejected an action.
+    ///
+    /// Carries the action and the error.
     case refused(String, EngineError)
-    /// The same of a service, with where the files have it.
+    /// An error for a service, with the service's location in the Compose files.
     indirect case written(StackError, at: SourcePlace)
-    /// It failed for that reason when something had been made by then.
+    /// The deployment failed after some steps had completed.
     indirect case halfDone(StackError, made: [StackMade])
-    /// Some objects of the stack are still there.
+    /// Some of the stack's objects could not be removed.
     case incompleteRemoval(String)
-    /// The user stopped it: the lines of what was not carried out, and of what may have been.
+    /// The user stopped the operation.
+    ///
+    /// Carries the skipped steps and the step whose outcome is unknown.
     case stopped(left: [String], unanswered: String?)
 
-    /// Whether something new could take the place of what cannot be changed.
+    /// Whether the error can be resolved by creating a new version of the secret or config.
     package var hasSuccessor: Bool {
         if case .dataChanged = self { return true }
         return false
     }
 
-    /// Docker's words.
+    /// The error message, in Docker's wording where Docker has one.
     package var message: String {
         switch self {
         case .compose(let error): error.message
@@ -47,18 +55,21 @@ package enum StackError: Error, Hashable, Sendable {
             "failed to update \(kind.rawValue) \(name): Error response from daemon: "
                 + "rpc error: code = InvalidArgument desc = only updates to Labels are allowed"
         case .outrun(let name, let expected, let found):
-            "stack \(name) was changed since that plan: its index is \(found) now, not \(expected). "
-                + "Plan again"
+            "stack \(name) has changed since the plan was created (its index is \(found), "
+                + "not \(expected)): create a new plan"
         case .missingObject(let kind, let name, let deploy):
-            "\(kind.rawValue) \(name), which deploy \(deploy) used, is gone: make it again first"
+            """
+            \(kind.rawValue) \(name), which deploy \(deploy) used, no longer exists: create it \
+            again first
+            """
         case .notKept(let deploy):
-            "of deploy \(deploy) the services were not kept: deploy its files again"
+            "the service specs of deploy \(deploy) were not saved: deploy its files again"
         case .halfDone(let error, _): error.message
         case .written(let error, let place): "\(place.file):\(place.line): \(error.message)"
         case .refused(let action, let error):
             "failed to \(action): Error response from daemon: \(error.message)"
         case .incompleteRemoval(let name): "failed to remove some resources from stack: \(name)"
-        case .stopped(let left, _): "stopped: \(left.count) steps were not carried out"
+        case .stopped(let left, _): "stopped: \(left.count) steps were skipped"
         }
     }
 }

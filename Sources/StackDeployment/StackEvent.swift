@@ -1,25 +1,27 @@
 package import Basics
 package import SwarmModel
 
-/// What a deployment or a removal does, as it does it.
+/// A progress event of a deployment or removal.
 package enum StackEvent: Hashable, Sendable {
     case creating(StackPlan.Kind, String)
-    /// It goes back to what it was.
+    /// An object is restored to its previous state.
     case restoring(StackPlan.Kind, String)
     case updatingService(String, ServiceID)
-    /// Labels of a secret or config; docker changes them without a word.
+    /// The labels of a secret or config are updated, which Docker does silently.
     case updatingLabels(StackPlan.Kind, String)
-    /// A service whose spec is the stored one; docker would send it all the same.
+    /// A service's spec is unchanged.
+    ///
+    /// Docker would send it anyway.
     case unchangedService(String)
-    /// A secret that may or may not hold what the file says.
+    /// A secret's contents could not be compared with its file.
     case notCompared(StackPlan.Kind, String)
     case removing(StackPlan.Kind, String)
     case notRemoved(StackPlan.Kind, id: String, EngineError)
     case nothingFound(String)
-    /// What the engine adds to its yes.
+    /// A warning that the engine returned with a successful response.
     case warning(String)
 
-    /// The line that docker prints; its own where docker prints none.
+    /// The line that Docker prints, or skep's own line if Docker prints none.
     package var line: String {
         switch self {
         case .creating(let kind, let name): "Creating \(kind.rawValue) \(name)"
@@ -28,7 +30,7 @@ package enum StackEvent: Hashable, Sendable {
         case .updatingLabels(let kind, let name): "Updating \(kind.rawValue) \(name)"
         case .unchangedService(let name): "Service \(name) is unchanged"
         case .notCompared(let kind, let name):
-            "Keeping \(kind.rawValue) \(name): what it holds cannot be compared with the file"
+            "Keeping \(kind.rawValue) \(name): its contents cannot be compared with the file"
         case .removing(let kind, let name): "Removing \(kind.rawValue) \(name)"
         case .notRemoved(let kind, let id, let error):
             "Failed to remove \(kind.rawValue) \(id): Error response from daemon: \(error.message)"
@@ -37,7 +39,7 @@ package enum StackEvent: Hashable, Sendable {
         }
     }
 
-    /// Whether docker writes the line to its standard error.
+    /// Whether the line goes to stderr, as it does in Docker.
     package var isComplaint: Bool {
         switch self {
         case .notRemoved, .nothingFound, .warning, .notCompared: true

@@ -4,13 +4,15 @@ import Operations
 package import SwarmModel
 package import SwarmStore
 
-/// The deployments of a stack that the swarm remembers.
+/// A stack's deployment history, which is stored in the swarm.
 package struct StackHistory: Sendable {
-    /// How many are kept; older ones go when a new one comes.
+    /// The number of records to keep.
+    ///
+    /// Older records are removed when a new one is added.
     package static let length = 10
 
     package let stack: String
-    /// The oldest first.
+    /// The records, oldest first.
     package let records: [StackRecord]
 
     package init(of stack: String, in store: Store) {
@@ -35,7 +37,7 @@ package struct StackHistory: Sendable {
             }
             let worstFirst: [ReleaseOutcome] = [.failed, .incomplete, .inProgress, .succeeded]
             record.outcome = worstFirst.first(where: outcomes.contains) ?? .unknown
-            // Services that an old deployment did not change say nothing about it.
+            // Services that an old deployment did not change are no evidence of its outcome.
             if record.outcome == .succeeded, outcomes.contains(.unknown),
                 record.number != records.last?.number
             {
@@ -68,9 +70,10 @@ package struct StackHistory: Sendable {
         }
     }
 
-    /// What somebody has changed in a service since the last deployment, by field.
+    /// Returns the fields of a service that have changed since the last deployment.
     ///
-    /// `nil` where no deployment tells: it may have been Swarm itself that took the last one back.
+    /// Returns `nil` if no record has the service, or if Swarm itself may have rolled back the last
+    /// deployment.
     func changes(of service: Service, networks: @escaping (NetworkID) -> String) -> Set<String>? {
         let rollbacks: [UpdateStatus.State] = [
             .rollbackStarted, .rollbackPaused, .rollbackCompleted,
@@ -82,14 +85,15 @@ package struct StackHistory: Sendable {
         return Set(SpecDifference.between(spec, service.userSpec, network: networks).map(\.field))
     }
 
-    /// Notes a deployment, with the stack's services as they are now, and forgets the oldest ones.
+    /// Records a deployment with the stack's current services, and removes the oldest records.
     ///
     /// - Parameters:
-    ///   - record: the deployment; its number and services are filled in.
+    ///   - record: the deployment. Its number and services are filled in.
     ///   - stack: the stack's name.
-    ///   - session: a cluster that shows the deployment already.
-    /// - Returns: the record; `nil` if it changed nothing, and the one before says the same.
-    /// - Throws: the refusal, in the engine's own words.
+    ///   - session: a session whose state already reflects the deployment.
+    /// - Returns: the record, or `nil` if nothing changed and the previous record has the same
+    ///   services.
+    /// - Throws: the engine's error.
     @discardableResult
     package static func note(
         _ record: StackRecord,
@@ -111,7 +115,7 @@ package struct StackHistory: Sendable {
                 _ = try await session.perform(.createConfig(record.config(of: stack)))
                 break
             } catch {
-                // Somebody else has noted a deployment meanwhile.
+                // Another client has recorded a deployment with this number.
                 guard error.status == 409, record.number < history.nextNumber + length else {
                     throw error
                 }

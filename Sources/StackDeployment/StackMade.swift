@@ -2,29 +2,29 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Something that a deployment has done, with what takes it back.
+/// A completed deployment step and the command that undoes it.
 package struct StackMade: Hashable, Sendable {
-    /// What was done, in docker's words.
+    /// Docker's progress line for the step.
     package let line: String
     let kind: StackPlan.Kind
     let name: String
     let undo: ClusterCommand
 }
 
-/// Takes back what a deployment had done before it failed, the last first.
+/// Undoes the completed steps of a failed deployment in reverse order.
 package struct StackUndoing: Sendable {
     private let session: any ClusterSession
 
     package init(session: any ClusterSession) { self.session = session }
 
-    /// Goes on after a refusal, and tells it.
+    /// Undoes the steps, reporting errors and continuing after them.
     ///
     /// - Parameters:
-    ///   - made: what was done, in order.
+    ///   - made: the completed steps, in order.
     ///   - name: the stack's name.
-    ///   - isStopped: asked between two steps whether to go no further.
-    ///   - report: gets each step before it is carried out, and each refusal.
-    /// - Throws: `incompleteRemoval` after everything was tried, or `stopped`.
+    ///   - isStopped: checked between steps, and returns true to stop.
+    ///   - report: receives each step before it runs, and each error.
+    /// - Throws: `incompleteRemoval` after all steps were attempted, or `stopped`.
     package func takeBack(
         _ made: [StackMade],
         of name: String,
@@ -65,7 +65,7 @@ extension StackMade {
 }
 
 extension ClusterCommand {
-    /// The same for the object as it is now: it has changed since, and is to be what it was.
+    /// Returns the command with the object's current version, which the deployment has changed.
     fileprivate func withVersion(in store: Store) -> ClusterCommand {
         switch self {
         case .updateService(let id, _, let spec):

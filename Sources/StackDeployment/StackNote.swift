@@ -2,16 +2,18 @@ import ClusterSession
 import Compose
 import SwarmModel
 
-/// What a registry said, or did not say, of an image of a stack.
+/// The result of looking up one of a stack's images in its registry.
 package enum StackNote: Hashable, Sendable {
-    /// The tag stands for another image than when the service was last deployed.
+    /// The tag points to a different image than at the service's last deployment.
     case moved(String)
-    /// The registry did not tell: docker's warning.
+    /// The registry lookup failed.
+    ///
+    /// Carries Docker's warning.
     case unknown(String)
 }
 
 extension StackSteps {
-    /// What is to be said of the images, one note for each.
+    /// The notes about the images, at most one per image.
     var notes: [StackNote] {
         request.facts.images.sorted { $0.key < $1.key }.compactMap { image, answer in
             switch answer {

@@ -3,7 +3,7 @@ package import Compose
 package import SwarmModel
 package import SwarmStore
 
-/// What a deployment would do to a cluster, object by object.
+/// The changes that a deployment would make to a cluster, object by object.
 package struct StackPlan: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable, CaseIterable {
         case network, secret, config, service
@@ -11,22 +11,26 @@ package struct StackPlan: Hashable, Sendable {
 
     package enum Change: Hashable, Sendable {
         case add
-        /// The same in the place of another one, whose contents cannot be changed.
+        /// The object is added to replace the named object, whose contents are immutable.
         case succeed(String)
-        /// The engine is sent the fields; for services also what becomes of the tasks.
+        /// The object is updated.
+        ///
+        /// Carries the changed fields and the effect on a service's tasks.
         case change([SpecDifference], TaskEffect)
-        /// Nothing differs, but the nodes get the credentials of the image's registry.
+        /// The spec is unchanged, but the nodes receive the credentials for the image's registry.
         case credentials
-        /// Nothing differs, but a failure has paused the service's update, and it is tried again.
+        /// The spec is unchanged, but an update that was paused by a failure is retried.
         case resume
         case unchanged
-        /// It differs, and stays as it is: docker never changes a network.
+        /// The object differs but is left unchanged, because Docker never updates a network.
         case fixed([String])
-        /// The same as far as one can tell: nobody can read back what is stored.
+        /// The object appears unchanged, but its stored contents cannot be read.
         case unreadable
-        /// It bears the stack's label and is not in the file; it stays, unless it is pruned.
+        /// The object has the stack's label but is not in the file.
+        ///
+        /// It is kept unless it is pruned.
         case leftOver(isPruned: Bool)
-        /// The deployment fails here, for this reason.
+        /// The deployment fails at this object with this error.
         case refused(StackError)
     }
 
@@ -35,17 +39,17 @@ package struct StackPlan: Hashable, Sendable {
         /// The name in the cluster.
         package var name: String
         package var change: Change
-        /// Whether it is a job, which runs anew whenever it is sent (JOB-6).
+        /// Whether the service is a job, which every update reruns (JOB-6).
         package var isJob = false
     }
 
-    /// In the order in which they are carried out: networks, secrets, configs, services.
+    /// The items in execution order: networks, secrets, configs, services.
     package var items: [Item]
 
-    /// What registries said of the images.
+    /// The results of the registry lookups.
     package var notes: [StackNote]
 
-    /// Whether a deployment would send nothing at all.
+    /// Whether a deployment would send no commands.
     package var isEmpty: Bool {
         items.allSatisfy { item in
             switch item.change {
@@ -55,7 +59,9 @@ package struct StackPlan: Hashable, Sendable {
         }
     }
 
-    /// The first reason for which the deployment would fail; one that has a way out comes last.
+    /// The first error that would fail the deployment.
+    ///
+    /// Errors that a new version can fix come last.
     package var refusal: StackError? {
         let all = items.compactMap { item -> StackError? in
             if case .refused(let error) = item.change { return error }
@@ -64,7 +70,7 @@ package struct StackPlan: Hashable, Sendable {
         return all.first { !$0.hasSuccessor } ?? all.first
     }
 
-    /// Configs and secrets whose files have changed: what would take their place.
+    /// The replacement names for configs and secrets whose files have changed.
     package var successors: [String] {
         items.compactMap { item in
             guard case .refused(.dataChanged(_, _, let next)) = item.change else { return nil }
@@ -72,7 +78,7 @@ package struct StackPlan: Hashable, Sendable {
         }
     }
 
-    /// Compares a stack with what is stored; nothing is changed.
+    /// Compares a stack with the cluster's state without changing anything.
     package init(_ request: StackRequest, in store: Store) {
         let steps = StackSteps(request, in: store)
         items =
@@ -81,7 +87,7 @@ package struct StackPlan: Hashable, Sendable {
         notes = steps.notes
     }
 
-    /// The same without having asked for anything but the store.
+    /// Creates a plan from the store alone, without any lookups.
     ///
     /// - Throws: `invalidStackName`.
     package init(

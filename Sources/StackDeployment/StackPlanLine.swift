@@ -1,13 +1,13 @@
 import SwarmModel
 
-/// What becomes of one object, for the user: words, and what stands in them kept apart.
+/// A user-facing plan line for one object, with its template and values kept separate.
 ///
-/// Whoever shows it in another language finds that language's words by the English ones.
+/// The English template is the key for translations.
 package struct StackPlanLine: Hashable, Sendable {
-    /// The English words, with `%@` for the object's kind, if there is one, and then for each value.
+    /// The English template, with `%@` for the object's kind (if any) and then for each value.
     package let words: String
     package let kind: StackPlan.Kind?
-    /// Names and values, which are the same in every language.
+    /// Names and values, which are not translated.
     package let values: [String]
 
     /// The line in English.
@@ -28,12 +28,12 @@ extension SpecDifference {
 }
 
 extension StackNote {
-    /// One line for the user.
+    /// The user-facing line.
     package var line: StackPlanLine {
         switch self {
         case .moved(let image):
             StackPlanLine(
-                words: "%@: the tag points to another image now",
+                words: "%@: the tag now points to a different image",
                 kind: nil,
                 values: [image]
             )
@@ -43,46 +43,47 @@ extension StackNote {
 }
 
 extension StackPlan.Item {
-    /// One line for the user.
+    /// The user-facing line.
     package var line: StackPlanLine {
         func line(_ words: String, _ values: String...) -> StackPlanLine {
             StackPlanLine(words: words, kind: kind, values: [name] + values)
         }
         switch change {
         case .add: return line("%@ %@")
-        case .succeed(let old): return line("%@ %@ in the place of %@", old)
+        case .succeed(let old): return line("%@ %@ replaces %@", old)
         case .credentials where isJob:
-            return line("%@ %@ gets the registry's credentials anew (the job runs anew)")
-        case .credentials: return line("%@ %@ gets the registry's credentials anew")
-        case .resume: return line("%@ %@ goes on with the update that is paused")
+            return line("%@ %@ gets new registry credentials (reruns the job)")
+        case .credentials: return line("%@ %@ gets new registry credentials")
+        case .resume: return line("%@ %@ resumes its paused update")
         case .unchanged: return line("%@ %@ is unchanged")
         case .fixed(let fields):
             return line(
-                "%@ %@ stays as it is, though the file differs: %@",
+                "%@ %@ is kept although the file differs: %@",
                 fields.joined(separator: ", ")
             )
-        case .unreadable: return line("%@ %@ stays as it is; what it holds cannot be compared")
-        case .leftOver(isPruned: true): return line("%@ %@ is removed: it is no longer in the file")
-        case .leftOver: return line("%@ %@ is no longer in the file, and stays")
-        // Docker's own words.
+        case .unreadable: return line("%@ %@ is kept; its contents cannot be compared")
+        case .leftOver(isPruned: true):
+            return line("%@ %@ is removed because it is no longer in the file")
+        case .leftOver: return line("%@ %@ is kept although it is no longer in the file")
+        // Show Docker's error message unchanged.
         case .refused(let error):
             return StackPlanLine(words: "%@", kind: nil, values: [error.message])
         case .change(let fields, let effect):
             let list = fields.map(\.text).joined(separator: "; ")
-            if isJob { return line("%@ %@: %@ (the job runs anew)", list) }
+            if isJob { return line("%@ %@: %@ (reruns the job)", list) }
             switch effect {
             case .none where fields.contains(where: \.isScalingDown):
-                return line("%@ %@: %@ (spare tasks stop)", list)
-            case .none where kind == .service: return line("%@ %@: %@ (its tasks run on)", list)
+                return line("%@ %@: %@ (stops the extra tasks)", list)
+            case .none where kind == .service: return line("%@ %@: %@ (tasks keep running)", list)
             case .none: return line("%@ %@: %@", list)
-            case .misplaced: return line("%@ %@: %@ (tasks in wrong places move)", list)
+            case .misplaced: return line("%@ %@: %@ (moves tasks that no longer match)", list)
             case .replaced:
                 let reasons = fields.filter { $0.effect == .replaced }.map(\.field)
                 guard !reasons.isEmpty, reasons.count < fields.count else {
-                    return line("%@ %@: %@ (all its tasks are replaced)", list)
+                    return line("%@ %@: %@ (replaces all tasks)", list)
                 }
                 return line(
-                    "%@ %@: %@ (all its tasks are replaced, for: %@)",
+                    "%@ %@: %@ (replaces all tasks because of %@)",
                     list,
                     reasons.joined(separator: ", ")
                 )

@@ -2,39 +2,42 @@ package import Basics
 package import Operations
 package import SwarmModel
 
-/// One deployment of a stack, as the swarm keeps it in a config beside the stack's own.
+/// The record of one stack deployment, stored in the swarm as a config of the stack.
 ///
-/// Any operator finds it there, and `docker stack rm` removes it with the rest. It holds the services'
-/// specs, which name secrets and never hold one.
+/// Every operator can read it there, and `docker stack rm` removes it with the stack. It contains
+/// the service specs, which name secrets but never contain their data.
 package struct StackRecord: HistoryEntry, Hashable, Sendable {
-    /// The label that tells records from the stack's own configs; its value is the number.
+    /// The label that distinguishes records from the stack's own configs.
+    ///
+    /// Its value is the record number.
     package static let label = "skep.deploy"
     /// Written when the next deployment starts, because only labels of a config can change.
     static let outcomeLabel = "skep.deploy.outcome"
-    /// The newest form that this program writes and reads.
+    /// The newest record format that skep reads and writes.
     private static let version = 1
-    /// A config may have twice as much, and managers keep all in memory.
+    /// Half of the size limit for a config, because managers keep all configs in memory.
     private static let sizeMaximum = 500_000
     private static let changesMaximum = 40
     private static let lineMaximum = 300
 
-    /// From 1 on, by stack.
+    /// The sequence number within the stack, starting at 1.
     package var number: Int
     package var moment: WallTime
-    /// Who deployed, as the machine knows them.
+    /// The user who deployed, as identified by their machine.
     package var author: String
-    /// The files that it came from, as they were named.
+    /// The Compose files, as the user specified them.
     package var files: [String]
     package var message: String
-    /// What it changed, a line each.
+    /// The changes, one per line.
     package var changes: [String]
-    /// All services of the stack afterwards; `nil` = they were too much to keep, or are of a later form.
+    /// All services after the deployment, or `nil` if they were too large to store or use a newer
+    /// format.
     package var services: [ServiceSpec]?
-    /// As stored.
+    /// The stored outcome.
     ///
-    /// ``StackHistory/evaluated(in:now:)`` fills in the missing ones.
+    /// ``StackHistory/evaluated(in:now:)`` fills in missing outcomes.
     package var outcome = ReleaseOutcome.unknown
-    /// What the networks are called that the specs name by id.
+    /// The names of the networks that the specs refer to by ID.
     var networks: [String: String] = [:]
 
     package init(
@@ -66,10 +69,10 @@ package struct StackRecord: HistoryEntry, Hashable, Sendable {
     }
 }
 
-// MARK: - As a config
+// MARK: - Config encoding
 
 extension StackRecord {
-    /// Reads the record that a config is; `nil` if it is none.
+    /// Decodes a record from a config, or returns `nil` if the config is not a record.
     init?(_ config: Config) {
         guard let number = config.spec.labels[Self.label].flatMap({ Int($0) }),
             let json = try? JSONValue(bytes: config.spec.data),
@@ -93,7 +96,7 @@ extension StackRecord {
         for member in json["Networks"]?.members ?? [] { networks[member.key] = member.value.text }
     }
 
-    /// The config that keeps the record.
+    /// Returns the config that stores the record.
     func config(of stack: String) -> ConfigSpec {
         var record = self
         record.changes = changes.prefix(Self.changesMaximum).map {
@@ -114,7 +117,7 @@ extension StackRecord {
         )
     }
 
-    /// `web_deploy.7`, within the 64 characters that a name may have.
+    /// Returns a name such as `web_deploy.7`, within the 64-character limit.
     static func name(_ number: Int, of stack: String) -> String {
         "\(stack.prefix(48))_deploy.\(number)"
     }

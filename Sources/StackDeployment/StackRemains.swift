@@ -2,11 +2,12 @@ import Basics
 import SwarmModel
 package import SwarmStore
 
-/// What is left of a stack while `docker stack rm` goes on after it has ended: tasks that still stop.
+/// The tasks of a stack that are still stopping after `docker stack rm` has returned.
 ///
-/// Networks of theirs are on the nodes until then, and a new stack of that name would meet them.
+/// Their networks remain on the nodes until they stop, and would conflict with a new stack of the
+/// same name.
 package struct StackRemains: Sendable {
-    /// How many tasks have not stopped yet; 0 for a stack that has services.
+    /// The number of tasks that have not stopped yet, or 0 if the stack has services.
     package let count: Int
 
     package init(of stack: String, in store: Store) {
@@ -16,7 +17,8 @@ package struct StackRemains: Sendable {
         }
         let gone = store.servicesWithTasks.filter { store.service($0) == nil }
         count = gone.flatMap { store.tasks(of: $0) }.count { task in
-            // An engine tells no labels of a task's service, but docker puts them on containers, too.
+            // A task does not carry its service's labels, but Docker also puts the stack label on
+            // containers.
             task.isLive && task.spec.value.container.labels[StackLabel.namespace] == stack
         }
     }

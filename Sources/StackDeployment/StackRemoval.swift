@@ -2,21 +2,24 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Removes what bears a stack's label: services, secrets, configs, networks, in this order.
+/// Removes the objects that have a stack's label, in this order: services, secrets, configs,
+/// networks.
 ///
-/// Named volumes stay; they are on the nodes and bear no one's name.
+/// Named volumes are kept, because they are local to the nodes and have no owner in the swarm.
 package struct StackRemoval: Sendable {
     private let session: any ClusterSession
 
     package init(session: any ClusterSession) { self.session = session }
 
-    /// Removes the stack of that name; that there is none is reported, and no failure.
+    /// Removes a stack.
+    ///
+    /// A missing stack is reported but is not an error.
     ///
     /// - Parameters:
     ///   - name: the stack's name.
-    ///   - isStopped: asked between two steps whether to go no further.
-    ///   - report: gets each step before it is carried out, and each refusal.
-    /// - Throws: `incompleteRemoval` after everything was tried, or `stopped`.
+    ///   - isStopped: checked between steps, and returns true to stop.
+    ///   - report: receives each step before it runs, and each error.
+    /// - Throws: `incompleteRemoval` after all steps were attempted, or `stopped`.
     package func remove(
         _ name: String,
         isStopped: @Sendable () -> Bool = { false },

@@ -4,15 +4,15 @@ package import Compose
 import SwarmModel
 package import SwarmStore
 
-/// A stack that is to be deployed: its files, its name, how, and what was found out about it.
+/// A request to deploy a stack: its files, name, options and lookup results.
 package struct StackRequest: Hashable, Sendable {
     package let stack: ComposeStack
     package let name: StackName
     package var options: StackOptions
-    /// What the stack must be at still; `nil` = whatever it is.
+    /// The index that the stack must still have, or `nil` to skip the check.
     package var expected: PlanIndex?
     var facts = StackFacts()
-    /// The earlier deployment that it is brought back to; `nil` = the files say what it will be.
+    /// The earlier deployment to restore, or `nil` to deploy the files.
     var record: StackRecord?
 
     /// - Throws: `invalidStackName`.
@@ -26,7 +26,8 @@ package struct StackRequest: Hashable, Sendable {
         self.options = options
     }
 
-    /// The same with what no snapshot tells: networks of the engine, contents of secrets, images.
+    /// Returns the request with the facts that snapshots lack: engine networks, secret contents and
+    /// images.
     package func lookedUp(in session: any ClusterSession) async throws(StackError) -> StackRequest {
         var request = self
         let store = await session.snapshot().store
@@ -53,9 +54,9 @@ package struct StackRequest: Hashable, Sendable {
         return request
     }
 
-    /// Finds out whether the stack would be refused.
+    /// Checks whether the deployment would be rejected.
     ///
-    /// - Throws: the first reason.
+    /// - Throws: the first error.
     package func check(in store: Store) throws(StackError) {
         if let refusal = StackSteps(self, in: store).refusal { throw refusal }
     }
@@ -65,13 +66,14 @@ package struct StackRequest: Hashable, Sendable {
         options.prune ? StackSteps(self, in: store).prunable.map(\.id) : []
     }
 
-    /// An error about a service with where the files have that.
+    /// Adds a service's location in the Compose files to an error.
     func located(_ error: StackError, of service: String) -> StackError {
         let written = stack.services.first { name.scoped($0.name) == service }
         return written.map { .written(error, at: $0.place) } ?? error
     }
 
-    /// An embedded cluster tells what is in its secrets; an engine only whether it is the same.
+    /// An embedded cluster returns a secret's data, but an engine only reveals whether the data
+    /// matches.
     private static func isHeld(
         _ data: [UInt8],
         by secret: Secret,
@@ -95,22 +97,24 @@ package struct StackRequest: Hashable, Sendable {
     }
 }
 
-/// What was asked for before a plan was made, since no snapshot tells it.
+/// The facts that are looked up before planning because snapshots do not contain them.
 struct StackFacts: Hashable, Sendable {
     /// External networks that were found.
     var networks: [String: FoundNetwork] = [:]
-    /// Whether secrets hold what their file does.
+    /// Whether each secret's data matches its file.
     var contents: [SecretID: Bool] = [:]
-    /// What registries said, by image and tag.
+    /// The registry lookup results, by image and tag.
     var images: [String: ImageAnswer] = [:]
 }
 
-/// What came of the question what an image's tag stands for.
+/// The result of resolving an image tag.
 enum ImageAnswer: Hashable, Sendable {
     case resolved(ResolvedImage)
-    /// The registry does not tell, and each node pulls what it finds: docker's warning.
+    /// The registry lookup failed, so each node resolves the tag itself.
+    ///
+    /// Carries Docker's warning.
     case unknown(String)
-    /// Images come from no registry here.
+    /// The cluster does not use registries.
     case unregistered
 
     init(_ image: String, from session: any ClusterSession, _ options: RequestOptions) async {

@@ -4,11 +4,11 @@ import Compose
 import SwarmModel
 import SwarmStore
 
-// A stack that is brought back to what it was after an earlier deployment.
+// Restores a stack to an earlier deployment.
 extension StackRequest {
-    /// The stack as a record has it: services that came later go.
+    /// Creates a request that restores a record and removes the services that were added later.
     ///
-    /// - Throws: `notKept` where the record holds no specs; `invalidStackName`.
+    /// - Throws: `notKept` if the record has no specs, or `invalidStackName`.
     package init(
         restoring record: StackRecord,
         as name: String,
@@ -28,7 +28,7 @@ extension StackRequest {
         self.record = record
     }
 
-    /// The files that the services are written in.
+    /// The files that define the services.
     package var files: [String] {
         if let record { return record.files }
         return stack.services.map(\.place.file).reduce(into: []) { files, file in
@@ -36,14 +36,15 @@ extension StackRequest {
         }
     }
 
-    /// The services that there will be, by their names in the cluster.
+    /// The cluster names of the services after the deployment.
     package var serviceNames: [String] {
         record?.services?.map(\.name) ?? stack.services.map { name.scoped($0.name) }
     }
 }
 
 extension StackSteps {
-    /// What the record's services refer to and the cluster has no more: it cannot be made anew.
+    /// Failing steps for objects that the record's services need, which no longer exist and cannot
+    /// be recreated.
     var missingObjects: [Step] {
         guard let record = request.record, let specs = record.services else { return [] }
         var missing: [(StackPlan.Kind, String)] = []
@@ -62,7 +63,7 @@ extension StackSteps {
         }
     }
 
-    /// The record's specs with the ids that things have now.
+    /// Returns the record's specs with the current IDs of the objects that they refer to.
     func restored(_ record: StackRecord) -> [ServiceSpec] {
         (record.services ?? []).map { spec in
             var spec = spec

@@ -3,29 +3,29 @@ import Operations
 import SwarmModel
 package import SwarmStore
 
-/// What a deployment takes back that somebody has changed in a service.
+/// A change to a service that a deployment would revert.
 package enum StackSetback: Hashable, Sendable {
-    /// Changed since that deployment, by hand or by another program.
+    /// A change since this deployment, made manually or by another program.
     case sinceDeploy(Int)
-    /// The last change of the service; no deployment is known that would tell whose it was.
+    /// The service's last change, whose origin is unknown because no deployment record applies.
     case lastChange
 
     package var words: String {
         switch self {
-        case .sinceDeploy(let number): "changed by hand since deploy \(number)"
-        case .lastChange: "takes the service's last change back"
+        case .sinceDeploy(let number): "changed manually since deploy \(number)"
+        case .lastChange: "reverts the service's last change"
         }
     }
 }
 
 extension StackPlan {
-    /// The fields of a service that would be set back, by their names.
+    /// Returns the fields of a service that the deployment would revert, by name.
     ///
     /// - Parameters:
-    ///   - item: a line of the plan.
+    ///   - item: an item of the plan.
     ///   - stack: the stack's name.
-    ///   - store: the one that the plan was made of.
-    /// - Returns: the fields, each with whose change it was.
+    ///   - store: the store from which the plan was created.
+    /// - Returns: the fields, each with the origin of its change.
     package static func setbacks(
         of item: Item,
         in stack: String,

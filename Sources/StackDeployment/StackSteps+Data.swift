@@ -3,13 +3,13 @@ import Compose
 import SwarmModel
 import SwarmStore
 
-// Secrets and configs: nobody can change one, so a later one may have taken its place.
+// Steps for secrets and configs, which are immutable and may have been replaced by newer versions.
 extension StackSteps {
-    /// A secret or config of the cluster, compared with the file.
+    /// A secret or config in the cluster, compared with its file.
     private struct Stored {
         let name: String
         let labels: [String: String]
-        /// Whether it holds what the file does; `nil` if that cannot be told.
+        /// Whether its data matches the file, or `nil` if unknown.
         let isSame: Bool?
         let isUsed: Bool
         let relabeled: @Sendable ([String: String]) -> ClusterCommand
@@ -65,7 +65,8 @@ extension StackSteps {
         }
     }
 
-    /// The names of what stands for the secrets and configs of the file, where they are others.
+    /// Maps the file's secret and config names to the names of their replacements, where they
+    /// differ.
     var successors: (secrets: [String: String], configs: [String: String]) {
         func pairs(_ names: [String], _ steps: [Step]) -> [String: String] {
             let all = zip(names, steps).map { ($0, $1.item.name) }.filter { $0.0 != $0.1 }
@@ -78,9 +79,9 @@ extension StackSteps {
 
     private var users: [Service] { StackContents(of: name.text, in: store).services }
 
-    /// Takes the one that holds what the file does, the first before all others.
+    /// Selects the version whose data matches the file, preferring the original.
     ///
-    /// Where nobody can tell, what the services use now is kept.
+    /// If the data cannot be compared, the version that the services use is kept.
     private func step(
         _ kind: StackPlan.Kind,
         _ name: String,
@@ -137,7 +138,7 @@ extension StackSteps {
         return relabeled
     }
 
-    /// Whether both hold the same; `nil` if only their sizes, or not even those, can be compared.
+    /// Whether both have the same data, or `nil` if neither the data nor the sizes settle it.
     private func isSame(_ stored: Secret, _ wanted: SecretData) -> Bool? {
         if let isSame = request.facts.contents[stored.id] { return isSame }
         if case .plain = stored.spec.data { return stored.spec.data == wanted }
@@ -145,7 +146,7 @@ extension StackSteps {
         return false
     }
 
-    /// The seal comes later, and does not count here.
+    /// Validates the secret by its size, because its data is sealed only later.
     private static func refusal(of spec: SecretSpec) -> EngineError? {
         guard case .plain(let bytes) = spec.data else { return nil }
         var sealed = spec

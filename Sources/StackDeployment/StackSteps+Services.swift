@@ -6,10 +6,10 @@ import SwarmModel
 import SwarmStore
 
 extension StackSteps {
-    /// The services' steps.
+    /// Returns the steps for the services.
     ///
-    /// The resolver knows the ids of what the steps before have made. A plan has none: in it, ids
-    /// that are still to come are stood in for.
+    /// The resolver has the IDs of the objects that earlier steps created. A plan has no resolver
+    /// and uses placeholders for future IDs.
     func services(resolver: StackResolver?) -> [Step] {
         let specs: [ServiceSpec]
         do throws(ComposeError) {
@@ -22,7 +22,7 @@ extension StackSteps {
             )
             return [Step(item: item)]
         }
-        // Each one finds the ports taken that those before it have.
+        // Each service sees the ports of the preceding services as taken.
         var store = store
         store.beginTransaction()
         var random = SeededGenerator(seed: 0)
@@ -35,7 +35,7 @@ extension StackSteps {
         }
     }
 
-    /// What the file wants, with the configs and secrets that have taken another one's place.
+    /// Returns the desired specs, with references to replaced configs and secrets updated.
     private func specs(_ known: StackResolver) throws(ComposeError) -> [ServiceSpec] {
         if let record = request.record { return restored(record) }
         let (secrets, configs) = successors
@@ -106,7 +106,7 @@ extension StackSteps {
         {
             return step(refused("update", spec, refusal))
         }
-        // What docker notes for itself of an image is said by the image.
+        // Hide Docker's image label, because the image change already shows the difference.
         let told = differences.filter { $0.field != "deploy.labels \(StackLabel.image)" }
         let effect = spec.mode.isJob ? .replaced : stored.spec.effect(of: spec)
         return step(
@@ -116,7 +116,8 @@ extension StackSteps {
         )
     }
 
-    /// If the new release fails, Swarm must not return to one that is being undone or is unproven.
+    /// If the new release fails, Swarm must not roll back to a release that is being undone or is
+    /// unproven.
     private func protected(_ spec: ServiceSpec, replacing stored: Service, in store: Store)
         -> ServiceSpec
     {
@@ -159,7 +160,7 @@ extension StackSteps {
 
     // MARK: - Images
 
-    /// Images whose registry must be asked before it is known what is sent.
+    /// The images that must be resolved in their registries before the specs are final.
     var imagesToResolve: [String] {
         guard options.resolveImage != .never, let specs = try? specs(planned) else { return [] }
         let asked = specs.filter { spec in
@@ -169,20 +170,21 @@ extension StackSteps {
         return Set(asked.map(\.task.container.image)).sorted()
     }
 
-    /// What the registry says that an image is now; `nil` if it was not asked.
+    /// Returns the registry lookup result for a spec's image, or `nil` if there was no lookup.
     func answer(for spec: ServiceSpec) -> ImageAnswer? {
         request.facts.images[Self.image(of: spec)]
     }
 
     private static func image(of spec: ServiceSpec) -> String { spec.task.container.image }
 
-    /// Whether the file names the image that it named when the service was last deployed.
+    /// Whether the file names the same image as at the service's last deployment.
     private static func isSameImage(_ stored: ServiceSpec, _ wanted: ServiceSpec) -> Bool {
         stored.labels[StackLabel.image] == wanted.labels[StackLabel.image]
     }
 
-    /// The wanted spec with its image as docker sends it, and the counter of forced updates, which a
-    /// file cannot say (docker/cli: cli/command/stack/deploy_composefile.go, `deployServices`).
+    /// Returns the desired spec with the image that Docker would send and the stored force-update
+    /// counter, which a file cannot set (docker/cli: cli/command/stack/deploy_composefile.go,
+    /// `deployServices`).
     private func pinned(_ wanted: ServiceSpec, stored: ServiceSpec?) -> ServiceSpec {
         var spec = wanted
         if let stored { spec.task.forceUpdate = stored.task.forceUpdate }
@@ -195,7 +197,7 @@ extension StackSteps {
         case .resolved(let image)?:
             spec.task.container.image = image.reference
             if !image.platforms.isEmpty { spec.task.placement.platforms = image.platforms }
-        // Somebody who knows a registry has pinned this very tag.
+        // Keep the digest if a client with registry access has pinned the same tag.
         case .unregistered?, nil:
             guard let stored, stored.task.container.image.hasPrefix(Self.image(of: wanted) + "@")
             else { break }
@@ -206,14 +208,16 @@ extension StackSteps {
         return spec
     }
 
-    /// Whether a service is sent for the sake of its image's credentials alone.
+    /// Whether an unchanged service is updated only to refresh its registry credentials.
     private func sendsCredentials(for spec: ServiceSpec) -> Bool {
         options.sendsRegistryAuth && !request.facts.images.values.contains(.unregistered)
     }
 }
 
 extension Service {
-    /// Whether a failure has stopped its update: the same spec, sent again, makes it go on.
+    /// Whether a failure has paused the update.
+    ///
+    /// Sending the same spec again resumes it.
     fileprivate var hasPausedUpdate: Bool {
         updateStatus?.state == .paused || updateStatus?.state == .rollbackPaused
     }

@@ -5,13 +5,13 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// The steps from a store to a stack: each says what it is, and what it would send.
+/// The steps that bring a store to a stack's desired state, each with its plan item and command.
 struct StackSteps {
     struct Step {
         var item: StackPlan.Item
-        /// `nil` if nothing is sent.
+        /// `nil` if the step sends no command.
         var command: ClusterCommand?
-        /// What takes it back, once it is done; `nil` for what is made new.
+        /// The command that undoes the step, or `nil` for a new object.
         var undo: ClusterCommand?
     }
 
@@ -27,7 +27,7 @@ struct StackSteps {
         objects = request.stack.objects(of: request.name)
     }
 
-    /// The first reason for which nothing is begun.
+    /// The first error that prevents the deployment from starting.
     var refusal: StackError? {
         if let expected = request.expected {
             let index = PlanIndex(of: name.text, in: store)
@@ -44,13 +44,15 @@ struct StackSteps {
 
     // MARK: - Networks
 
-    /// External ones first; they only have to be there.
+    /// The network steps.
+    ///
+    /// External networks come first and only need to exist.
     var networks: [Step] {
         objects.externalNetworks.compactMap(external) + objects.networks.map(network)
             + missingObjects
     }
 
-    /// Networks that every node has of its own are not looked for (docker/cli:
+    /// Checks an external network, skipping those that every node has built in (docker/cli:
     /// cli/command/stack/deploy_composefile.go, `validateExternalNetworks`).
     private func external(_ name: String) -> Step? {
         if ["host", "bridge", "none", "default"].contains(name) { return nil }
@@ -71,7 +73,7 @@ struct StackSteps {
         store.network(named: name).flatMap { $0.name == name ? $0 : nil }
     }
 
-    /// A network that is there is never changed.
+    /// An existing network is never updated.
     private func network(_ spec: NetworkSpec) -> Step {
         func step(_ change: StackPlan.Change, _ command: ClusterCommand? = nil) -> Step {
             Step(item: .init(kind: .network, name: spec.name, change: change), command: command)
@@ -98,7 +100,7 @@ struct StackSteps {
         return step(fields.isEmpty ? .unchanged : .fixed(fields))
     }
 
-    /// What an engine says of a service on such a network, once that is made (moby:
+    /// Returns the error that an engine would return for a service on a node-local network (moby:
     /// daemon/cluster/networks.go, `populateNetworkID`).
     private static func localNetwork(_ name: String) -> EngineError {
         EngineError(
@@ -112,7 +114,7 @@ struct StackSteps {
     private func differences(_ stored: NetworkSpec, _ wanted: NetworkSpec) -> [String] {
         let pairs = [
             ("driver", stored.driver.name == wanted.driver.name),
-            // An engine adds options of its own.
+            // The engine adds options of its own.
             (
                 "driver_opts",
                 wanted.driver.options.allSatisfy { stored.driver.options[$0.key] == $0.value }
@@ -129,9 +131,9 @@ struct StackSteps {
         return pairs.filter { !$0.1 }.map(\.0)
     }
 
-    // MARK: - Names to ids
+    // MARK: - Name resolution
 
-    /// Ids of what the store has.
+    /// A resolver for the objects in the store.
     var stored: StackResolver {
         var resolver = StackResolver(
             networks: Dictionary(store.networks.map { ($0.name, $0.id) }) { first, _ in first },
@@ -142,11 +144,11 @@ struct StackSteps {
         return resolver
     }
 
-    /// The same, with stand-ins for what the deployment will make.
+    /// A resolver that also has placeholder IDs for the objects that the deployment will create.
     var planned: StackResolver {
         var resolver = stored
         var random = SeededGenerator(seed: 0)
-        // That they are missing is said where they are looked for.
+        // The network steps already report missing external networks.
         let external = objects.externalNetworks.filter { self.external($0) != nil }
         for name in objects.networks.map(\.name) + external where resolver.networks[name] == nil {
             resolver.networks[name] = NetworkID(using: &random)
@@ -160,7 +162,7 @@ struct StackSteps {
         return resolver
     }
 
-    // MARK: - What the file no longer has
+    // MARK: - Objects that are no longer in the file
 
     /// Only services are ever pruned.
     var leftOvers: [Step] {
@@ -181,7 +183,7 @@ struct StackSteps {
                 undo: .createService(service.spec)
             )
         }
-        // Of an earlier deployment only the services are kept, and the others stay for it.
+        // A record stores only services, so a restore keeps all other objects.
         if request.record != nil { return services }
         return steps(.network, mine.networks.map(\.name), objects.networks.map(\.name))
             + steps(.secret, mine.secrets.map(\.name), versions(objects.secrets.map(\.name)))
@@ -189,7 +191,7 @@ struct StackSteps {
             + services
     }
 
-    /// Names with those of all that took their place, or are there to go back to.
+    /// Returns the names together with those of all their earlier and later versions.
     private func versions(_ names: [String]) -> [String] {
         let all = store.secrets.map(\.name) + store.configs.map(\.name)
         return names + names.flatMap { RotatedName.versions(of: $0, in: all, \.self) }
@@ -201,11 +203,11 @@ struct StackSteps {
     }
 }
 
-/// The objects that bear a stack's label, by name.
+/// The objects that have a stack's label, sorted by name.
 struct StackContents {
     let services: [Service]
     let secrets: [Secret]
-    /// Without release records, which belong to their services.
+    /// The configs, excluding release records, which belong to their services.
     let configs: [Config]
     let networks: [Network]
 
@@ -216,7 +218,7 @@ struct StackContents {
         networks = store.networks.filter { $0.stack == name }
     }
 
-    /// Those that are the stack's, and no records of its deployments.
+    /// The stack's own configs, excluding deployment records.
     var ownConfigs: [Config] { configs.filter { !StackRecord.isRecord($0) } }
 
     var isEmpty: Bool {

@@ -5,12 +5,12 @@ import EngineClient
 import Glibc
 import SwarmModel
 
-/// Finds out how full the disk is that an engine keeps its things on.
+/// Determines the total and free space of the disk that holds an engine's data.
 ///
-/// The Engine API has no word for it. Some storage drivers tell (`docker info`); of an engine on this
-/// machine the system does; else a running container is asked, since its root lies on the same disk.
+/// The Engine API does not report it. Some storage drivers do (`docker info`), and for a local
+/// engine the OS does. Otherwise this runs `df` in a container, whose root is on the same disk.
 struct DiskReader {
-    /// So many containers are tried: not every image has a `df`.
+    /// The number of containers to try, because not every image has `df`.
     private static let attempts = 3
     private static let patience = Duration.seconds(3)
 
@@ -31,7 +31,7 @@ struct DiskReader {
         return nil
     }
 
-    /// The folder of an engine whose machine is this one.
+    /// Measures the data directory of an engine that runs on this machine.
     private func local(_ info: JSONValue) -> DiskSpace? {
         guard case .socket = engine.target.address, let folder = info["DockerRootDir"]?.text else {
             return nil
@@ -66,7 +66,8 @@ struct DiskReader {
 }
 
 extension DiskSpace {
-    /// `nil` for a file system that has no end, or says so: some in user space do.
+    /// Returns `nil` for a file system that reports an unlimited size, as some FUSE file systems
+    /// do.
     init?(_ disk: statvfs) {
         func bytes(_ blocks: some BinaryInteger) -> Int64? {
             let (bytes, isTooMuch) = UInt64(blocks)
@@ -77,10 +78,10 @@ extension DiskSpace {
         self.init(total: total, free: free)
     }
 
-    /// More than any disk has, and little enough for the sum of all nodes that a screen asks.
+    /// A limit above any real disk size that keeps the sum over all nodes from overflowing.
     static let most: Int64 = 1 << 55
 
-    /// Reads what `docker info` says of a storage driver.
+    /// Parses the storage driver status from `docker info`.
     ///
     /// - Source: moby `daemon/graphdriver/devmapper` and `zfs`: `Status`.
     init?(driverStatus rows: JSONValue?) {
@@ -98,7 +99,7 @@ extension DiskSpace {
         }
     }
 
-    /// `107.4 GB` as docker writes it, or a plain number.
+    /// Parses a size in Docker's format, such as `107.4 GB`, or a plain number.
     private static func bytes(_ text: String) -> Int64? {
         let digits = text.prefix { $0.isNumber || $0 == "." }
         let units = ["": 1.0, "b": 1, "kb": 1e3, "mb": 1e6, "gb": 1e9, "tb": 1e12, "pb": 1e15]
@@ -108,7 +109,7 @@ extension DiskSpace {
         return Int64(exactly: (number * factor).rounded())
     }
 
-    /// Reads `df -Pk /`: the last three numbers before the root's line ends are what counts.
+    /// Parses the output of `df -Pk /`, counting columns from the end of the root's line.
     init?(df text: String) {
         let lines = text.split(whereSeparator: \.isNewline).map { $0.split(separator: " ") }
         guard let line = lines.last(where: { $0.count >= 6 && $0.last == "/" }),

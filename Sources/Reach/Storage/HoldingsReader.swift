@@ -3,9 +3,9 @@ import Console
 import EngineClient
 import SwarmModel
 
-/// Reads what an engine keeps on its disk.
+/// Reads an engine's disk usage.
 struct HoldingsReader {
-    /// An engine that reads through large volumes takes its time.
+    /// The timeout, which is long because measuring large volumes is slow.
     private static let patience = Duration.seconds(180)
 
     let engine: EngineConnection
@@ -16,16 +16,17 @@ struct HoldingsReader {
         self.engine = patient
     }
 
-    /// All but the sizes of volumes.
+    /// Returns the disk usage without volume sizes.
     func holdings() async throws(EngineError) -> NodeHoldings {
         let usage = try await usage(of: ["image", "container", "build-cache"])
-        // Images would look as if nobody used them.
+        // Without the container list, all images would appear unused.
         guard usage["Containers"] ?? usage["ContainerUsage"] != nil else {
-            throw EngineError(status: 502, message: "the engine does not list its containers")
+            throw EngineError(status: 502, message: "the engine did not list its containers")
         }
         let volumes = try await answer(EngineRequest(.get, "/volumes"))
         var holdings = NodeHoldings(usage: usage)
-        // What a driver or the swarm keeps for all nodes is on no node's disk; others may mount it.
+        // Global volumes of a driver or the swarm are not on the node's disk, and other nodes may
+        // mount them.
         let local = (volumes["Volumes"]?.elements ?? []).filter { $0["Scope"]?.text != "global" }
         holdings.volumes = local.compactMap {
             $0["Name"]?.text.map { NodeHoldings.Volume(name: $0) }
@@ -38,7 +39,7 @@ struct HoldingsReader {
         var sizes: [String: Int64] = [:]
         var budget = SizeBudget()
         for volume in usage.listed("Volumes", since152: "VolumeUsage") {
-            // -1 stands for volumes that are not the engine's own to measure.
+            // A size of -1 means that the engine cannot measure the volume.
             guard let name = volume["Name"]?.text, let size = volume["UsageData"]?["Size"],
                 size.integer ?? -1 >= 0
             else { continue }
@@ -47,10 +48,11 @@ struct HoldingsReader {
         return sizes
     }
 
-    /// Engines before API 1.42 measure all of it whatever is asked for.
+    /// Engines before API 1.42 ignore `types` and measure everything.
     ///
-    /// - Source: since 1.52 single things are told of where `verbose` is set, which older versions do
-    ///   not mind (moby: api/docs/CHANGELOG.md, daemon/server/router/system/system_routes.go).
+    /// - Source: since 1.52, individual objects are listed only with `verbose`, which older
+    ///   versions ignore (moby: api/docs/CHANGELOG.md,
+    ///   daemon/server/router/system/system_routes.go).
     private func usage(of types: [String]) async throws(EngineError) -> JSONValue {
         let query = types.map { (name: "type", value: $0) } + [(name: "verbose", value: "1")]
         return try await answer(EngineRequest(.get, "/system/df", query: query))
@@ -59,19 +61,19 @@ struct HoldingsReader {
     private func answer(_ request: EngineRequest) async throws(EngineError) -> JSONValue {
         let bytes = try await engine.send(request)
         guard let answer = try? JSONValue(bytes: bytes) else {
-            throw EngineError(status: 502, message: "the engine's answer is no JSON")
+            throw EngineError(status: 502, message: "the engine's response is not JSON")
         }
         return answer
     }
 }
 
-/// Sizes as an engine tells them, which may be any number.
+/// Clamps the sizes that an engine reports, which may have any value.
 ///
-/// What is taken of them adds up to a number still, also that of many nodes.
+/// The clamped sizes can be summed without overflow, even across many nodes.
 struct SizeBudget {
     private var left: Int64 = 1 << 50
 
-    /// One size that stands for itself.
+    /// Clamps a single, independent size.
     static func size(_ size: JSONValue) -> Int64 {
         var budget = SizeBudget()
         return budget.take(size)
@@ -85,20 +87,20 @@ struct SizeBudget {
 }
 
 extension JSONValue {
-    /// The things of one kind in an answer to `GET /system/df`.
+    /// Returns the objects of one type from a `GET /system/df` response.
     fileprivate func listed(_ name: String, since152 newName: String) -> [JSONValue] {
         (self[newName]?["Items"] ?? self[name])?.elements ?? []
     }
 }
 
 extension NodeHoldings {
-    /// Reads `GET /system/df`.
+    /// Parses a `GET /system/df` response.
     init(usage: JSONValue) {
         var budget = SizeBudget()
         let images = usage.listed("Images", since152: "ImageUsage").map { image in
             let size = budget.take(image["Size"])
             let shared = max(0, image["SharedSize"]?.integer ?? 0)
-            // Older engines have words for names that there are not.
+            // Older engines report missing names as `<none>`.
             let names = { (key: String) in
                 (image[key]?.elements ?? []).compactMap(\.text).filter { !$0.contains("<none>") }
             }

@@ -4,10 +4,11 @@ import EngineClient
 import SwarmModel
 import SwarmStore
 
-// What nobody needs any more, taken away.
+// Removal of unused data.
 extension NodeEngines {
-    /// Removes what a plan names on one node; nothing by force, so that an engine refuses what has come
-    /// into use since.
+    /// Removes a plan's items from one node.
+    ///
+    /// It never uses force, so the engine rejects items that are now in use.
     nonisolated func prune(
         _ share: PrunePlan.Share,
         but needed: NeededImages,
@@ -17,7 +18,7 @@ extension NodeEngines {
         let engine: EngineConnection
         do throws(EngineError) {
             var patient = try await answeringEngine(of: share.node)
-            // Large images and volumes take a while to be deleted.
+            // Deleting large images and volumes is slow.
             patient.give(.seconds(120))
             engine = patient
         } catch {
@@ -34,7 +35,7 @@ extension NodeEngines {
                 outcome.freed += try await engine.remove(item)
                 outcome.removed += 1
             } catch {
-                // Somebody else was faster.
+                // A 404 means that another client already removed the item.
                 if error.status != 404 { outcome.failures.append("\(item.name): \(error.message)") }
             }
         }
@@ -43,19 +44,22 @@ extension NodeEngines {
 }
 
 extension EngineConnection {
-    /// - Returns: how much that has freed.
+    /// - Returns: the number of bytes freed.
     fileprivate func remove(_ item: PrunePlan.Item) async throws(EngineError) -> Int64 {
         let id = EngineRequest.escaped(item.id)
         switch item.kind {
         case .container: _ = try await send(EngineRequest(.delete, "/containers/\(id)"))
         case .volume: _ = try await send(EngineRequest(.delete, "/volumes/\(id)"))
         case .image:
-            // By its id an image with several names is only removed by force.
+            // Removing an image with several tags by ID would require force, so remove each tag.
             if item.tags.count > 1 {
                 for tag in item.tags where ImageReference(tag) != nil {
                     let image = try await send(EngineRequest(.get, "/images/\(tag)/json"))
                     guard (try? JSONValue(bytes: image))?["Id"]?.text == item.id else {
-                        throw EngineError(status: 409, message: "\(tag) is another image by now")
+                        throw EngineError(
+                            status: 409,
+                            message: "\(tag) now refers to a different image"
+                        )
                     }
                     _ = try await send(EngineRequest(.delete, "/images/\(tag)"))
                 }

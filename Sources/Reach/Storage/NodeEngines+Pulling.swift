@@ -5,9 +5,9 @@ import EngineClient
 import SwarmModel
 import SwarmStore
 
-// Images that nodes are to have before anything needs them.
+// Pulls images on nodes before they are needed.
 extension NodeEngines {
-    /// Has nodes pull an image, so many at a time.
+    /// Pulls an image on several nodes with limited parallelism.
     nonisolated func pull(
         _ order: PullOrder,
         report: @escaping @Sendable (NodeID, PullStep) -> Void
@@ -31,9 +31,9 @@ extension NodeEngines {
         }
     }
 
-    /// Nodes that the scheduler refuses to the service for good, with its reasons.
+    /// Returns the nodes that the scheduler rules out for the service, with the reasons.
     ///
-    /// What is only crowded now may have room when the update comes.
+    /// Nodes that are merely full are not ruled out, because they may have room during the update.
     private nonisolated func refusals(of order: PullOrder) async -> [NodeID: String] {
         guard let service = order.service,
             let answer = try? await session.placement(of: .next(service))
@@ -69,7 +69,7 @@ extension NodeEngines {
             try await engine.pull(image, as: credentials) { news in
                 layers.note(news)
                 let (done, total) = layers.sum
-                // Engines tell of each layer ten times a second.
+                // Throttle the reports, because engines report each layer ten times a second.
                 guard total > 0, Int(done * 50 / total) != told else { return }
                 told = Int(done * 50 / total)
                 report(.pulling(done: done, total: total))

@@ -7,7 +7,7 @@ import SwarmStore
 
 // Images, volumes and disks.
 extension NodeEngines {
-    /// So many nodes are asked at the same time.
+    /// The number of nodes that are queried concurrently.
     private static let parallelism = 8
 
     nonisolated func answer(
@@ -21,7 +21,7 @@ extension NodeEngines {
             }
         case .pull(let order): await pull(order) { report(.pull($0, $1)) }
         case .prune(let plan):
-            // What somebody has deployed since the plan was made may need some of it all the same.
+            // A service that was deployed after planning may need some of the items.
             let store = await session.snapshot().store
             let needed = NeededImages(store)
             await plan.shares.forEachAtOnce(atMost: plan.parallelism) { share in
@@ -32,7 +32,7 @@ extension NodeEngines {
         report(.ended)
     }
 
-    /// Tells at once what is quickly known, and the sizes of volumes when they have been measured.
+    /// Reports the disk usage immediately, and again once the volume sizes have been measured.
     private nonisolated func list(
         _ query: StorageQuery,
         of node: NodeID,
@@ -46,7 +46,7 @@ extension NodeEngines {
                 .space(holdings, runsCommands: query.runsCommands)
             report(.success(holdings))
             guard query.measuresVolumes, !holdings.volumes.isEmpty else { return }
-            // What is known stays so where volumes cannot be measured, or not in time.
+            // Keep the first report if measuring the volumes fails or times out.
             guard let sizes = try? await reader.volumeSizes() else { return }
             for index in holdings.volumes.indices {
                 holdings.volumes[index].size = sizes[holdings.volumes[index].name]
@@ -59,7 +59,7 @@ extension NodeEngines {
 }
 
 extension Collection where Element: Sendable {
-    /// Does something for each element, for so many at the same time.
+    /// Runs `body` for each element with limited concurrency.
     func forEachAtOnce(
         atMost limit: Int,
         _ body: @escaping @Sendable (Element) async -> Void

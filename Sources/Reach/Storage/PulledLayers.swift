@@ -1,15 +1,15 @@
 import SwarmModel
 
-/// How far an engine is with the layers of an image, by what it tells of each.
+/// Tracks the progress of an image pull from the engine's per-layer messages.
 struct PulledLayers {
-    /// More than an image can have, and than are needed to see that something comes.
+    /// The layer limit, which is more than any image has or a progress display needs.
     private static let most = 1_000
 
     private var layers: [String: (done: Int64, total: Int64)] = [:]
-    /// Whether something was fetched that was not there.
+    /// Whether a newer image was downloaded.
     private(set) var isNew = false
 
-    /// Bytes that have come, and all that are known of.
+    /// The downloaded bytes and the total bytes of the known layers.
     var sum: (done: Int64, total: Int64) {
         layers.values.reduce((0, 0)) { ($0.0 + $1.done, $0.1 + $1.total) }
     }
@@ -22,7 +22,7 @@ struct PulledLayers {
         case "Downloading":
             guard let done = news["progressDetail"]?["current"]?.integer,
                 let total = news["progressDetail"]?["total"]?.integer,
-                // A registry may say what it likes, and the sum has to be a number still.
+                // Registries can report any size, and the sum must not overflow.
                 (1..<1 << 40).contains(total), layers[id] != nil || layers.count < Self.most
             else { return }
             layers[id] = (max(0, min(done, total)), total)

@@ -4,18 +4,18 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// Has a node pull an image whose engine nobody can reach: a task does it that runs nothing.
+/// Pulls an image on a node whose engine is unreachable by scheduling a no-op task there.
 struct TaskPull {
     let session: any ClusterSession
 
-    /// - Throws: why the node cannot have the image.
+    /// - Throws: an error if the node cannot pull the image.
     func pull(_ image: String, on node: NodeID) async throws(EngineError) {
         let spec = PullAhead.service(
             named: "skep-pull-\(node.short)",
             image: image,
             placement: Placement(constraints: ["node.id == \(node)"])
         )
-        // One that was killed has left it behind.
+        // Remove a service that was left behind by a killed skep process.
         if let old = await session.snapshot().store.service(named: spec.name) {
             _ = try? await session.perform(.removeService(old.id))
         }
@@ -24,16 +24,19 @@ struct TaskPull {
             options: RequestOptions(sendsRegistryAuth: true)
         )
         guard let service = outcome.createdID.flatMap({ ServiceID($0) }) else {
-            throw EngineError(status: 502, message: "the swarm did not name the service it made")
+            throw EngineError(
+                status: 502,
+                message: "the swarm did not return the ID of the new service"
+            )
         }
         let failure = await wait(for: service, on: node)
-        // Also when nobody waits any more: it must not stay.
+        // Remove the service in a separate task, so that cancellation does not leave it behind.
         let session = session
         await Task { _ = try? await session.perform(.removeService(service)) }.value
         if let failure { throw EngineError(status: 500, message: failure) }
     }
 
-    /// Waits until the task has its image; says why it has not.
+    /// Waits for the pull and returns an error message if it fails.
     private func wait(for service: ServiceID, on node: NodeID) async -> String? {
         for await snapshot in await session.snapshots() {
             let pull = PullProgress(of: service, in: snapshot.store)
@@ -41,9 +44,11 @@ struct TaskPull {
             guard let present = snapshot.store.node(node), present.status.state == .ready else {
                 return "the node is down"
             }
-            // It was drained before the task came, which never comes now.
-            if pull.total == 0, !present.acceptsNewTasks { return "the node takes no tasks" }
+            // The node was drained before the task was created, so it will never get one.
+            if pull.total == 0, !present.acceptsNewTasks {
+                return "the node does not accept new tasks"
+            }
         }
-        return "nobody waits for it any more"
+        return "the pull was canceled"
     }
 }
