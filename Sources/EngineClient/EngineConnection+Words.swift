@@ -71,7 +71,7 @@ extension EngineConnection {
     static func words(for error: TLSFailure) -> String {
         switch error {
         case .distrusted(let why):
-            "the engine's certificate is not signed by a trusted authority (\(why))"
+            "the engine's certificate is not signed by a trusted CA (\(why))"
         case .outOfDate: "the engine's certificate has expired, or a clock is wrong"
         case .anotherHost: "the engine's certificate is for a different host"
         case .refused: "the engine rejected the client certificate, or none was provided"

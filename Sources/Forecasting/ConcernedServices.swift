@@ -41,7 +41,7 @@ struct ConcernedServices {
         case .powerOn(let id):
             addTasks(id)
             addThoseThatMayGain()
-        // A slow disk or a skewed clock does not move any task by itself.
+        // A slow disk or a skewed clock alone does not move any task.
         case .slowDisk, .skewClock: break
         case .cut, .link, .mend, .heal: ids.formUnion(store.services.map(\.id))
         }
