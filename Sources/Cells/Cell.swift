@@ -1,8 +1,8 @@
 package import Basics
 
-/// One place on the screen: a glyph, what it means, and what was added to its look.
+/// One screen cell: a glyph, its style role, and any added attributes and colors.
 ///
-/// Sixteen bytes, compared as two words.
+/// A cell takes 16 bytes and is compared as two machine words.
 package struct Cell: Hashable, Sendable {
     package var glyph: Glyph
     private var look: UInt64
@@ -36,7 +36,7 @@ package struct Cell: Hashable, Sendable {
         set { look = look & ~0xFF00 | UInt64(newValue.rawValue) << 8 }
     }
 
-    /// The colour a program asked for in its output, over the slot's own.
+    /// The color that a program requested in its output, which overrides the style role's color.
     package var foreground: UInt8? {
         get { color(at: 16) }
         set { setColor(newValue, at: 16) }
@@ -47,10 +47,10 @@ package struct Cell: Hashable, Sendable {
         set { setColor(newValue, at: 32) }
     }
 
-    /// Slot, attributes and colours in one comparable number.
+    /// The style role, attributes and colors packed into one comparable number.
     package var lookBits: UInt64 { look }
 
-    /// A colour takes nine bits: the index, and whether there is one.
+    /// A color takes nine bits: eight for the index and one presence flag.
     private func color(at shift: UInt64) -> UInt8? {
         look >> (shift + 8) & 1 == 1 ? UInt8(truncatingIfNeeded: look >> shift) : nil
     }

@@ -1,8 +1,8 @@
 package import Basics
 
-/// How many columns text takes on a terminal, by the rules that terminals share (`wcwidth`).
+/// Measures the width of text in terminal columns, using the common `wcwidth` rules.
 package enum DisplayWidth {
-    /// 1 or 2 for what is drawn, 0 for a mark alone.
+    /// Returns 1 or 2 for a visible character, and 0 for a lone combining mark.
     package static func of(_ character: Character) -> Int {
         if character.utf8.count == 1 { return 1 }
         return min(2, character.unicodeScalars.reduce(0) { $0 + of($1) })
@@ -18,7 +18,7 @@ package enum DisplayWidth {
         return width
     }
 
-    /// Columns of one step of a walk over text.
+    /// Returns the width in columns of one `TextWalk` step.
     static func of(_ step: TextWalk.Step) -> Int {
         switch step {
         case .ascii(let bytes): bytes.count
@@ -27,7 +27,8 @@ package enum DisplayWidth {
         }
     }
 
-    /// 0 for marks and joiners, 2 for East Asian wide characters and emoji, 1 for the rest.
+    /// Returns 0 for combining marks and joiners, 2 for East Asian wide characters and emoji, and 1
+    /// otherwise.
     package static func of(_ scalar: Unicode.Scalar) -> Int {
         if scalar.value < 0x300 { return 1 }
         if isWide(scalar.value) { return 2 }

@@ -1,7 +1,7 @@
-/// What one cell shows: a character cut to the three scalars a terminal can be trusted with.
+/// The character in one cell, limited to the three scalars that terminals render reliably.
 ///
-/// Three scalars of 21 bits fit into one word, so that comparing cells is comparing numbers. A
-/// family emoji keeps its first two members; a letter keeps two marks.
+/// Three 21-bit scalars fit in one machine word, so cells compare as integers. A family emoji keeps
+/// its first two members, and a letter keeps two combining marks.
 package struct Glyph: Hashable, Sendable {
     let bits: UInt64
 
@@ -10,7 +10,7 @@ package struct Glyph: Hashable, Sendable {
     private static let scalarLimit = 3
 
     package static let space = Glyph(bits: 0x20)
-    /// The second column of the wide glyph before it.
+    /// A placeholder for the second column of the preceding wide glyph.
     package static let continuation = Glyph(bits: 0)
 
     init(bits: UInt64) {
@@ -39,7 +39,7 @@ package struct Glyph: Hashable, Sendable {
 
     private static let joiner: UInt32 = 0x200D
 
-    /// The scalars in order; none for a continuation.
+    /// The scalars in order; empty for a continuation cell.
     package var scalars: [Unicode.Scalar] {
         var rest = bits
         var scalars: [Unicode.Scalar] = []
@@ -60,7 +60,7 @@ package struct Glyph: Hashable, Sendable {
         return String(view).first
     }
 
-    /// The scalar of a glyph that has only one.
+    /// The glyph's scalar, if it has exactly one.
     package var singleScalar: Unicode.Scalar? {
         bits <= Self.scalarMask && bits != 0 ? Unicode.Scalar(UInt32(bits)) : nil
     }

@@ -1,10 +1,10 @@
 package import Basics
 
 extension Grid {
-    /// Draws a frame along the inner edge of `rect`, with a title in its top line.
+    /// Draws a border along the inner edge of `rect`, with a title in the top line.
     ///
-    /// The frame is in `slot`, or in `borderFocus` when it has the focus. The inside is left alone.
-    /// A part of less than 2×2 cells gets no frame.
+    /// The border uses `slot`, or `borderFocus` when focused. The interior is not changed. A
+    /// rectangle smaller than 2×2 cells gets no border.
     package mutating func box(
         _ rect: Rect,
         title: SafeText = SafeText(),
@@ -28,7 +28,7 @@ extension Grid {
         write(label, row: rect.row, column: rect.column + 2, slot: .title, in: rect)
     }
 
-    /// Draws a line across the grid, from the left edge of `rect` to its right edge.
+    /// Draws a horizontal line from the left edge of `rect` to its right edge.
     package mutating func rule(
         row: Int,
         in rect: Rect,

@@ -1,11 +1,12 @@
 package import Basics
 
 extension Grid {
-    /// Writes text from `column` on, which may be left of `clip` (or negative) to scroll sideways.
+    /// Writes text starting at `column`, which may be left of `clip` (or negative) for horizontal
+    /// scrolling.
     ///
-    /// Only cells inside `clip` change; without one, the whole grid may.
+    /// Only cells inside `clip` change. The default is the whole grid.
     ///
-    /// - Returns: the column after the text, clipped or not.
+    /// - Returns: The column after the end of the text, even if the text was clipped.
     @discardableResult
     package mutating func write(
         _ text: SafeText,
@@ -21,9 +22,9 @@ extension Grid {
         return stroke.column
     }
 
-    /// Writes a line of program output; the colours it asked for go over `slot`.
+    /// Writes a line of program output, whose own colors override those of `slot`.
     ///
-    /// - Returns: the column after the text, clipped or not.
+    /// - Returns: The column after the end of the text, even if the text was clipped.
     @discardableResult
     package mutating func write(
         _ line: StyledText,
@@ -46,14 +47,14 @@ extension Grid {
     }
 }
 
-/// Where text goes, how it looks, and where it has to stay.
+/// The position, style and clipping rectangle for drawing text.
 private struct Stroke {
     let row: Int
     var column: Int
     let part: Rect
     var style = Cell.blank
 
-    /// The columns of the next `width` that may be written to.
+    /// Returns the part of the next `width` columns that lies inside the clipping rectangle.
     func visible(_ width: Int) -> Range<Int> {
         guard part.rowRange.contains(row) else { return part.column..<part.column }
         return (column..<column + width).clamped(to: part.columnRange)
@@ -92,7 +93,7 @@ extension Grid {
         }
     }
 
-    /// Draws one glyph; a wide one that only half fits becomes a blank.
+    /// Draws one glyph, or a blank if only half of a wide glyph fits.
     private mutating func draw(_ glyph: Glyph, width: Int, with stroke: inout Stroke) {
         defer { stroke.column += width }
         let visible = stroke.visible(width)

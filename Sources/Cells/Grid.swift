@@ -1,13 +1,13 @@
-/// A screenful of cells.
+/// A screen-sized grid of cells.
 ///
-/// Every drawing operation clips to the grid, none can fail.
-/// A wide glyph owns the cell behind it; whoever overwrites one half blanks the other.
+/// Drawing operations clip to the grid and never fail. A wide glyph also occupies the next cell,
+/// and overwriting either half blanks the other.
 package struct Grid: Equatable, Sendable {
     package let size: Size
-    /// A frame shares with the last one the rows that were not written to, which spares copying and
+    /// A frame shares its unmodified rows with the previous frame, which avoids copying and
     /// comparing them.
     var lines: [[Cell]]
-    /// Where the text cursor stands; `nil` hides it.
+    /// The position of the text cursor; `nil` hides the cursor.
     package var cursor: Position?
 
     package init(size: Size) {
@@ -21,28 +21,28 @@ package struct Grid: Equatable, Sendable {
 
     package var columns: Int { size.columns }
     package var rows: Int { size.rows }
-    /// The whole grid as a part.
+    /// The rectangle that covers the whole grid.
     package var bounds: Rect { Rect(size) }
 
-    /// The cell there; a blank one outside of the grid.
+    /// The cell at a position, or a blank cell if the position is outside the grid.
     package subscript(row: Int, column: Int) -> Cell {
         bounds.contains(row: row, column: column) ? lines[row][column] : .blank
     }
 
-    /// The cells of a row, left to right; empty outside of the grid.
+    /// Returns the cells of a row from left to right, or no cells if the row is outside the grid.
     package func row(_ row: Int) -> ArraySlice<Cell> {
         guard (0..<rows).contains(row) else { return [] }
         return lines[row][...]
     }
 
-    /// Whether a row looks the same in both grids, which must have the same size.
+    /// Returns whether a row is identical in both grids, which must have the same size.
     package func rowEquals(_ row: Int, in other: Grid) -> Bool {
         lines[row] == other.lines[row]
     }
 }
 
 extension Grid {
-    /// Fills a part with one glyph in one slot.
+    /// Fills a rectangle with one glyph in one style role.
     package mutating func fill(_ rect: Rect, slot: StyleRole = .text, glyph: Character = " ") {
         let part = rect.intersection(bounds)
         let isNarrow = DisplayWidth.of(glyph) == 1
@@ -56,9 +56,10 @@ extension Grid {
         }
     }
 
-    /// Gives the cells of a part another slot, and adds attributes; the glyphs stay.
+    /// Changes the style role of a rectangle and adds attributes, keeping the glyphs.
     ///
-    /// With a slot, colours from program output go; with `nil` only the attributes are added.
+    /// Setting a role removes any colors from program output. With `nil`, only the attributes are
+    /// added.
     package mutating func restyle(
         _ rect: Rect,
         slot: StyleRole?,
@@ -75,7 +76,7 @@ extension Grid {
         }
     }
 
-    /// The cells of a part, as far as it lies inside.
+    /// Returns a copy of the cells in a rectangle, clipped to the grid.
     package func part(_ rect: Rect) -> Grid {
         let part = rect.intersection(bounds)
         var copy = Grid(size: part.size)
@@ -86,9 +87,9 @@ extension Grid {
         return copy
     }
 
-    /// Copies another grid into this one, its top left corner at `row`, `column`.
+    /// Copies another grid into this grid, with its top left corner at `row`, `column`.
     ///
-    /// Only cells inside `clip` change; without one, the whole grid may.
+    /// Only cells inside `clip` change. The default is the whole grid.
     package mutating func draw(_ other: Grid, row: Int, column: Int, in clip: Rect? = nil) {
         let place = Rect(row: row, column: column, rows: other.rows, columns: other.columns)
         let part = place.intersection(clip ?? bounds).intersection(bounds)
@@ -108,7 +109,7 @@ extension Grid {
         }
     }
 
-    /// Blanks the wide glyph that a border before `column` would cut in two.
+    /// Blanks a wide glyph that straddles the left edge of `column`.
     mutating func splitGlyph(row: Int, column: Int) {
         guard column > 0, column < columns else { return }
         guard lines[row][column].isContinuation else { return }
@@ -116,7 +117,7 @@ extension Grid {
         lines[row][column - 1].glyph = .space
     }
 
-    /// Blanks halves of wide glyphs whose other half was left outside of a copied part.
+    /// Blanks half of a wide glyph if the other half was outside the copied rectangle.
     private mutating func blankHalves(row: Int, columns part: Range<Int>) {
         guard let first = part.first, let last = part.last else { return }
         if lines[row][first].isContinuation { lines[row][first].glyph = .space }

@@ -1,6 +1,6 @@
-/// Where a grid differs from the one shown before.
+/// The differences between a grid and the previously displayed grid.
 package struct GridDiff: Equatable, Sendable {
-    /// Neighbouring cells of one row that must be drawn anew.
+    /// Adjacent cells in one row that must be redrawn.
     package struct Run: Hashable, Sendable {
         package let row: Int
         package let columns: Range<Int>
@@ -11,16 +11,18 @@ package struct GridDiff: Equatable, Sendable {
         }
     }
 
-    /// Top to bottom, left to right.
+    /// The changed runs, ordered top to bottom and left to right.
     ///
-    /// No run begins or ends inside of a wide glyph of the new grid.
+    /// A run never starts or ends in the middle of a wide glyph of the new grid.
     package let runs: [Run]
-    /// Whether the text cursor moved, appeared or went.
+    /// Whether the text cursor moved, appeared or disappeared.
     package let cursorMoved: Bool
 
     package var isEmpty: Bool { runs.isEmpty && !cursorMoved }
 
-    /// Compares; without an old grid, or with one of another size, everything is new.
+    /// Compares two grids.
+    ///
+    /// If the old grid is missing or has a different size, every cell counts as changed.
     package init(from old: Grid?, to new: Grid) {
         cursorMoved = old?.cursor != new.cursor
         guard let old, old.size == new.size else {

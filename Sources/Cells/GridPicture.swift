@@ -1,6 +1,7 @@
-/// A golden picture of a grid: its glyphs between bars, a rule, then one letter a cell for its slot.
+/// Renders a grid for snapshot tests: the glyphs between bars, a separator, then one style role
+/// letter per cell.
 ///
-/// A visible text cursor adds a last line, `-- cursor ROW,COLUMN --`.
+/// If the text cursor is visible, the last line is `-- cursor ROW,COLUMN --`.
 package func render(_ grid: Grid) -> String {
     var lines: [String] = []
     for row in 0..<grid.rows {
@@ -17,7 +18,8 @@ package func render(_ grid: Grid) -> String {
 }
 
 extension Grid {
-    /// The glyphs alone, a line a row, without blanks at the end: for tests that look for words.
+    /// The glyphs as plain text, one line per row without trailing spaces, for tests that search
+    /// for text.
     package var text: String {
         (0..<rows).map { row in
             var line = String(self.row(row).compactMap(\.character))

@@ -1,14 +1,17 @@
-/// Rows that stand further up or down than before, so that a terminal can move them by itself.
+/// A block of rows that moved up or down, which the terminal can scroll without a redraw.
 package struct GridScroll: Equatable, Sendable {
-    /// The rows that take part; all others stay.
+    /// The scroll region; rows outside it do not move.
     package let rows: Range<Int>
-    /// By how many rows they go up; down if it is negative.
+    /// The number of rows to scroll up; negative values scroll down.
     package let count: Int
 
-    /// Cells that must be spared at least: to scroll takes three control sequences.
+    /// The minimum number of cells that a scroll must save, because it costs three control
+    /// sequences.
     private static let leastGain = 40
 
-    /// Finds rows that moved; `nil` where nothing did, or where drawing them anew is as cheap.
+    /// Detects rows that moved.
+    ///
+    /// Returns `nil` if no rows moved or if redrawing them is just as cheap.
     package init?(from old: Grid, to new: Grid) {
         guard old.size == new.size else { return nil }
         let changed = (0..<new.rows).filter { !new.rowEquals($0, in: old) }
@@ -17,7 +20,7 @@ package struct GridScroll: Equatable, Sendable {
         }
         let span = first..<last + 1
         var best: (gain: Int, scroll: GridScroll)?
-        // Rows from the middle: at the edges stand headings, and what has just come into sight.
+        // Probe rows from the middle, because the edges hold headings and newly visible rows.
         for part in [2, 1, 3] {
             let probe = changed[changed.count * part / 4]
             guard let count = Self.count(of: probe, from: old, to: new, in: span) else { continue }
@@ -36,7 +39,7 @@ package struct GridScroll: Equatable, Sendable {
         self.count = count
     }
 
-    /// From how far below a row came; negative from above.
+    /// Returns how many rows a row moved up; negative if it moved down.
     private static func count(
         of row: Int,
         from old: Grid,
@@ -52,8 +55,10 @@ package struct GridScroll: Equatable, Sendable {
         return nil
     }
 
-    /// The neighbours that moved along, and the same up to the edges of what changed: rows there may
-    /// have moved and changed as well.
+    /// Returns candidate scroll regions: the adjacent rows that moved together, and that block
+    /// extended to the edges of the changed area.
+    ///
+    /// Rows near the edges may have both moved and changed.
     private static func candidates(
         around row: Int,
         _ count: Int,
@@ -74,7 +79,7 @@ package struct GridScroll: Equatable, Sendable {
         }
     }
 
-    /// How many cells less have to be drawn.
+    /// Returns the number of cells that this scroll saves from being redrawn.
     private func gain(from old: Grid, to new: Grid) -> Int {
         rows.reduce(0) { sum, row in
             let source = row + count
@@ -92,10 +97,10 @@ package struct GridScroll: Equatable, Sendable {
 }
 
 extension Grid {
-    /// What no picture has: a cell of which nobody knows what it shows.
+    /// A sentinel for unknown screen content, which never occurs in a rendered frame.
     private static let unknown = Cell(Glyph(bits: .max))
 
-    /// Moves rows as a terminal does; what stands in the rows that become free is not known.
+    /// Scrolls rows as a terminal does, and marks the vacated rows as unknown.
     package mutating func scroll(_ scroll: GridScroll) {
         let before = lines
         for row in scroll.rows {

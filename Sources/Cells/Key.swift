@@ -1,15 +1,15 @@
-/// A key press, as a terminal can report it.
+/// A key press that a terminal can report.
 package enum Key: Hashable, Sendable {
     case character(Character)
-    /// Control and a lower-case letter, or one of `[ \ ] ^ _ @`.
+    /// Control plus a lowercase letter or one of `[ \ ] ^ _ @`.
     case control(Character)
-    /// Alt and a digit from 1 to 9: an escape and the digit in one breath.
+    /// Alt plus a digit from 1 to 9, sent as an escape immediately followed by the digit.
     case alt(Character)
     case enter, escape, tab, backTab, backspace, delete, insert
     case up, down, left, right
     case shiftUp, shiftDown, shiftLeft, shiftRight
     case home, end, pageUp, pageDown
-    /// F1 is 1.
+    /// A function key; F1 is 1.
     case function(Int)
 }
 
@@ -30,7 +30,8 @@ extension Key {
         ("lt", .character("<")), ("gt", .character(">")),
     ]
 
-    /// Reads `q`, `M`, `^d`, `ctrl-d`, `shift-m`, `alt-1`, `enter`, `<enter>`, `f5`, `space`.
+    /// Parses a key name such as `q`, `M`, `^d`, `ctrl-d`, `shift-m`, `alt-1`, `enter`, `<enter>`,
+    /// `f5` or `space`.
     package init?(named text: String) {
         if text.count == 1, let character = text.first {
             self = .character(character)
@@ -79,9 +80,9 @@ extension Key {
         return .character(upper)
     }
 
-    /// Reads keys typed as text, `jj<enter>^d:q<esc>`; `nil` when one is unknown.
+    /// Parses a key sequence such as `jj<enter>^d:q<esc>`, or returns `nil` if a key is unknown.
     ///
-    /// `<lt>` is the key `<`, `<^>` the key `^`.
+    /// Write `<lt>` for the `<` key and `<^>` for the `^` key.
     package static func sequence(_ text: String) -> [Key]? {
         var keys: [Key] = []
         var rest = text[...]
@@ -103,7 +104,8 @@ extension Key {
 }
 
 extension Key: CustomStringConvertible {
-    /// Short, for hint bars (`q`, `M`, `^d`, `enter`, `F5`); reads back with ``init(named:)``.
+    /// The short name for key hints (`q`, `M`, `^d`, `enter`, `F5`), which ``init(named:)`` can
+    /// parse.
     package var description: String {
         if let match = Self.named.first(where: { $0.key == self }) { return match.name }
         switch self {

@@ -1,7 +1,7 @@
-/// What the mouse did, and where.
+/// A mouse action and its position.
 package struct MouseEvent: Hashable, Sendable {
     package enum Action: Hashable, Sendable {
-        /// The left button went down, moved while it was down, or came up.
+        /// The left button was pressed, dragged or released.
         case press, drag, release
         case wheelUp, wheelDown
     }
@@ -14,9 +14,9 @@ package struct MouseEvent: Hashable, Sendable {
         self.place = place
     }
 
-    /// Reads a report of the SGR form, `0;12;5M`, without what it begins with.
+    /// Parses an SGR mouse report without its prefix, such as `0;12;5M`.
     ///
-    /// - Returns: `nil` for other buttons, and for what is no report.
+    /// - Returns: `nil` for other buttons and for invalid reports.
     package init?(report: some BidirectionalCollection<UInt8>) {
         guard let last = report.last, last == UInt8(ascii: "M") || last == UInt8(ascii: "m") else {
             return nil
@@ -26,7 +26,7 @@ package struct MouseEvent: Hashable, Sendable {
         guard parts.count == 3, numbers.count == 3, numbers[1] > 0, numbers[2] > 0 else {
             return nil
         }
-        // Shift, meta and control are added as 4, 8 and 16.
+        // The Shift, Meta and Control modifiers add 4, 8 and 16.
         switch (numbers[0] & ~0b1_1100, last == UInt8(ascii: "M")) {
         case (0, true): action = .press
         case (0, false): action = .release

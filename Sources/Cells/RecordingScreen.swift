@@ -1,7 +1,7 @@
 package import Basics
 import Synchronization
 
-/// A screen without a terminal: keeps the frames, and takes its events from a test or a recording.
+/// A headless screen that stores frames and receives events from a test or a recording.
 package final class RecordingScreen: Screen {
     private struct State {
         var size: Size
@@ -26,9 +26,9 @@ package final class RecordingScreen: Screen {
     /// All frames shown so far, oldest first.
     package var frames: [Grid] { state.withLock { $0.frames } }
     package var suspensions: Int { state.withLock { $0.suspensions } }
-    /// The texts that were put on the clipboard, oldest first.
+    /// The texts copied to the clipboard, oldest first.
     package var copies: [String] { state.withLock { $0.copies } }
-    /// What the window was called, each time that was another name.
+    /// The window titles, with one entry for each change.
     package var titles: [SafeText] { state.withLock { $0.titles } }
     package var notices: [SafeText] { state.withLock { $0.notices } }
     package var isClosed: Bool { state.withLock { $0.isClosed } }
@@ -57,13 +57,17 @@ package final class RecordingScreen: Screen {
         feed.finish()
     }
 
-    /// Sends an event as if the user had caused it; a resize also changes ``size``.
+    /// Sends a simulated user event.
+    ///
+    /// A resize also updates ``size``.
     package func send(_ event: InputEvent) {
         if case .resize(let size) = event { state.withLock { $0.size = size } }
         feed.yield(event)
     }
 
-    /// Presses keys typed as text, `jj<enter>`; returns false and sends nothing if one is unknown.
+    /// Sends a key sequence such as `jj<enter>`.
+    ///
+    /// If a key is unknown, returns false and sends no keys.
     @discardableResult
     package func type(_ keys: String) -> Bool {
         guard let keys = Key.sequence(keys) else { return false }

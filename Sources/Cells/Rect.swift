@@ -9,7 +9,7 @@ package struct Size: Hashable, Sendable {
     }
 }
 
-/// A place in a grid, counted from 0 at the top left.
+/// A zero-based position in a grid, measured from the top left.
 package struct Position: Hashable, Sendable {
     package var row: Int
     package var column: Int
@@ -20,7 +20,7 @@ package struct Position: Hashable, Sendable {
     }
 }
 
-/// A part of a grid; it may lie outside of it, since drawing clips.
+/// A rectangle of cells, which may extend outside the grid because drawing clips.
 package struct Rect: Hashable, Sendable {
     package let row: Int
     package let column: Int
@@ -52,7 +52,7 @@ package struct Rect: Hashable, Sendable {
         rowRange.contains(row) && columnRange.contains(column)
     }
 
-    /// What both have in common; empty when they are apart.
+    /// Returns the overlap of two rectangles, which is empty if they are disjoint.
     package func intersection(_ other: Rect) -> Rect {
         let top = max(row, other.row)
         let left = max(column, other.column)
@@ -66,12 +66,13 @@ package struct Rect: Hashable, Sendable {
 }
 
 extension Rect {
-    /// The same without `margin` cells on each side.
+    /// Returns the rectangle shrunk by `margin` cells on each side.
     package func inset(_ margin: Int = 1) -> Rect {
         inset(rows: margin, columns: margin)
     }
 
-    /// The same without `rows` at the top and bottom and `columns` at the left and right.
+    /// Returns the rectangle shrunk by `rows` at the top and bottom and by `columns` at the left
+    /// and right.
     package func inset(rows vertical: Int, columns horizontal: Int) -> Rect {
         let down = min(vertical, rows)
         let right = min(horizontal, columns)
@@ -83,7 +84,7 @@ extension Rect {
         )
     }
 
-    /// Some of the rows, counted from the top of this part; clipped to it.
+    /// Returns a range of rows, relative to the top of this rectangle and clipped to it.
     package func rows(_ range: Range<Int>) -> Rect {
         let kept = range.clamped(to: 0..<rows)
         return Rect(
@@ -94,7 +95,7 @@ extension Rect {
         )
     }
 
-    /// Some of the columns, counted from the left of this part; clipped to it.
+    /// Returns a range of columns, relative to the left of this rectangle and clipped to it.
     package func columns(_ range: Range<Int>) -> Rect {
         let kept = range.clamped(to: 0..<columns)
         return Rect(row: row, column: column + kept.lowerBound, rows: rows, columns: kept.count)
@@ -120,7 +121,7 @@ extension Rect {
         return (columns(0..<cut), columns(cut..<columns))
     }
 
-    /// A part of the given size in the middle of this one, no larger than it.
+    /// Returns a centered rectangle of the given size, limited to the size of this rectangle.
     package func centered(rows wantedRows: Int, columns wantedColumns: Int) -> Rect {
         let height = min(max(0, wantedRows), rows)
         let width = min(max(0, wantedColumns), columns)

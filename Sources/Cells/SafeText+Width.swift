@@ -1,15 +1,15 @@
 package import Basics
 
-/// Where text stands in a field that is wider than it.
+/// The alignment of text in a wider field.
 package enum TextAlignment: Hashable, Sendable {
     case leading, center, trailing
 }
 
 extension SafeText {
-    /// The columns the text takes.
+    /// The display width in columns.
     package var width: Int { DisplayWidth.of(self) }
 
-    /// The text if it fits into `width` columns, else its beginning and `ellipsis`.
+    /// Returns the text, truncated with `ellipsis` if it is wider than `width` columns.
     package func truncated(toWidth width: Int, ellipsis: SafeText = "…") -> SafeText {
         guard self.width > width else { return self }
         let mark = ellipsis.width
@@ -17,7 +17,7 @@ extension SafeText {
         return prefix(fittingWidth: width - mark) + ellipsis
     }
 
-    /// As many characters from the front as fit into `width` columns.
+    /// Returns the longest prefix that fits in `width` columns.
     package func prefix(fittingWidth width: Int) -> SafeText {
         if isASCII { return prefix(width) }
         var used = 0
@@ -34,12 +34,15 @@ extension SafeText {
         return prefix(count)
     }
 
-    /// The text as a column of `width` that something follows: a long one stays whole, with a gap.
+    /// Pads the text to `width` for use before another column.
+    ///
+    /// Longer text is not truncated and gets one trailing space.
     package func spaced(toWidth width: Int) -> SafeText {
         padded(toWidth: max(width, self.width + 1))
     }
 
-    /// The text made exactly `width` columns wide: cut with an ellipsis, or filled with spaces.
+    /// Returns the text truncated with an ellipsis or padded with spaces to exactly `width`
+    /// columns.
     package func padded(toWidth width: Int, alignment: TextAlignment = .leading) -> SafeText {
         guard width > 0 else { return SafeText() }
         let missing = width - self.width
@@ -58,7 +61,7 @@ extension SafeText {
         }
     }
 
-    /// Cuts the text into lines of at most `width` columns, between words where it can.
+    /// Wraps the text into lines of at most `width` columns, breaking between words where possible.
     package func wrapped(toWidth width: Int) -> [SafeText] {
         guard width > 0 else { return [] }
         var lines: [SafeText] = []
@@ -80,7 +83,7 @@ extension SafeText {
         string.split(separator: " ").map { SafeText(sanitizing: String($0)) }
     }
 
-    /// Appends full lines of a word that is too long and returns its last piece.
+    /// Breaks an overlong word into full lines, appends them, and returns the remainder.
     private func cutting(toWidth width: Int, into lines: inout [SafeText]) -> SafeText {
         var rest = self
         while rest.width > width {

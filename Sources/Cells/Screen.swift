@@ -1,43 +1,49 @@
 package import Basics
 
-/// What comes from the terminal.
+/// An input event from the terminal.
 package enum InputEvent: Hashable, Sendable {
     case key(Key)
     case mouse(MouseEvent)
-    /// Text pasted with the terminal's bracketed paste, as one piece.
+    /// The complete text of one bracketed paste.
     case paste(SafeText)
     case resize(Size)
-    /// The program is in the foreground again after a suspension.
+    /// The program returned to the foreground after being suspended.
     case resumed
-    /// The terminal went away; nothing follows.
+    /// The terminal was closed, and no more events follow.
     case endOfInput
 }
 
-/// A terminal, as the console sees it: events come out, frames go in.
+/// The console's interface to a terminal, which produces events and displays frames.
 package protocol Screen: Sendable {
-    /// The size now.
+    /// The current size.
     var size: Size { get }
-    /// Everything the user does, in order; ends after ``close()``. For one reader.
+    /// The user's input events in order.
+    ///
+    /// The stream supports one consumer and ends after ``close()``.
     var events: AsyncStream<InputEvent> { get }
-    /// Has each key offered to `shortcut` on the thread that reads it, where the screen has one.
+    /// Passes each key to `shortcut` first, on the input thread, if the screen has such a thread.
     func offerKeys(to shortcut: @escaping KeyShortcut)
-    /// Shows a frame soon. Only the newest counts; older ones that were not shown are dropped.
+    /// Schedules a frame for display, dropping older frames that have not been displayed yet.
     func show(_ grid: Grid)
-    /// Asks the terminal to put a text on its clipboard (OSC 52); not every terminal does.
+    /// Copies text to the terminal's clipboard with OSC 52, which not every terminal supports.
     func copy(_ text: String)
-    /// Names the terminal's window, where it has one.
+    /// Sets the title of the terminal window, if there is a window.
     func show(title: SafeText)
-    /// Tells a user who may be looking elsewhere, as far as that is wanted.
+    /// Sends a notification to the user, if notifications are enabled.
     func notify(_ words: SafeText)
-    /// Gives the terminal back to the shell until the user returns (`fg`).
+    /// Returns the terminal to the shell until the user resumes with `fg`.
     func suspend()
-    /// Restores the terminal and ends the events. Later calls do nothing.
+    /// Restores the terminal and ends the event stream.
+    ///
+    /// Repeated calls have no effect.
     func close()
 }
 
-/// Deals with a key at once, and says whether it did; if not, the key comes as an event.
+/// Handles a key immediately and returns whether it was handled.
 ///
-/// `sent` is how many events there were so far: a key must not overtake one of them.
+/// An unhandled key is delivered as an event.
+///
+/// `sent` is the number of events sent so far. A key must not be handled before those events.
 package typealias KeyShortcut = @Sendable (Key, _ sent: Int) -> Bool
 
 extension Screen {

@@ -1,4 +1,4 @@
-/// What a cell means; themes say how each meaning looks.
+/// The semantic role of a cell, which a theme maps to a style.
 package enum StyleRole: UInt8, CaseIterable, Hashable, Sendable {
     case text, dim, heading, border, borderFocus, title, key, keyText, accent
     case cursor, mark, match, input, prompt
@@ -7,7 +7,7 @@ package enum StyleRole: UInt8, CaseIterable, Hashable, Sendable {
     case logA, logB, logC, logD, logE, logF, logG, logH
     case bannerTraining, bannerProduction
 
-    /// The name in theme files: `border.focus`, `log.a`, `text`.
+    /// The name used in theme files, such as `border.focus`, `log.a` or `text`.
     package var name: String {
         switch self {
         case .borderFocus: "border.focus"
@@ -31,20 +31,20 @@ package enum StyleRole: UInt8, CaseIterable, Hashable, Sendable {
         self = slot
     }
 
-    /// The slot's letter in golden pictures; no two are alike.
+    /// The unique letter for this role in snapshot tests.
     package var letter: Character {
         Self.letters[Int(rawValue)]
     }
 
     private static let letters: [Character] = Array(".dHbFTkKACMmipoPwBOuarGLsSxXyYzZ12")
 
-    /// The eight hues that tell the tasks of one log apart.
+    /// The eight colors that distinguish tasks in a log.
     package static let logHues: [StyleRole] = [
         .logA, .logB, .logC, .logD, .logE, .logF, .logG, .logH,
     ]
 }
 
-/// What a screen may add to a slot's look.
+/// Text attributes that a view can add to the style of a role.
 package struct CellAttributes: OptionSet, Hashable, Sendable {
     package let rawValue: UInt8
 
@@ -52,7 +52,8 @@ package struct CellAttributes: OptionSet, Hashable, Sendable {
         self.rawValue = rawValue
     }
 
-    /// The same as the standard library's, which would be found at run time for every cell drawn.
+    /// Duplicates the standard library's initializer, which would be looked up at run time for
+    /// every cell drawn.
     package init(arrayLiteral elements: CellAttributes...) {
         rawValue = elements.reduce(0) { $0 | $1.rawValue }
     }

@@ -1,6 +1,6 @@
-/// What a terminal is used for besides showing cells; each by a setting of its own.
+/// Terminal features other than drawing cells, each with its own setting.
 package struct TerminalSignals: Hashable, Sendable {
-    /// How terminals are asked for a notification of the desktop.
+    /// The escape sequence used to request a desktop notification.
     package enum Notification: String, Hashable, Sendable, CaseIterable {
         case none
         /// iTerm2, kitty, WezTerm, Windows Terminal and others.

@@ -1,7 +1,7 @@
 package import Basics
 import SwarmModel
 
-/// Why a Compose file, or a set of them, cannot be used.
+/// An error in a Compose file or a set of Compose files.
 package enum ComposeError: Error, Hashable, Sendable {
     package enum AliasFault: Hashable, Sendable {
         case unknown, containsItself
@@ -12,15 +12,15 @@ package enum ComposeError: Error, Hashable, Sendable {
         case network, config, secret, volume
     }
 
-    /// What docker says, and how to put it right where that is known.
+    /// Docker's error message, with a suggested fix if one is known.
     case refused(String, hint: String? = nil, at: SourcePlace)
 
-    // The file as text.
+    // Errors in reading the file.
     case noFiles
     case tooLarge(file: String, bytes: Int, limit: Int)
     case encoding(TextFile.Problem, at: SourcePlace)
 
-    // The text as YAML.
+    // YAML errors.
     case syntax(String, at: SourcePlace)
     case duplicateKey(String, first: SourcePlace, at: SourcePlace)
     case key(found: String, at: SourcePlace)
@@ -32,12 +32,12 @@ package enum ComposeError: Error, Hashable, Sendable {
     case empty(file: String)
     case topLevel(found: String, at: SourcePlace)
 
-    // Variables.
+    // Variable interpolation errors.
     case interpolation(String, path: String, at: SourcePlace)
     case requiredVariable(String, reason: String, path: String, at: SourcePlace)
     case environmentFile(String, at: SourcePlace)
 
-    // The YAML as Compose.
+    // Compose schema errors.
     case unsupportedVersion(String, at: SourcePlace)
     case differentVersions(String, String, at: SourcePlace)
     case unknownKey(String, path: String, nearest: String?, at: SourcePlace)
@@ -47,18 +47,20 @@ package enum ComposeError: Error, Hashable, Sendable {
     case invalidValue(path: String, reason: String, at: SourcePlace)
     case mergeConflict(path: String, base: String, override: String, at: SourcePlace)
 
-    // The parts together.
+    // Errors in references and conflicts between objects.
     case invalidImage(service: String, reason: String, at: SourcePlace)
     case undefined(Reference, String, service: String, nearest: String?, at: SourcePlace)
     case conflict(String, at: SourcePlace)
 
-    // Conversion to specs.
+    // Errors in the conversion to specs.
     case invalidStackName(String)
     case notFound(Reference, String, service: String)
 }
 
 extension ComposeError: CustomStringConvertible {
-    /// One line, `file:line: text`; syntax errors name the column, too.
+    /// The error as one line, `file:line: text`.
+    ///
+    /// Syntax errors also include the column.
     package var message: String {
         guard let place else { return text }
         if case .syntax = self { return "\(place.file):\(place.line):\(place.column): \(text)" }
@@ -67,7 +69,7 @@ extension ComposeError: CustomStringConvertible {
 
     package var description: String { message }
 
-    /// Where the fault is written, if it is written anywhere.
+    /// The source location of the error, if it has one.
     package var place: SourcePlace? {
         switch self {
         case .refused(_, _, let place), .encoding(_, let place), .syntax(_, let place),
@@ -90,9 +92,9 @@ extension ComposeError: CustomStringConvertible {
         }
     }
 
-    /// The text without its place.
+    /// The message without its location.
     ///
-    /// Where docker has words for the fault, they are docker's.
+    /// Uses Docker's message if Docker has one for this error.
     package var text: String {
         switch self {
         case .refused(let words, let hint, _): words + (hint.map { "; \($0)" } ?? "")
@@ -111,7 +113,7 @@ extension ComposeError {
     private var fileText: String {
         switch self {
         case .tooLarge(_, let bytes, let limit):
-            "the file has \(bytes) bytes; at most \(limit) are read"
+            "the file is too large: \(bytes) bytes (the limit is \(limit))"
         case .encoding(let problem, _): problem.description
         case .empty: "the file is empty"
         case .topLevel(let found, _): "top-level object must be a mapping, found \(found)"
@@ -124,14 +126,14 @@ extension ComposeError {
         case .syntax(let problem, _): problem
         case .duplicateKey(let key, let first, _):
             "mapping key \(Quoted.text(key)) already defined at line \(first.line)"
-        case .key(let found, _): "a key must be a text, found \(found)"
+        case .key(let found, _): "a key must be a string, found \(found)"
         case .mergeKey(let found, _): "`<<` needs a mapping or a list of mappings, found \(found)"
         case .alias(let name, .unknown, _): "unknown anchor '\(Quoted.bare(name))' referenced"
         case .alias(let name, .containsItself, _):
             "anchor '\(Quoted.bare(name))' value contains itself"
         case .tag(let tag, _): "unknown tag `\(Quoted.bare(tag))`"
         case .tooDeep(let limit, _): "nested deeper than \(limit) levels"
-        case .tooManyNodes(let limit, _): "more than \(limit) values, counting what aliases repeat"
+        case .tooManyNodes(let limit, _): "more than \(limit) values after expanding aliases"
         default: ""
         }
     }
@@ -157,14 +159,14 @@ extension ComposeError {
         case .unknownKey(let key, let path, let nearest, _):
             "\(lead(path))unknown key `\(Quoted.bare(key))`" + suggestion(nearest)
         case .composeOnlyKey(let key, let path, _):
-            "\(lead(path))`\(key)` is for Compose alone; docker stack deploy does not know it"
+            "\(lead(path))`\(key)` is only supported by Compose, not by docker stack deploy"
         case .forbiddenKey(let key, let path, let advice, _):
             "\(lead(path))unsupported option \(key): \(advice)"
         case .wrongType(let path, let expected, let found, _):
             "\(lead(path))expected \(expected), found \(found)"
         case .invalidValue(let path, let reason, _): "\(lead(path))\(reason)"
         case .mergeConflict(let path, let base, let override, _):
-            "cannot override \(path): it is \(base) before, and \(override) here"
+            "cannot override \(path): it is \(base) in an earlier file, but \(override) here"
         default: ""
         }
     }

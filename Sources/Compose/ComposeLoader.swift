@@ -1,14 +1,17 @@
 import SwarmModel
 
-/// What is loaded: files in order, and the values for their variables.
+/// The Compose files to load, in order, and the values of their variables.
 package struct ComposeInput: Sendable {
-    /// Later files are laid over earlier ones.
+    /// Later files override earlier files.
     package var files: [SourceFile]
     package var rules: StackRules
     package var environment: [String: String]
-    /// The project's `.env`: read by the rules of `docker compose`, where the environment goes before it.
+    /// The project's `.env` file, which is read only under `docker compose` rules.
+    ///
+    /// The environment takes precedence over it.
     package var dotEnv: SourceFile?
-    /// The folder to which all paths in the files relate; that of the first file if not said.
+    /// The base directory for relative paths in all files; defaults to the directory of the first
+    /// file.
     package var projectFolder: String
 
     package init(
@@ -25,7 +28,7 @@ package struct ComposeInput: Sendable {
         self.projectFolder = projectFolder ?? FilePath.folder(of: files.first?.path ?? "")
     }
 
-    /// The tree of one file; `nil` if there is nothing in it.
+    /// Returns the YAML tree of one file, or `nil` if the file is empty.
     func document(of file: SourceFile) throws(ComposeError) -> YAMLNode? {
         let text = try file.text
         guard let root = try YAMLReader.read(text, file: file.path, rules: rules) else {
@@ -36,15 +39,15 @@ package struct ComposeInput: Sendable {
     }
 }
 
-/// Reads stack files the way `docker stack deploy` does, or `docker compose config`.
+/// Loads stack files like `docker stack deploy` or `docker compose config`.
 package enum ComposeLoader {
-    /// Reads, merges and checks the files.
+    /// Reads, merges and validates the files.
     ///
     /// - Parameters:
-    ///   - input: the files and the values for their variables.
-    ///   - readFile: reads what the files name: configs, secrets, environment files.
-    /// - Returns: the one stack that the files amount to.
-    /// - Throws: the first fault, with its place.
+    ///   - input: The files and the values of their variables.
+    ///   - readFile: Reads referenced files: configs, secrets and environment files.
+    /// - Returns: The merged stack.
+    /// - Throws: The first error, with its location.
     package static func load(
         _ input: ComposeInput,
         readFile: @escaping ComposeFileReader
@@ -66,19 +69,21 @@ package enum ComposeLoader {
         try read(&file.secrets, readFile)
         try read(&file.configs, readFile)
         let stack = ComposeStack(file: file, warnings: warnings)
-        // What only shows when the parts are put together shows here, before anything is made.
+        // Run a trial conversion to detect conflicts between objects before anything is created.
         _ = try stack.requests(of: StackName("stack")) { $0 }
         return stack
     }
 
-    /// The one file that several amount to by the rules of `docker compose`, as `docker stack deploy` takes
-    /// it: in canonical form, without what means nothing to a swarm.
+    /// Merges the files under `docker compose` rules into one file that `docker stack deploy`
+    /// accepts.
     ///
-    /// - Throws: the first fault, with its place.
+    /// The result is in canonical form and omits keys that do not apply to a swarm.
+    ///
+    /// - Throws: The first error, with its location.
     package static func config(_ input: ComposeInput) throws(ComposeError) -> String {
         let tree = try LoadedFiles(Self.withDotEnv(input)).tree
         var mapping = tree.mapping ?? YAMLMapping()
-        // A version that is named hides what later ones brought.
+        // An explicit version would disable the features of later versions.
         for key in ["name", "version"] { mapping.remove(key) }
         let paths = AbsolutePaths(folder: input.projectFolder)
         return YAMLWriter.block(paths.tree(tree.with(.mapping(mapping))))
@@ -103,7 +108,7 @@ package enum ComposeLoader {
         }
     }
 
-    /// Takes in what the files of secrets and configs hold.
+    /// Loads the file contents of secrets and configs.
     private static func read(
         _ objects: inout [String: StackObject],
         _ readFile: @escaping ComposeFileReader
@@ -113,7 +118,7 @@ package enum ComposeLoader {
             do throws(UnreadableFile) {
                 objects[key]?.data = try readFile(object.file)
             } catch {
-                let hint = object.isWithoutFile ? "it needs `file`, or `external: true`" : nil
+                let hint = object.isWithoutFile ? "specify `file` or `external: true`" : nil
                 throw .refused(error.reason, hint: hint, at: object.place)
             }
         }

@@ -6,17 +6,17 @@ import Localization
 import Theming
 import YAMLText
 
-/// Reads a configuration, and finds everything that is wrong with it.
+/// Parses a configuration and collects all of its errors.
 package struct ConfigReader {
     private let file: String
-    /// Themes that may be named; empty if nobody knows.
+    /// The valid theme names; empty if they are not known.
     private let themes: [String]
     private var configuration = UserConfiguration()
     private var problems: [ConfigProblem] = []
-    /// The line of each key binding, for what only all of them together show.
+    /// The line of each key binding, for reporting conflicts between bindings.
     private var bindingLines: [String: Int] = [:]
 
-    /// The form of the configuration; a later one has a higher number.
+    /// The version of the configuration format; later formats have higher numbers.
     private static let version = "1"
     private static let topKeys = [
         "version", "theme", "read-only", "start", "mouse", "hints", "language", "title", "bell",
@@ -25,17 +25,17 @@ package struct ConfigReader {
     private static let contextKeys = ["theme", "read-only", "nodes"]
     private static let nodeKeys = ["address", "user", "jump", "context"]
     private static let pluginKeys = ["title", "key", "in", "command", "terminal", "changes"]
-    /// Words that leave the console, whatever else is configured.
+    /// Commands that always quit the console, regardless of the configuration.
     private static let exits = ["q", "quit", "exit"]
     package static let languages = Language.allCases.map(\.rawValue)
 
-    /// Reads a configuration; what is wrong is left out of it.
+    /// Parses a configuration, omitting invalid settings.
     ///
     /// - Parameters:
     ///   - text: YAML.
-    ///   - file: what the file is called in messages.
-    ///   - themes: the themes that may be named; none = any.
-    /// - Returns: what the text says, and what is wrong with it in the order of its lines.
+    ///   - file: The file name to use in messages.
+    ///   - themes: The valid theme names; empty allows any name.
+    /// - Returns: The configuration, and its errors sorted by line.
     package static func read(
         _ text: String,
         file: String,
@@ -47,7 +47,7 @@ package struct ConfigReader {
         return (reader.configuration, ordered)
     }
 
-    /// Reads a file's bytes, as ``read(_:file:themes:)`` does its text.
+    /// Parses the bytes of a file, like ``read(_:file:themes:)``.
     package static func read(
         bytes: [UInt8],
         file: String,
@@ -71,7 +71,7 @@ package struct ConfigReader {
         do throws(YAMLFault) { root = try YAMLElement.settings(in: source) } catch {
             let isYAML = if case .duplicateKey = error.kind { true } else { false }
             return report(
-                (isYAML ? "" : "this is not YAML: ") + error.problem,
+                (isYAML ? "" : "invalid YAML: ") + error.problem,
                 at: error.place.line
             )
         }
@@ -81,7 +81,7 @@ package struct ConfigReader {
             case "version":
                 if value.text == Self.version { break }
                 report(
-                    "this is no version of the configuration that this skep knows; it knows "
+                    "unsupported configuration version; this skep supports version "
                         + Self.version,
                     at: key.line
                 )
@@ -106,7 +106,7 @@ package struct ConfigReader {
         findConflicts()
     }
 
-    // MARK: - Parts
+    // MARK: - Sections
 
     private mutating func readKeys(_ node: YAMLElement) {
         for (key, value) in members(of: node, "keys", among: Keymap.actionIDs) {
@@ -119,12 +119,15 @@ package struct ConfigReader {
         for (key, value) in members(of: node, "aliases", among: nil) {
             guard let line = text(value, key.name) else { continue }
             guard !key.name.isEmpty, !key.name.contains(" ") else {
-                report("an alias is one word, not \"\(key.name)\"", at: key.line)
+                report(
+                    "invalid alias \"\(key.name)\": the name must be a single word",
+                    at: key.line
+                )
                 continue
             }
             guard !Self.exits.contains(key.name) else {
                 report(
-                    "alias \"\(key.name)\" would hide the way out; name it otherwise",
+                    "alias \"\(key.name)\" would override the quit command; choose another name",
                     at: key.line
                 )
                 continue
@@ -157,7 +160,7 @@ package struct ConfigReader {
                 case "key": plugin.keys = keys(value)
                 case "in":
                     plugin.places = texts(value, field.name).filter { place in
-                        known(place, "place", among: Keymap.pluginPlaces, at: value.place.line)
+                        known(place, "screen", among: Keymap.pluginPlaces, at: value.place.line)
                     }
                 case "command": plugin.command = text(value, field.name) ?? ""
                 case "terminal": plugin.takesTerminal = flag(value, field.name) ?? false
@@ -174,7 +177,7 @@ package struct ConfigReader {
                 configuration.plugins.append(plugin)
             } else {
                 let words = missing.joined(separator: ", ")
-                report("plugin \"\(key.name)\" has no \(words)", at: key.line)
+                report("plugin \"\(key.name)\" is missing \(words)", at: key.line)
             }
         }
     }
@@ -197,7 +200,7 @@ package struct ConfigReader {
         }
     }
 
-    /// The way to a node: its address alone, or what is known of it.
+    /// Parses a node's connection settings: either an address alone or a mapping.
     private mutating func node(_ value: YAMLElement, _ name: String) -> NodeSettings {
         var settings = NodeSettings()
         guard value.members != nil || value.isNull else {
@@ -216,12 +219,15 @@ package struct ConfigReader {
         let others = [settings.address, settings.user, settings.jump].contains { $0 != nil }
         if settings.context != nil, others {
             report(
-                "node \"\(name)\" has a docker context, which brings its own address and user",
+                "node \"\(name)\": context cannot be combined with address, user or jump",
                 at: value.place.line
             )
         }
         if name == NodeSettings.everyNode, settings.address != nil || settings.context != nil {
-            report("all nodes cannot have one address: name each", at: value.place.line)
+            report(
+                "\"*\" cannot have an address or context: set it for each node by name",
+                at: value.place.line
+            )
             (settings.address, settings.context) = (nil, nil)
         }
         return settings
@@ -242,11 +248,11 @@ package struct ConfigReader {
         }
     }
 
-    /// One word, which `ssh` must not take for an option.
+    /// Parses a single word that `ssh` cannot mistake for an option.
     private mutating func word(_ node: YAMLElement, _ name: String) -> String? {
         guard let text = text(node, name) else { return nil }
         guard !text.isEmpty, !text.hasPrefix("-"), !text.contains(where: \.isWhitespace) else {
-            report("\"\(text)\" is no \(name)", at: node.place.line)
+            report("invalid \(name) \"\(text)\"", at: node.place.line)
             return nil
         }
         return text
@@ -256,8 +262,9 @@ package struct ConfigReader {
         for conflict in configuration.keymap.conflicts {
             let line = bindingLines[conflict.second] ?? bindingLines[conflict.first] ?? 1
             report(
-                "key \(conflict.key) is wanted by \(conflict.first) and \(conflict.second) "
-                    + "on the screen \(conflict.screen); give one of them another key, or none",
+                "key \(conflict.key) is bound to both \(conflict.first) and "
+                    + "\(conflict.second) on the \(conflict.screen) screen; bind one of them to "
+                    + "another key or to none",
                 at: line
             )
             for id in [conflict.first, conflict.second] {
@@ -274,7 +281,7 @@ extension ConfigReader {
         let line: Int
     }
 
-    /// The members of a mapping whose names are known.
+    /// Returns the members of a mapping that have valid names, and reports the others.
     private mutating func members(
         of node: YAMLElement,
         _ what: String,
@@ -282,14 +289,14 @@ extension ConfigReader {
     ) -> [(Name, YAMLElement)] {
         if node.isNull { return [] }
         guard let mapping = node.members else {
-            report("\(what) must be names with values", at: node.place.line)
+            report("\(what) must be a mapping", at: node.place.line)
             return []
         }
         var members: [(Name, YAMLElement)] = []
         for member in mapping {
             let line = member.key.place.line
             guard let name = member.key.text else {
-                report("a name must be one word", at: line)
+                report("a key must be a single word", at: line)
                 continue
             }
             guard names == nil || known(name, "key", among: names ?? [], at: line) else { continue }
@@ -315,14 +322,14 @@ extension ConfigReader {
 
     private mutating func text(_ node: YAMLElement, _ name: String) -> String? {
         if let text = node.text, !node.isNull { return text }
-        report("\"\(name)\" must be text", at: node.place.line)
+        report("\"\(name)\" must be a string", at: node.place.line)
         return nil
     }
 
-    /// One text, or a list of them.
+    /// Parses a string or a list of strings.
     private mutating func texts(_ node: YAMLElement, _ name: String) -> [String] {
         guard node.members == nil else {
-            report("\"\(name)\" must be a word or a list of words", at: node.place.line)
+            report("\"\(name)\" must be a string or a list of strings", at: node.place.line)
             return []
         }
         guard let items = node.items else { return [text(node, name)].compactMap(\.self) }
@@ -348,7 +355,7 @@ extension ConfigReader {
     private mutating func notification(_ node: YAMLElement) -> TerminalSignals.Notification {
         let all = TerminalSignals.Notification.allCases.map(\.rawValue)
         guard let name = text(node, "notify"),
-            known(name, "way to notify", among: all, at: node.place.line)
+            known(name, "notification method", among: all, at: node.place.line)
         else { return .none }
         return TerminalSignals.Notification(rawValue: name) ?? .none
     }
@@ -359,14 +366,19 @@ extension ConfigReader {
         return isKnown ? name : nil
     }
 
-    /// Keys by their names; `none` or an empty list takes an action's keys away.
+    /// Parses key names.
+    ///
+    /// `none` or an empty list unbinds the action.
     private mutating func keys(_ node: YAMLElement) -> [Key] {
         let names = node.isNull ? [] : texts(node, "key")
         guard names != ["none"] else { return [] }
         return names.compactMap { name in
             guard let key = Key(named: name) else {
                 report(
-                    "\"\(name)\" is no key: write d, D, ^d, enter, space, f5, shift-left",
+                    """
+                    invalid key \"\(name)\": use a name such as d, D, ^d, enter, space, f5 or \
+                    shift-left
+                    """,
                     at: node.place.line
                 )
                 return nil

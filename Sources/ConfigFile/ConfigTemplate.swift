@@ -1,61 +1,61 @@
-/// A configuration to begin with: everything that can be said, and nothing that is.
+/// A starter configuration that lists every setting, commented out.
 package enum ConfigTemplate {
     package static let text = """
-        # What skep does for you. Copy to ~/.config/skep/config.yml and take # away from what you want;
-        # `skep config check` says what is wrong, with file and line. skep never writes this file.
+        # skep configuration. Copy this file to ~/.config/skep/config.yml and uncomment what you need.
+        # `skep config check` reports errors with their file and line. skep never writes this file.
 
-        # version: 1                # of this file's form
-        # theme: dark               # `skep theme list`, or the path of a theme file
-        # read-only: false          # refuse every action that changes the cluster
-        # start: services           # the first screen: any line of the command line
-        # mouse: true               # click, wheel, drag; false leaves the mouse to the terminal
-        # hints: true               # words for newcomers, until each was followed once
-        # language: en              # en or ko; otherwise as LANG says
+        # version: 1                # version of the file format
+        # theme: dark               # a name from `skep theme list`, or the path of a theme file
+        # read-only: false          # reject every action that changes the cluster
+        # start: services           # the first screen, as any console command
+        # mouse: true               # click, scroll and drag; false leaves the mouse to the terminal
+        # hints: true               # show each hint for new users until it is followed once
+        # language: en              # en or ko; the default comes from LANG
 
-        # What the terminal is used for besides.
-        # title: true               # the window's title tells how far rollouts are
-        # bell: false               # ring when a rollout ends or stops
-        # notify: none              # the same as a notification: osc9 (iTerm2, kitty, WezTerm), osc777 (foot, VTE)
-        # clipboard: true           # `C` copies by way of the terminal (OSC 52)
+        # Terminal integration.
+        # title: true               # show rollout progress in the window title
+        # bell: false               # ring the bell when a rollout ends or stops
+        # notify: none              # desktop notification: osc9 (iTerm2, kitty, WezTerm), osc777 (foot, VTE)
+        # clipboard: true           # `C` copies through the terminal (OSC 52)
 
-        # Keys of actions, by the ids of `skep config keys`. What is not named keeps its own keys; a list
-        # gives several, `none` takes them away. Two actions on one key of one screen are an error.
+        # Key bindings, by the action IDs from `skep config keys`. Other actions keep their default keys.
+        # Use a list for several keys, or `none` to unbind. A key can have only one action per screen.
         # keys:
         #   node.drain: D
         #   service.scale: [s, "+"]
         #   wide: none
 
-        # Your own words for command lines; what is typed after one follows it.
+        # Aliases for console commands. Arguments after an alias are appended to its command.
         # aliases:
         #   w: tasks shop_web
         #   grow: scale shop_web
 
-        # The columns of tables.
+        # Table columns.
         # columns:
         #   services: [name, replicas, image, age]
 
-        # Shell commands with a key. The selected object is told in the environment: SKEP_KIND, SKEP_NAME,
-        # SKEP_ID, and where they make sense SKEP_NODE, SKEP_ADDRESS, SKEP_SERVICE, SKEP_CONTAINER,
-        # SKEP_IMAGE, SKEP_STACK. Put them in quotes: names come from others.
+        # Plugins bind a shell command to a key. The selected object is passed in SKEP_KIND, SKEP_NAME,
+        # SKEP_ID and, where applicable, SKEP_NODE, SKEP_ADDRESS, SKEP_SERVICE, SKEP_CONTAINER,
+        # SKEP_IMAGE and SKEP_STACK. Always quote these variables, because their values are untrusted.
         # plugins:
         #   ssh:
         #     title: Shell on the node
         #     key: "!"
         #     in: [nodes, tasks]
         #     command: ssh "$SKEP_ADDRESS"
-        #     terminal: true          # it has the terminal until it ends; else its output is shown
-        #     changes: false          # true: refused when the console is read-only
+        #     terminal: true          # run interactively in the terminal; false shows only the output
+        #     changes: false          # true rejects the command when the console is read-only
 
-        # What holds on one cluster only, by docker context or address; `skep demo` is demo.
+        # Settings for one cluster, by Docker context or address. `skep demo` uses the name demo.
         # contexts:
         #   production:
         #     theme: production
         #     read-only: true
-        #     nodes:                  # where a node is not found by itself; skep reach tests the ways
-        #       worker1: 10.0.0.4     # a host, or a whole address: ssh://ann@worker1, tcp://worker1:2376
+        #     nodes:                  # for nodes that skep cannot find; test them with skep reach
+        #       worker1: 10.0.0.4     # a host, or a full address: ssh://ann@worker1, tcp://worker1:2376
         #       worker2: { user: ann, jump: bastion }
         #       worker3: { context: worker3 }
-        #       "*": { user: ann }    # all others
+        #       "*": { user: ann }    # all other nodes
 
         """
 }

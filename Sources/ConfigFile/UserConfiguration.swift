@@ -2,15 +2,15 @@ import Basics
 package import Cells
 package import Console
 
-/// What a user has written in `config.yml`; what is not said there is `nil` or empty.
+/// The settings from the user's `config.yml`; omitted settings are `nil` or empty.
 ///
-/// The program only reads it: what it remembers by itself goes elsewhere.
+/// skep only reads this file, and stores its own state elsewhere.
 package struct UserConfiguration: Hashable, Sendable {
-    /// What holds for one context, or for all of them.
+    /// The settings for one context, or the defaults for all contexts.
     package struct ContextSettings: Hashable, Sendable {
         package var theme: String?
         package var isReadOnly: Bool?
-        /// The ways to nodes, by their names.
+        /// Connection settings by node name.
         package var nodes: [String: NodeSettings] = [:]
 
         package init(theme: String? = nil, isReadOnly: Bool? = nil) {
@@ -20,27 +20,27 @@ package struct UserConfiguration: Hashable, Sendable {
     }
 
     package var defaults = ContextSettings()
-    /// By the name of a context, or the address of an engine.
+    /// Settings by context name or engine address.
     package var contexts: [String: ContextSettings] = [:]
-    /// The command line that is carried out first, such as `services`.
+    /// The console command to run at startup, such as `services`.
     package var start: String?
     package var usesMouse: Bool?
     package var signals = TerminalSignals()
-    /// Whether hints for newcomers are shown.
+    /// Whether to show hints for new users.
     package var showsHints: Bool?
-    /// `en` or `ko`; otherwise as `LANG` says.
+    /// `en` or `ko`; the default comes from `LANG`.
     package var language: String?
-    /// Keys by the ids of actions.
+    /// Key bindings by action ID.
     package var keys: [String: [Key]] = [:]
-    /// By name, in the order of the file.
+    /// The command aliases, in file order.
     package var aliases: [CommandAlias] = []
-    /// Columns by the noun of a table.
+    /// Column lists by table name.
     package var columns: [String: [String]] = [:]
     package var plugins: [Plugin] = []
 
     package init() {}
 
-    /// What holds for a context: its own settings first, then those of all.
+    /// Returns the settings for a context, falling back to the defaults.
     package func settings(for context: String) -> ContextSettings {
         let own = contexts[context]
         var settings = ContextSettings(
@@ -56,13 +56,13 @@ package struct UserConfiguration: Hashable, Sendable {
     }
 }
 
-/// One thing that is wrong with a configuration.
+/// An error in a configuration file.
 package struct ConfigProblem: Error, Hashable, Sendable, CustomStringConvertible {
     package var file: String
-    /// Counted from 1.
+    /// The line number, starting at 1.
     package var line: Int
     package var message: String
-    /// The valid word that is nearest to a wrong one.
+    /// The valid word that is most similar to the invalid word.
     package var suggestion: String?
 
     package init(file: String, line: Int, message: String, suggestion: String? = nil) {
@@ -72,9 +72,9 @@ package struct ConfigProblem: Error, Hashable, Sendable, CustomStringConvertible
         self.suggestion = suggestion
     }
 
-    /// One line for people.
+    /// A one-line message for the user.
     ///
-    /// Such as `config.yml:3: unknown key "teme"; did you mean "theme"?`
+    /// For example: `config.yml:3: unknown key "teme"; did you mean "theme"?`
     package var description: String {
         let hint = suggestion.map { "; did you mean \"\($0)\"?" } ?? ""
         return "\(file):\(line): \(message)\(hint)"

@@ -1,10 +1,12 @@
 import Basics
 
-/// Descriptions of the usual terminals, for machines that have no terminfo entry of them.
+/// Terminfo entries for common terminals, for hosts where they are not installed.
 enum BuiltInTerminals {
-    /// The name and the compiled entry that serve a terminal; `nil` for one that is not known.
+    /// Returns the name and compiled entry to use for a terminal, or `nil` if the terminal is
+    /// unknown.
     ///
-    /// A terminal that calls itself after another one's family, such as `xterm-kitty`, can what that one can.
+    /// A terminal named after a family, such as `xterm-kitty`, is assumed to support that family's
+    /// capabilities.
     static func entry(for term: String) -> (name: String, bytes: [UInt8])? {
         let families = ["xterm", "tmux", "screen"].filter { term.hasPrefix($0 + "-") }
         for name in [term] + families.map({ $0 + "-256color" }) {

@@ -1,7 +1,7 @@
 import Cells
 import Theming
 
-/// What a theme makes of cells on a terminal with so many colors.
+/// Resolves cell styles from a theme for a given color depth.
 struct CellStyles {
     private let depth: ColorDepth
     private let styles: [ResolvedStyle]

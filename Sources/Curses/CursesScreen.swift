@@ -10,21 +10,21 @@ import Glibc
 import Darwin
 #endif
 
-/// The user's terminal, through ncurses, on a thread of its own.
+/// A screen that drives the user's terminal through ncurses on a dedicated thread.
 ///
-/// Whatever ends the process, the terminal comes back as it was. While the screen is open, what
-/// is written to standard error is kept aside and shown afterwards.
+/// The terminal is restored however the process exits. While the screen is open, output to stderr
+/// is buffered and printed after it closes.
 package final class CursesScreen: Screen {
     package let events: AsyncStream<InputEvent>
     private let mailbox: Mailbox
     private let isOpen = Mutex(true)
-    /// What the window was called last.
+    /// The last window title that was set.
     private let lastTitle = Mutex<SafeText>("")
-    /// How many colours it shows.
+    /// The color depth in use.
     package let depth: ColorDepth
 
     private static let isTaken = Mutex(false)
-    /// Keys that nobody reads are dropped beyond this, oldest first.
+    /// The maximum number of unread events; the oldest are dropped first.
     private static let eventLimit = 4_096
 
     private init(
@@ -39,14 +39,15 @@ package final class CursesScreen: Screen {
 
     deinit { close() }
 
-    /// Takes over the terminal on standard input and output.
+    /// Takes over the terminal on stdin and stdout.
     ///
     /// - Parameters:
-    ///   - theme: the looks to begin with.
-    ///   - depth: how many colours to use; found out when absent.
-    ///   - asciiOnly: draw frames and signs with ASCII even where the locale knows more.
-    /// - Returns: the screen; there can be one at a time.
-    /// - Throws: why there cannot be one; the terminal is then untouched.
+    ///   - theme: The initial theme.
+    ///   - depth: The color depth to use; detected if `nil`.
+    ///   - asciiOnly: Whether to draw borders and symbols in ASCII even if the locale supports
+    ///     more.
+    /// - Returns: The screen. Only one screen can be open at a time.
+    /// - Throws: An error if the screen cannot be opened. The terminal is left unchanged.
     package static func open(
         theme: Theme,
         depth: ColorDepth? = nil,
@@ -94,22 +95,22 @@ package final class CursesScreen: Screen {
         mailbox.put { $0.frame = grid }
     }
 
-    /// Switches the looks at once; what is shown is drawn anew.
+    /// Switches the theme immediately and redraws the screen.
     package func use(theme: Theme) {
         mailbox.put { $0.theme = theme }
     }
 
-    /// Draws everything anew, whatever another program has written over it.
+    /// Redraws the whole screen, replacing any output from other programs.
     package func repaint() {
         mailbox.put { $0.wantsRepaint = true }
     }
 
-    /// Takes the mouse, or leaves it to the terminal, as it is at first.
+    /// Enables or disables mouse reporting, which is initially disabled.
     package func use(mouse isWanted: Bool) {
         mailbox.put { $0.usesMouse = isWanted }
     }
 
-    /// What else the terminal is to be used for.
+    /// Sets which optional terminal features to use.
     package func use(_ signals: TerminalSignals) { mailbox.put { $0.signals = signals } }
 
     package func show(title: SafeText) {
@@ -130,10 +131,11 @@ package final class CursesScreen: Screen {
         mailbox.put { $0.wantsSuspension = true }
     }
 
-    /// Gives the terminal to `body` (an editor, a shell), and takes it back when that returns.
+    /// Hands the terminal to `body`, such as an editor or a shell, and takes it back when `body`
+    /// returns.
     ///
-    /// `body` runs on the terminal thread and may block. Returns at once, without running it, when
-    /// the screen is closed.
+    /// `body` runs on the terminal thread and may block. If the screen is closed, this method
+    /// returns immediately without running `body`.
     package func runOutside(_ body: @escaping @Sendable () -> Void) async {
         await withCheckedContinuation { continuation in
             let isOpen = mailbox.put { mail in

@@ -9,7 +9,7 @@ import Glibc
 import Darwin
 #endif
 
-/// The terminal itself; it belongs to the terminal thread and never leaves it.
+/// The state of the terminal, which only the terminal thread may access.
 struct CursesTerminal {
     private let depth: ColorDepth
     private let numbering: ColorNumbering
@@ -17,14 +17,16 @@ struct CursesTerminal {
     private var pens: Pens
     private var pairs: ColorPairs
     private var decoder = KeyDecoder()
-    /// What the terminal shows now; `nil` when everything must be drawn.
+    /// The frame currently on screen; `nil` if a full redraw is needed.
     private var shown: Grid?
-    /// Writes frames where the terminal reads control sequences as xterm does; else ncurses does.
+    /// Writes frames on xterm-compatible terminals; on other terminals, ncurses draws them.
     private var writer: FrameWriter?
-    /// The last frame as it came.
+    /// The last frame received, before it was fitted to the terminal size.
     private var latest: Grid?
 
-    /// Starts ncurses; the guard must be in place.
+    /// Starts ncurses.
+    ///
+    /// The guard that restores the terminal must already be installed.
     init(setup: TerminalSetup, theme: Theme) throws(ScreenError) {
         guard cn_open(setup.term, setup.terminfo) == CN_FINE else {
             throw .failed(setup.term)
@@ -52,7 +54,7 @@ struct CursesTerminal {
         adoptBackground()
     }
 
-    /// The size as the kernel says it, or as ncurses has found it.
+    /// The size reported by the kernel, falling back to the size from ncurses.
     var size: Size {
         var columns: Int32 = 0
         var rows: Int32 = 0
@@ -62,7 +64,7 @@ struct CursesTerminal {
         return Size(columns: Int(columns), rows: Int(rows))
     }
 
-    /// Tells ncurses of a new size; the next frame is drawn whole.
+    /// Passes a new size to ncurses and forces a full redraw of the next frame.
     mutating func adopt(_ size: Size) {
         cn_resize(Int32(size.columns), Int32(size.rows))
         forget()
@@ -76,13 +78,13 @@ struct CursesTerminal {
         shown = nil
     }
 
-    /// Draws everything at the next frame, whatever the terminal shows.
+    /// Forces a full redraw of the next frame.
     mutating func forget() {
         shown = nil
         cn_forget()
     }
 
-    /// Draws the last frame again where it is not shown any more.
+    /// Redraws the last frame if the screen contents were invalidated.
     mutating func redraw() {
         if let latest, shown == nil { draw(latest) }
     }
@@ -92,15 +94,17 @@ struct CursesTerminal {
         cn_set_background(pen.attributes, pen.pair)
     }
 
-    /// Puts a text on the terminal's clipboard, where the terminal allows it (OSC 52).
+    /// Copies text to the terminal's clipboard (OSC 52), if the terminal allows it.
     func copy(_ text: String) {
         cn_transmit("\u{1B}]52;c;\(Base64.encode(Array(text.utf8)))\u{7}")
     }
 
-    /// Names the window; `nil` gives it back its name (xterm's control sequences, OSC 2).
+    /// Sets the window title (xterm control sequences, OSC 2); `nil` restores the original title.
     func show(title: String?) { cn_use_title(title) }
 
-    /// Tells the user in the ways that were asked for; safe text ends no sequence.
+    /// Notifies the user with the enabled methods.
+    ///
+    /// The text is sanitized, so it cannot terminate the escape sequence.
     func notify(_ words: String, by signals: TerminalSignals) {
         switch signals.notification {
         case .none: break
@@ -134,13 +138,13 @@ struct CursesTerminal {
 }
 
 extension CursesTerminal {
-    /// Whether a paste has begun whose end has not come.
+    /// Whether a paste has started and not yet ended.
     var isPasting: Bool { decoder.isPasting }
 
-    /// Nothing has come for a while.
+    /// Handles an input timeout, and returns any text pasted so far.
     mutating func pause() -> [InputEvent] { decoder.pause() }
 
-    /// Everything that waits to be read, as events.
+    /// Reads all pending input and returns it as events.
     mutating func waitingEvents() -> [InputEvent] {
         var inputs: [RawInput] = []
         var value: Int32 = 0
@@ -153,7 +157,7 @@ extension CursesTerminal {
         }
     }
 
-    /// Brings the terminal from the frame it shows to this one, and writes nothing if it is equal.
+    /// Updates the terminal to show this frame, and writes no output if the frame is unchanged.
     mutating func draw(_ frame: Grid) {
         latest = frame
         let grid = fitted(frame)
@@ -163,8 +167,9 @@ extension CursesTerminal {
 
     private mutating func write(_ grid: Grid) {
         if shown == nil {
-            // ncurses knows how to clear this terminal, and has nothing else to show on it. It
-            // believes that no pen is on, whose background the terminal would clear with.
+            // ncurses knows how to clear this terminal and has no content of its own to draw. It
+            // assumes that no style is active, so reset the style to avoid clearing with its
+            // background color.
             cn_transmit("\u{1B}[m")
             cn_forget()
             cn_flush()
@@ -186,7 +191,7 @@ extension CursesTerminal {
         cn_flush()
     }
 
-    /// A frame made for another size, cut or filled to the size there is now.
+    /// Crops or pads a frame to the current terminal size.
     private func fitted(_ frame: Grid) -> Grid {
         let size = Size(columns: Int(cn_columns()), rows: Int(cn_rows()))
         guard frame.size != size else { return frame }
@@ -221,7 +226,7 @@ extension CursesTerminal {
         put(&plain, row: run.row, end: run.columns.upperBound)
     }
 
-    /// Puts what has been gathered up to a column.
+    /// Writes the buffered cells that end at the given column.
     private func put(_ plain: inout [cn_cell], row: Int, end: Int) {
         guard !plain.isEmpty else { return }
         cn_put_run(Int32(row), Int32(end - plain.count), plain, Int32(plain.count))
@@ -253,7 +258,7 @@ extension RawInput {
         CN_KEY_INSERT.rawValue: .insert,
     ]
 
-    /// Reads a `cn_key`.
+    /// Converts a `cn_key` code.
     init(code: Int32) {
         let code = cn_key.RawValue(code)
         if code == CN_KEY_MOUSE.rawValue {

@@ -1,23 +1,23 @@
 import Cells
 import Theming
 
-/// Writes what differs between two pictures, in few bytes, for terminals that read control sequences
-/// as xterm does.
+/// Encodes the difference between two frames in as few bytes as possible, for xterm-compatible
+/// terminals.
 ///
-/// It remembers where the terminal's cursor is and what it draws with, and says only what is new.
+/// The writer tracks the terminal's cursor position and current style, and sends only changes.
 struct FrameWriter {
     private var styles: CellStyles
     private let glyphs: GlyphPieces
-    /// Whether erased cells take the background that is drawn with (terminfo: `bce`).
+    /// Whether erased cells take the current background color (terminfo: `bce`).
     private let erasesInColor: Bool
     private var output: [UInt8] = []
-    /// What the terminal draws with; `nil` while nobody knows.
+    /// The terminal's current style; `nil` if unknown.
     private var pen: ResolvedStyle?
-    /// Where the next sign goes; `nil` while nobody knows, as behind the last column.
+    /// The position of the next character; `nil` if unknown, such as after the last column.
     private var place: Position?
-    /// Whether the terminal's cursor is seen; `nil` while nobody knows.
+    /// Whether the terminal's cursor is visible; `nil` if unknown.
     private var showsCursor: Bool? = false
-    /// The look that was asked for last, and what it comes to.
+    /// A cache of the last cell appearance and its resolved style.
     private var latest: (look: UInt64, style: ResolvedStyle)?
 
     init(styles: CellStyles, glyphs: GlyphPieces, erasesInColor: Bool) {
@@ -31,20 +31,23 @@ struct FrameWriter {
         latest = nil
     }
 
-    /// Somebody else has written: where, with what, and whether the cursor is seen, is not known.
+    /// Marks the cursor position, style and cursor visibility as unknown after other code wrote to
+    /// the terminal.
     mutating func forget() {
         pen = nil
         place = nil
         showsCursor = nil
     }
 
-    /// What takes everything off, for whoever has the terminal next; empty where nothing is on.
+    /// Returns the sequence that resets the style for the next program, or no bytes if no style is
+    /// active.
     mutating func putPenAway() -> [UInt8] {
         defer { forget() }
         return pen == nil || pen == ResolvedStyle() ? [] : Array("\u{1B}[m".utf8)
     }
 
-    /// What brings a terminal from one picture to another of the same size; empty if it need not.
+    /// Returns the bytes that turn one frame into another of the same size; empty if they are
+    /// equal.
     mutating func bytes(from old: Grid, to new: Grid) -> [UInt8] {
         output.removeAll(keepingCapacity: true)
         var old = old
@@ -62,7 +65,7 @@ struct FrameWriter {
         return output
     }
 
-    /// So many runs are put into another order, so that the pen changes less often.
+    /// The maximum number of runs that are reordered to reduce style changes.
     private static let fewRuns = 12
 
     private mutating func indexOfCheapest(_ runs: [GridDiff.Run], in grid: Grid) -> Int? {
@@ -106,7 +109,7 @@ struct FrameWriter {
                 use(style(of: cell))
                 put(cell.glyph, columns: isWide ? 2 : 1)
                 advance(by: isWide ? 2 : 1, grid.columns)
-                // Terminals do not agree on how wide a letter with marks or a joined one is.
+                // Terminals disagree on the width of combined and joined characters.
                 if cell.glyph.singleScalar == nil { place = nil }
             }
             column += 1
@@ -120,7 +123,9 @@ struct FrameWriter {
         }
     }
 
-    /// Blanks of one look: nobody sees most of a pen on them, and many are erased at once.
+    /// Draws spaces that share a style.
+    ///
+    /// Most styles are invisible on spaces, and long runs are erased with one sequence.
     private mutating func drawBlanks(
         _ count: Int,
         like cell: Cell,
@@ -133,7 +138,7 @@ struct FrameWriter {
         let canErase = style.isErasable && (erasesInColor || style.background == .standard)
         let toEnd = end == columns
         let digits = count < 10 ? 1 : count < 100 ? 2 : 3
-        // What stands behind them has to be gone to.
+        // Erasing does not move the cursor, so any following text costs an extra move.
         let cost = toEnd ? 3 : end == run.columns.upperBound ? 3 + digits : 2 * (3 + digits)
         guard canErase, count > cost else {
             output.append(contentsOf: repeatElement(0x20, count: count))
@@ -154,7 +159,7 @@ struct FrameWriter {
         pen = style
     }
 
-    // MARK: - Places
+    // MARK: - Cursor movement
 
     private mutating func advance(by count: Int, _ columns: Int) {
         guard let old = place else { return }
@@ -162,7 +167,8 @@ struct FrameWriter {
         place = column < columns ? Position(row: old.row, column: column) : nil
     }
 
-    /// Goes to a place; over a few signs of the pen in hand by writing them again.
+    /// Moves the cursor, rewriting the characters in between if they are few and have the current
+    /// style.
     private mutating func skip(to target: Position, over row: ArraySlice<Cell>) {
         if let place, place.row == target.row, (1...3).contains(target.column - place.column) {
             let between = row[row.startIndex + place.column..<row.startIndex + target.column]
@@ -210,9 +216,9 @@ struct FrameWriter {
         output.append(UInt8(ascii: final))
     }
 
-    /// Has the terminal move rows by itself: lines go or come at the top of a part (DL, IL).
+    /// Scrolls a region by deleting or inserting lines at its top (DL, IL).
     ///
-    /// SU and SD would be shorter, but tmux does not know SD before its version 3.0.
+    /// SU and SD would be shorter, but tmux does not support SD before version 3.0.
     private mutating func send(_ scroll: GridScroll) {
         output += [0x1B, UInt8(ascii: "[")]
         output.append(decimal: scroll.rows.lowerBound + 1)

@@ -1,33 +1,34 @@
 import Cells
 
-/// Splits a glyph into what ncurses can put: a character with its marks, one or two columns wide.
+/// Splits a glyph into units that ncurses can draw: a character with its combining marks, one or
+/// two columns wide.
 struct GlyphPieces: Sendable {
-    /// Columns of a scalar as the C library counts them; -1 when it does not know it.
+    /// The width of a scalar according to the C library; -1 if unknown.
     let width: @Sendable (UInt32) -> Int
     /// Whether only ASCII can be shown.
     let isASCIIOnly: Bool
 
-    /// A character that ncurses can put, and the columns it takes.
+    /// A character that ncurses can draw, and its width in columns.
     struct Piece: Equatable {
         var scalars: [UInt32]
         var columns: Int
     }
 
-    /// The scalar of a glyph that surely takes one column wherever it is shown; `nil` for one that
-    /// has to be looked at.
+    /// Returns the scalar of a glyph that is one column wide on every terminal, or `nil` if the
+    /// glyph must be measured.
     func plainScalar(of glyph: Glyph) -> UInt32? {
         guard let scalar = glyph.singleScalar else { return nil }
         if (0x20..<0x7F).contains(scalar.value) { return scalar.value }
-        // Frames, blocks and Braille, of which charts are made.
+        // Box-drawing, block and Braille characters, which charts use.
         let isDrawing =
             (0x2500...0x259F).contains(scalar.value) || (0x2800...0x28FF).contains(scalar.value)
         return isDrawing && !isASCIIOnly ? scalar.value : nil
     }
 
-    /// ncurses keeps a character and four marks.
+    /// ncurses stores one character and up to four combining marks per cell.
     private static let scalarLimit = 5
 
-    /// Pieces that fill exactly `columns` columns.
+    /// Returns pieces that fill exactly `columns` columns.
     func pieces(of glyph: Glyph, columns: Int) -> [Piece] {
         var pieces = isASCIIOnly ? ascii(glyph) : split(glyph, columns: columns)
         var used = pieces.reduce(0) { $0 + $1.columns }
@@ -40,7 +41,7 @@ struct GlyphPieces: Sendable {
         return pieces
     }
 
-    /// What stands for a character that cannot be shown: `?`.
+    /// The replacement for a character that cannot be displayed: `?`.
     private static let stranger: UInt32 = 0x3F
 
     private func ascii(_ glyph: Glyph) -> [Piece] {
@@ -49,7 +50,7 @@ struct GlyphPieces: Sendable {
         } ?? []
     }
 
-    /// A family of emoji keeps its first member, a flag becomes its two letters.
+    /// Splits a glyph, reducing a family emoji to its first member and a flag to its two letters.
     private func split(_ glyph: Glyph, columns: Int) -> [Piece] {
         var pieces: [Piece] = []
         var used = 0
@@ -73,9 +74,9 @@ struct GlyphPieces: Sendable {
     }
 }
 
-/// What a terminal without Unicode shows instead.
+/// ASCII replacements for terminals without Unicode.
 enum ASCIIGlyphs {
-    /// One ASCII scalar for any character; `?` for those that nobody expects.
+    /// Returns one ASCII scalar for any character, or `?` if there is no known replacement.
     static func replacement(for character: Character) -> UInt32 {
         if let plain = character.asciiValue { return UInt32(plain) }
         if let known = table[character] { return UInt32(known.value) }

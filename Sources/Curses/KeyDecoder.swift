@@ -1,45 +1,47 @@
 import Basics
 import Cells
 
-/// One thing ncurses has read.
+/// One unit of input read by ncurses.
 enum RawInput: Hashable {
     case byte(UInt8)
     case key(Key)
     case pasteBegin, pasteEnd
-    /// A report of the mouse begins; its bytes follow.
+    /// The start of a mouse report, whose bytes follow.
     case mouseBegin
     /// A key that the console has no name for.
     case otherKey
 }
 
-/// Turns what ncurses reads into keys and pastes.
+/// Decodes ncurses input into key and paste events.
 ///
-/// Escape sequences that nobody knows are swallowed whole; typed out, their letters would be
-/// commands. Characters may arrive in parts.
+/// Unknown escape sequences are discarded entirely, because their letters would otherwise trigger
+/// commands. A character may be split across reads.
 struct KeyDecoder {
     private var characters = UTF8Assembler()
     private var paste: String.UnicodeScalarView?
-    /// Counting the scalars of text takes as long as it is.
+    /// Tracked separately, because counting the scalars of a string takes linear time.
     private var pasteLength = 0
-    /// Whether a paste has paused: its end may have got lost.
+    /// Whether a paste has stalled, which may mean that its end marker was lost.
     private var hasStalled = false
-    /// The bytes of a report of the mouse that is not complete.
+    /// The bytes of an incomplete mouse report.
     private var report: [UInt8]?
 
-    /// Longer pastes are cut here, in characters.
+    /// The maximum length of a paste in characters; longer pastes are truncated.
     static let pasteLimit = 1 << 16
-    /// Longer reports of the mouse are none.
+    /// The maximum length of a valid mouse report.
     private static let reportLimit = 32
 
-    /// What one key may send; more than that together is the rest of a paste.
+    /// The maximum number of inputs from one key press; a longer burst is treated as the rest of a
+    /// paste.
     private static let keyLength = 4
 
     var isPasting: Bool { paste != nil && !hasStalled }
 
-    /// Gives out what was pasted so far, since nothing came for a while.
+    /// Returns the text pasted so far, after an input timeout.
     ///
-    /// What comes next is a key if it came alone, and the rest of the paste else: pasted text must
-    /// not press keys, and a paste without an end must not keep them.
+    /// The next input is treated as a key if it arrives alone, and otherwise as the rest of the
+    /// paste. Pasted text must not trigger keys, and an unterminated paste must not block the
+    /// keyboard.
     mutating func pause() -> [InputEvent] {
         guard isPasting else { return [] }
         hasStalled = true
@@ -84,7 +86,7 @@ struct KeyDecoder {
         return events
     }
 
-    /// The key that sends this character; `nil` for one that no key sends.
+    /// Returns the key that sends this character, or `nil` if no key sends it.
     static func key(_ scalar: Unicode.Scalar) -> Key? {
         switch scalar.value {
         case 0: .control("@")
@@ -131,13 +133,14 @@ extension KeyDecoder {
         return paste.map { SafeText(sanitizing: String($0)) }
     }
 
-    /// Whether what follows an escape belongs to it: `[` or `O`, and something more.
+    /// Returns whether the input after an escape continues a sequence: `[` or `O`, followed by more
+    /// input.
     private static func startsSequence(_ rest: ArraySlice<RawInput>) -> Bool {
         guard rest.count >= 2, let first = rest.first else { return false }
         return first == .byte(UInt8(ascii: "[")) || first == .byte(UInt8(ascii: "O"))
     }
 
-    /// The digit that came in one breath with an escape, as alt sends it.
+    /// Returns the digit that arrived together with an escape, as Alt plus a digit sends it.
     private static func altDigit(_ rest: ArraySlice<RawInput>) -> Character? {
         guard case .byte(let byte)? = rest.first,
             (UInt8(ascii: "1")...UInt8(ascii: "9")).contains(byte)
@@ -155,12 +158,13 @@ extension KeyDecoder {
     }
 }
 
-/// Puts bytes together to characters; what is not UTF-8 becomes `U+FFFD`.
+/// Assembles bytes into characters, replacing invalid UTF-8 with `U+FFFD`.
 struct UTF8Assembler {
     private var pending: [UInt8] = []
     private var missing = 0
 
-    /// The characters that are complete with this byte: none, one, or a broken one and another.
+    /// Adds a byte and returns the completed characters: none, one, or a replacement character and
+    /// one more.
     mutating func append(_ byte: UInt8) -> [Unicode.Scalar] {
         if missing == 0, byte < 0x80 { return [Unicode.Scalar(byte)] }
         if missing > 0, byte & 0xC0 == 0x80 {
@@ -174,7 +178,7 @@ struct UTF8Assembler {
         return missing == 0 ? broken + take() : broken
     }
 
-    /// Takes what is pending, one character when all is well.
+    /// Decodes and clears the pending bytes, which form one character if they are valid.
     private mutating func take() -> [Unicode.Scalar] {
         defer {
             pending = []

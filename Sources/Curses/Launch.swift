@@ -9,13 +9,13 @@ import Glibc
 import Darwin
 #endif
 
-/// Starts the terminal thread and waits until ncurses has the terminal, or has failed.
+/// Starts the terminal thread and waits until ncurses has initialized or failed.
 struct Launch: Sendable {
     let setup: TerminalSetup
     let theme: Theme
     let bell: Int32
 
-    /// What the new thread takes along.
+    /// The closure that is passed to the new thread.
     private final class ThreadArguments: Sendable {
         let body: @Sendable () -> Void
 
@@ -24,7 +24,7 @@ struct Launch: Sendable {
         }
     }
 
-    /// False when ncurses could not start; the thread is then at its end.
+    /// Returns false if ncurses could not start, in which case the thread exits.
     func run(mailbox: Mailbox, events: AsyncStream<InputEvent>.Continuation) -> Bool {
         var ends: [Int32] = [-1, -1]
         guard pipe(&ends) == 0 else { return false }

@@ -3,33 +3,33 @@ import Cells
 import Synchronization
 import Theming
 
-/// What the terminal thread finds when it wakes up.
+/// The pending requests that the terminal thread handles when it wakes up.
 struct TerminalRequests: Sendable {
-    /// The newest frame; older ones are gone.
+    /// The newest frame; older frames are dropped.
     var frame: Grid?
     var theme: Theme?
-    /// What is to go on the terminal's clipboard.
+    /// The text to copy to the terminal's clipboard.
     var copy: String?
     var usesMouse: Bool?
     var signals: TerminalSignals?
     var title: SafeText?
-    /// The newest thing that a user should hear of.
+    /// The newest notification for the user.
     var notice: SafeText?
     var wantsSuspension = false
-    /// Whether nothing that is on the terminal can be relied on.
+    /// Whether the screen contents are invalid and need a full redraw.
     var wantsRepaint = false
-    /// What is to be done while the terminal is the shell's, in this order.
+    /// Closures to run in order while the terminal is restored to shell mode.
     var errands: [@Sendable () -> Void] = []
     var mustStop = false
 }
 
-/// Where everybody leaves what the terminal thread should do.
+/// A thread-safe mailbox of requests for the terminal thread.
 final class Mailbox: Sendable {
     private struct State {
         var mail = TerminalRequests()
         var size = Size(columns: 0, rows: 0)
         var isClosed = false
-        /// Whether the reader is awake, and takes the mail before it sleeps again.
+        /// Whether the terminal thread is awake and will check for requests before it sleeps again.
         var isAttended = false
         var shortcut: KeyShortcut?
     }
@@ -37,7 +37,7 @@ final class Mailbox: Sendable {
     private let state = Mutex(State())
     private let ring: @Sendable () -> Void
 
-    /// `ring` wakes the reader; it is called after something was put in.
+    /// Creates a mailbox that calls `ring` to wake the terminal thread after a request is added.
     init(ring: @escaping @Sendable () -> Void) {
         self.ring = ring
     }
@@ -47,7 +47,9 @@ final class Mailbox: Sendable {
         set { state.withLock { $0.size = newValue } }
     }
 
-    /// Changes the mail and wakes the reader; false, and nothing happens, once it is closed.
+    /// Updates the requests and wakes the terminal thread.
+    ///
+    /// Returns false and has no effect after the mailbox is closed.
     @discardableResult
     func put(_ change: (inout TerminalRequests) -> Void) -> Bool {
         let (isOpen, isAttended) = state.withLock { state in
@@ -60,9 +62,9 @@ final class Mailbox: Sendable {
 
     func offerKeys(to shortcut: @escaping KeyShortcut) { state.withLock { $0.shortcut = shortcut } }
 
-    /// Says that the reader is about to take the mail, so that nobody need ring until it has.
+    /// Marks the terminal thread as awake, so that no wakeups are sent until it takes the requests.
     ///
-    /// - Returns: who is offered the keys.
+    /// - Returns: The handler that receives keys first.
     func attend() -> KeyShortcut? {
         state.withLock { state in
             state.isAttended = true
@@ -70,7 +72,7 @@ final class Mailbox: Sendable {
         }
     }
 
-    /// Takes everything out.
+    /// Removes and returns all pending requests.
     func take() -> TerminalRequests {
         state.withLock { state in
             defer { state.mail = TerminalRequests() }
@@ -79,7 +81,7 @@ final class Mailbox: Sendable {
         }
     }
 
-    /// Takes the last mail out, and no more in.
+    /// Returns the remaining requests and rejects any later requests.
     func close() -> TerminalRequests {
         state.withLock { state in
             defer { state.mail = TerminalRequests() }

@@ -1,12 +1,13 @@
 import Cells
 import Theming
 
-/// The control sequence that changes what a terminal draws with (ECMA-48: SGR).
+/// The control sequence that changes the terminal's current style (ECMA-48: SGR).
 struct PenChange {
     private var parameters: [UInt8] = []
 
-    /// Appends the shortest way from one look to another; from `nil`, of which nobody knows what it is,
-    /// everything is said.
+    /// Appends the shortest sequence that changes one style to another.
+    ///
+    /// If the old style is unknown (`nil`), the full style is sent.
     static func append(
         from old: ResolvedStyle?,
         to new: ResolvedStyle,
@@ -14,7 +15,7 @@ struct PenChange {
     ) {
         guard old != new else { return }
         var whole = PenChange()
-        // Without parameters it takes everything off.
+        // SGR without parameters resets all attributes.
         if new != ResolvedStyle() { whole.add(0) }
         whole.addAttributes(new.attributes)
         whole.addColors(of: new, unlike: ResolvedStyle())
@@ -45,7 +46,7 @@ struct PenChange {
     private mutating func addAttributes(from old: CellAttributes, to new: CellAttributes) {
         let weights: CellAttributes = [.bold, .dim]
         var kept = old
-        // Bold and dim go together only.
+        // Bold and dim can only be turned off together.
         if !old.subtracting(new).isDisjoint(with: weights) {
             add(22)
             kept.subtract(weights)
@@ -78,21 +79,22 @@ struct PenChange {
 }
 
 extension ResolvedStyle {
-    /// What is seen of a blank, too.
+    /// The attributes that are visible on a space.
     private static let onBlanks: CellAttributes = [.underline, .reverse]
 
-    /// Whether a blank looks the same with either of both.
+    /// Returns whether a space looks the same in both styles.
     func blanksLikeThose(of other: ResolvedStyle) -> Bool {
         background == other.background
             && attributes.union(other.attributes).isDisjoint(with: Self.onBlanks)
     }
 
-    /// Whether an erased cell looks like a blank of it, where erasing takes the background along.
+    /// Whether an erased cell looks like a space in this style, on terminals that erase with the
+    /// background color.
     var isErasable: Bool { attributes.isDisjoint(with: Self.onBlanks) }
 }
 
 extension [UInt8] {
-    /// Appends a number that is not negative.
+    /// Appends a non-negative number in decimal.
     mutating func append(decimal number: Int) {
         if number >= 10 { append(decimal: number / 10) }
         append(UInt8(ascii: "0") + UInt8(number % 10))

@@ -1,15 +1,15 @@
 import Cells
 
-/// Chooses the pens along one row, so that they change as seldom as possible.
+/// Chooses the pens for one row, minimizing pen changes.
 ///
-/// A blank has no text color that anybody sees. So it is written with the pen before it, unless the
-/// blanks go on to the end of the row: those are erased at once, which needs the pen of blanks.
+/// The foreground color of a space is invisible, so a space reuses the previous pen. Trailing
+/// spaces keep their own pen, which ncurses needs to erase them in one operation.
 struct PenLine {
     private let row: ArraySlice<Cell>
-    /// From this column on there are only blanks.
+    /// The column where the trailing spaces start.
     private let blankTail: Int
     private var last: (look: UInt64, pen: Pen)?
-    /// The pen of the last cell, whether it was chosen for it or taken over.
+    /// The pen used for the last cell, whether its own or reused.
     private var current: Pen?
 
     init(_ row: ArraySlice<Cell>) {
@@ -18,7 +18,7 @@ struct PenLine {
         blankTail = end.map { $0 - row.startIndex + 1 } ?? 0
     }
 
-    /// The pen for the cell at a column; `find` tells its own.
+    /// Returns the pen to use for the cell at a column; `find` looks up the cell's own pen.
     mutating func pen(for cell: Cell, at column: Int, find: (Cell) -> Pen) -> Pen {
         var pen: Pen
         if let last, last.look == cell.lookBits {

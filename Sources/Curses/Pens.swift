@@ -2,14 +2,16 @@ import CNcurses
 import Cells
 import Theming
 
-/// What ncurses is told to write a cell with.
+/// The ncurses attributes and color pair for drawing a cell.
 struct Pen: Hashable {
     var attributes: UInt32
     var pair: Int32
-    /// The number of the color behind the text.
+    /// The number of the background color.
     var background: Int32
 
-    /// Whether a blank looks the same with either of both: a change of pens costs up to thirty bytes.
+    /// Returns whether a space looks the same with both pens.
+    ///
+    /// Changing the pen costs up to 30 bytes.
     func blanksLikeThose(of other: Pen) -> Bool {
         let visibleOnBlanks = UInt32(CN_UNDERLINE) | UInt32(CN_REVERSE)
         return background == other.background
@@ -17,16 +19,16 @@ struct Pen: Hashable {
     }
 }
 
-/// How colours are numbered on this terminal.
+/// How colors are numbered on this terminal.
 enum ColorNumbering {
-    /// The terminal's own 8, 16 or 256.
+    /// The terminal's own palette of 8, 16 or 256 colors.
     case palette
-    /// Our own beyond 256, see ``TrueColorTerminfo``.
+    /// The palette plus skep's color numbers from 256 up; see ``TrueColorTerminfo``.
     case extended
-    /// The number is red, green and blue.
+    /// The number encodes red, green and blue directly.
     case direct
 
-    /// The number; -1 for the terminal's own text or background colour.
+    /// Returns the color number, or -1 for the terminal's default foreground or background.
     func number(of color: ColorValue) -> Int32 {
         switch (color, self) {
         case (.standard, _): -1
@@ -38,13 +40,15 @@ enum ColorNumbering {
         }
     }
 
-    /// The lowest eight numbers are the palette's; blacks next to black stand in for them.
+    /// Encodes an RGB color.
+    ///
+    /// Numbers below 8 refer to the palette, so a nearly identical black is used instead.
     private func direct(_ rgb: RGB) -> Int32 {
         max(8, Int32(rgb.red) << 16 | Int32(rgb.green) << 8 | Int32(rgb.blue))
     }
 }
 
-/// The pens of a theme on this terminal; colour pairs are made when first needed.
+/// The pens for a theme on this terminal, with color pairs allocated on first use.
 struct Pens {
     private let styles: CellStyles
     private let numbering: ColorNumbering
@@ -55,7 +59,7 @@ struct Pens {
         self.numbering = numbering
     }
 
-    /// The pen for a cell's look.
+    /// Returns the pen for a cell's appearance.
     mutating func pen(for cell: Cell, pairs: inout ColorPairs) -> Pen {
         if let known = pens[cell.lookBits] { return known }
         let made = make(for: cell, pairs: &pairs)
@@ -85,7 +89,7 @@ extension CellAttributes {
     }
 }
 
-/// The colour pairs of the terminal, as far as they are taken.
+/// The color pairs that have been allocated on the terminal.
 struct ColorPairs {
     private struct Colors: Hashable {
         let foreground: Int32
@@ -98,16 +102,18 @@ struct ColorPairs {
     private var numbers: [Colors: Int32] = [:]
 
     /// - Parameters:
-    ///   - limit: how many pairs the terminal has, the unchangeable first one included.
-    ///   - hasDefaults: whether -1 is a colour.
-    ///   - define: makes a pair of a number and two colours.
+    ///   - limit: The number of pairs that the terminal supports, including the fixed pair 0.
+    ///   - hasDefaults: Whether -1 is valid as the default color.
+    ///   - define: Defines a pair from its number and two colors.
     init(limit: Int32, hasDefaults: Bool, define: @escaping (Int32, Int32, Int32) -> Bool) {
         self.limit = limit
         self.hasDefaults = hasDefaults
         self.define = define
     }
 
-    /// The pair for two colours; when all are taken, one with the same text colour, or the first.
+    /// Returns the pair for two colors.
+    ///
+    /// If no pair is free, returns a pair with the same foreground, or pair 0.
     mutating func pair(foreground: Int32, background: Int32) -> Int32 {
         if foreground < 0, background < 0 { return 0 }
         let colors = Colors(

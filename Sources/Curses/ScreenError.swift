@@ -1,10 +1,10 @@
-/// Why the console cannot have a screen, in words that say what to do about it.
+/// An error in opening the screen, with a message that suggests a fix.
 package enum ScreenError: Error, Hashable, Sendable {
-    /// Standard input or output is a file, a pipe or nothing.
+    /// Stdin or stdout is a file or a pipe, or is closed.
     case noTerminal(stream: String)
     case termNotSet
     case termUnknown(String)
-    /// The terminal cannot place its cursor.
+    /// The terminal does not support cursor positioning.
     case termTooSimple(String)
     case noTerminfo
     case alreadyOpen
@@ -17,17 +17,20 @@ extension ScreenError: CustomStringConvertible {
         case .noTerminal(let stream):
             "\(stream) is not a terminal: run the console in a terminal, without a pipe"
         case .termNotSet:
-            "TERM is not set: say what your terminal is, for example `export TERM=xterm-256color`"
+            """
+            TERM is not set: set it to your terminal type, for example `export \
+            TERM=xterm-256color`
+            """
         case .termUnknown(let term):
-            "TERM is \"\(term)\", which terminfo does not know here: "
-                + "try `export TERM=xterm-256color`, or install the ncurses-term package"
+            "no terminfo entry found for TERM \"\(term)\": try `export "
+                + "TERM=xterm-256color`, or install the ncurses-term package"
         case .termTooSimple(let term):
-            "TERM is \"\(term)\", a terminal that cannot place its cursor: "
-                + "try `export TERM=xterm-256color`"
+            "TERM \"\(term)\" does not support cursor positioning: try `export "
+                + "TERM=xterm-256color`"
         case .noTerminfo:
             "this machine has no terminfo database: install the ncurses-base package"
         case .alreadyOpen:
-            "the terminal is in use by this program already"
+            "this program is already using the terminal"
         case .failed(let term):
             "ncurses cannot start on TERM \"\(term)\""
         }

@@ -7,17 +7,17 @@ import Glibc
 import Darwin
 #endif
 
-/// What is known about the terminal before it is touched.
+/// The terminal's capabilities, detected before its state is changed.
 struct TerminalSetup: Sendable {
     let term: String
     let depth: ColorDepth
     let numbering: ColorNumbering
-    /// Stands in for `TERMINFO`, when colours by red, green and blue need it, or this machine does not know
-    /// the terminal.
+    /// An override for `TERMINFO`, used for true color or when the host has no entry for the
+    /// terminal.
     let terminfo: String?
     let isUTF8: Bool
 
-    /// Looks at the streams, the environment and terminfo.
+    /// Inspects the standard streams, the environment and terminfo.
     init(wanting wanted: ColorDepth?, asciiOnly: Bool) throws(ScreenError) {
         guard isatty(STDIN_FILENO) == 1 else { throw .noTerminal(stream: "standard input") }
         guard isatty(STDOUT_FILENO) == 1 else { throw .noTerminal(stream: "standard output") }
@@ -38,7 +38,7 @@ struct TerminalSetup: Sendable {
             environment: environment,
             terminfoColors: Int(description.colors)
         )
-        // A terminal without colours has none to offer, whatever is wanted.
+        // A terminal without color support is monochrome, regardless of the requested depth.
         var depth = description.colors < 8 ? .mono : wanted ?? found
         if depth == .trueColor, !description.direct {
             if let changed = entry.flatMap({ TrueColorTerminfo.changed($0) }) {

@@ -9,18 +9,19 @@ import Glibc
 import Darwin
 #endif
 
-/// The loop of the one thread that touches ncurses: it sleeps until a key, a signal or mail comes.
+/// The event loop of the only thread that calls ncurses, which sleeps until a key, a signal or a
+/// request arrives.
 struct TerminalThread {
     private let mailbox: Mailbox
     private let events: AsyncStream<InputEvent>.Continuation
-    /// The read end of the pipe that signals and mail ring.
+    /// The read end of the wakeup pipe for signals and requests.
     private let bell: Int32
     private var terminal: CursesTerminal
     private var size: Size
     private var signals = TerminalSignals()
-    /// How many events there were.
+    /// The number of events sent so far.
     private var sent = 0
-    /// Milliseconds.
+    /// The timeout for the end of a paste, in milliseconds.
     private static let pasteStall: Int32 = 1_000
 
     init(
@@ -37,7 +38,7 @@ struct TerminalThread {
         mailbox.size = size
     }
 
-    /// Serves until it is told to stop or the terminal goes away.
+    /// Runs until a stop is requested or the terminal is closed.
     mutating func serve() {
         var goesOn = true
         while goesOn {
@@ -45,7 +46,7 @@ struct TerminalThread {
                 pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0),
                 pollfd(fd: bell, events: Int16(POLLIN), revents: 0),
             ]
-            // The end of a paste may have got lost: then nobody waits for it longer than this.
+            // Use a timeout during a paste, because its end marker may have been lost.
             let answer = poll(&watched, 2, terminal.isPasting ? Self.pasteStall : -1)
             if answer == 0 { for event in terminal.pause() { send(event) } }
             guard answer > 0 else { continue }
@@ -72,7 +73,7 @@ struct TerminalThread {
             terminal.leave()
             resume()
         } else if received.contains(UInt8(ascii: "W")) {
-            // It may have been smaller for a moment only, and the terminal have cut what it showed.
+            // The terminal may have shrunk briefly and cropped its contents.
             terminal.forget()
             adoptSize()
         }
@@ -87,7 +88,7 @@ struct TerminalThread {
         send(.resize(now))
     }
 
-    /// Stops the process until the user comes back.
+    /// Suspends the process until the user resumes it.
     private mutating func suspend() {
         terminal.leave()
         cn_stop()
@@ -102,7 +103,7 @@ struct TerminalThread {
         forgetContinuation()
     }
 
-    /// The continuation that has just been answered has rung the bell as well.
+    /// Discards the wakeup from the SIGCONT that was just handled.
     private func forgetContinuation() {
         var bytes = [UInt8](repeating: 0, count: 64)
         var kept: Set<UInt8> = []
@@ -112,7 +113,7 @@ struct TerminalThread {
         if kept.contains(where: { $0 != UInt8(ascii: "C") }) { cn_ring() }
     }
 
-    /// False once the terminal has gone away.
+    /// Reads pending keys, and returns false if the terminal was closed.
     private mutating func readKeys(_ found: Int16) -> Bool {
         guard found & Int16(POLLHUP | POLLERR | POLLNVAL) == 0 else { return endOfInput() }
         guard found & Int16(POLLIN) != 0 else { return true }
@@ -120,7 +121,8 @@ struct TerminalThread {
         if keys.isEmpty, cn_input_ended() { return endOfInput() }
         let shortcut = mailbox.attend()
         for event in keys {
-            // Of many keys at once, the loop makes one frame.
+            // Several keys at once bypass the shortcut, so that the main loop draws one frame for
+            // all of them.
             if keys.count == 1, case .key(let key) = event, shortcut?(key, sent) == true { break }
             if event == .key(.control("l")) { terminal.forget() }
             send(event)
@@ -134,7 +136,7 @@ struct TerminalThread {
         return false
     }
 
-    /// False once somebody wants it to stop.
+    /// Handles pending requests, and returns false if a stop was requested.
     private mutating func readMail() -> Bool {
         let mail = mailbox.take()
         if let usesMouse = mail.usesMouse { terminal.use(mouse: usesMouse) }

@@ -1,31 +1,32 @@
 import FoundationEssentials
 
-/// Teaches a terminal's description to take colours by red, green and blue.
+/// Adds RGB color support to a terminfo entry.
 ///
-/// Most terminals can, but their terminfo entries know 256 colours only. The entry is given colour
-/// numbers beyond 256 that its own `setaf` and `setab` spell out as `38;2;r;g;b`, with 31 levels a
-/// part (which no eye tells from 256), and is handed to ncurses instead of the original.
+/// Most terminals support RGB colors, but their terminfo entries declare only 256. The modified
+/// entry has color numbers from 256 up, which its `setaf` and `setab` expand to `38;2;r;g;b`. Each
+/// channel has 31 levels, which are visually indistinguishable from 256. ncurses receives this
+/// entry instead of the original.
 enum TrueColorTerminfo {
-    /// Levels of red, green and blue.
+    /// The number of levels for each of red, green and blue.
     private static let levels = 31
     private static let firstNumber = 256
-    /// All colour numbers: it must fit into 16 bits with a sign.
+    /// The total number of colors, which must fit in a signed 16-bit integer.
     static let colorCount = firstNumber + levels * levels * levels
 
-    /// The colour number for a colour.
+    /// Returns the color number for an RGB color.
     static func number(red: UInt8, green: UInt8, blue: UInt8) -> Int {
         let parts = [red, green, blue].map { (Int($0) * (levels - 1) + 127) / 255 }
         return firstNumber + (parts[0] * levels + parts[1]) * levels + parts[2]
     }
 
-    /// The value of `TERMINFO` that holds an entry itself.
+    /// Returns a `TERMINFO` value that contains the entry inline.
     static func environmentValue(of entry: [UInt8]) -> String {
         let digits = Array("0123456789ABCDEF".utf8)
         let hex = entry.flatMap { [digits[Int($0 >> 4)], digits[Int($0 & 15)]] }
         return "hex:" + String(decoding: hex, as: UTF8.self)
     }
 
-    /// The compiled entry, from where ncurses would take it, or some other ncurses.
+    /// Loads the compiled entry from the directories that common ncurses builds search.
     static func entry(of term: String, environment: [String: String]) -> [UInt8]? {
         guard let first = term.utf8.first, !term.contains("/") else { return nil }
         var folders: [String] = []
@@ -46,7 +47,8 @@ enum TrueColorTerminfo {
 }
 
 extension TrueColorTerminfo {
-    /// The compiled entry with our colours; `nil` when it is none, or knows direct colour already.
+    /// Returns the compiled entry with RGB colors added, or `nil` if it is invalid or already
+    /// supports direct color.
     static func changed(_ entry: [UInt8]) -> [UInt8]? {
         guard var parts = CompiledTerminfo(entry) else { return nil }
         guard parts.setNumber(at: 13, to: colorCount),
@@ -56,7 +58,8 @@ extension TrueColorTerminfo {
         return parts.bytes
     }
 
-    /// `ESC [ 38;5;n m` below 256, above it the three parts, each from 0 to 255.
+    /// Returns a capability that emits `ESC [ 38;5;n m` below 256, and otherwise three RGB
+    /// components from 0 to 255.
     private static func colorString(base: Int) -> String {
         let square = levels * levels
         let part = { (position: String) in "%gA\(position)%{17}%*%{2}%/%d" }
@@ -68,7 +71,7 @@ extension TrueColorTerminfo {
     }
 }
 
-/// A compiled terminfo entry, cut into its parts (see `term(5)`).
+/// A compiled terminfo entry, split into its sections (see `term(5)`).
 private struct CompiledTerminfo {
     private let head: [UInt8]
     private var numbers: [UInt8]
@@ -99,7 +102,7 @@ private struct CompiledTerminfo {
         extended = extendedStart < entry.count ? Array(entry[extendedStart...]) : []
     }
 
-    /// Sets a numeric capability that the entry has; false when it has not.
+    /// Sets a numeric capability, or returns false if the entry does not have it.
     mutating func setNumber(at index: Int, to value: Int) -> Bool {
         let start = index * numberSize
         guard start + numberSize <= numbers.count else { return false }
@@ -109,7 +112,7 @@ private struct CompiledTerminfo {
         return true
     }
 
-    /// Sets a text capability that the entry has; false when it has not.
+    /// Sets a string capability, or returns false if the entry does not have it.
     mutating func setString(at index: Int, to value: String) -> Bool {
         let start = index * 2
         guard start + 2 <= offsets.count, offsets[start + 1] != 0xFF, table.count < 0x7000

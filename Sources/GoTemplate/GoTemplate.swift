@@ -1,11 +1,11 @@
-/// A template in Go's language, as specs, configs and secrets may hold.
+/// A Go template, as used in specs, configs and secrets.
 ///
-/// Actions, conditions, loops, variables, definitions and Go's own functions work; methods and
-/// `call` do not, as nothing a template gets to see has any.
+/// Actions, conditions, loops, variables, definitions and Go's built-in functions are supported.
+/// Methods and `call` are not, because no template value has any.
 ///
 /// - Source: LIF-52.
 package struct GoTemplate: Sendable {
-    /// A function that a template may call, besides Go's own.
+    /// A custom function that a template may call in addition to Go's built-ins.
     package typealias Function = @Sendable ([TemplateValue]) throws(TemplateError) -> TemplateValue
 
     private let source: String
@@ -13,12 +13,12 @@ package struct GoTemplate: Sendable {
     private let definitions: [String: [TemplateNode]]
     private let functions: [String: Function]
 
-    /// Reads a template.
+    /// Parses a template.
     ///
     /// - Parameters:
-    ///   - source: its text.
-    ///   - functions: what it may call besides Go's functions and `join`.
-    /// - Throws: The first fault, in Go's words.
+    ///   - source: The template text.
+    ///   - functions: The functions available in addition to Go's built-ins and `join`.
+    /// - Throws: The first error, with Go's message.
     package init(
         _ source: String,
         functions: [String: Function] = [:]
@@ -31,9 +31,9 @@ package struct GoTemplate: Sendable {
         definitions = parser.definitions
     }
 
-    /// The text that the template gives for a value.
+    /// Executes the template for a value.
     ///
-    /// - Throws: The fault that ended it, in Go's words.
+    /// - Throws: The execution error, with Go's message.
     package func expand(_ value: TemplateValue) throws(TemplateError) -> String {
         var run = TemplateRun(source, definitions: definitions, functions: functions, root: value)
         return try run.text(of: nodes)

@@ -1,8 +1,8 @@
 import Basics
 
-/// Go's `printf` for what templates can hold: `%s %q %v %d %x %X %t %c %%`, width, `-` and `0`.
+/// Go's `printf` for template values, supporting `%s %q %v %d %x %X %t %c %%`, width, `-` and `0`.
 enum TemplateFormat {
-    /// Wider fields are cut to this: nobody pads to more than a line or two.
+    /// The maximum field width, since real templates never pad beyond a line or two.
     private static let widthMaximum = 1_000
 
     static func text(_ format: String, _ values: [TemplateValue]) -> String {

@@ -1,6 +1,6 @@
-/// Go's own template functions, and `join`.
+/// Go's built-in template functions, plus `join`.
 ///
-/// Faults are worded as Go does, without the place, which the caller adds.
+/// Errors use Go's wording, without the location, which the caller adds.
 enum TemplateFunctions {
     static let names: Set<String> = [
         "and", "call", "eq", "ge", "gt", "html", "index", "join", "js", "le", "len", "lt", "ne",
@@ -63,7 +63,7 @@ enum TemplateFunctions {
         throw TemplateError("wrong type for value; expected string; got \(value.typeName)")
     }
 
-    /// Values side by side; spaces only where neither neighbour is a text.
+    /// Concatenates values, adding a space only between two values that are not strings.
     private static func printed(_ values: [TemplateValue]) -> String {
         var text = ""
         for (place, value) in values.enumerated() {
@@ -91,7 +91,7 @@ enum TemplateFunctions {
                 guard case .string(let name) = key else {
                     throw failure("index", "value has type \(key.typeName); should be string")
                 }
-                // Go gives the element's zero value for a key that is not there.
+                // Go returns the element's zero value for a missing key.
                 value = .string(entries[name] ?? "")
             case .string(let text):
                 guard case .int(let place) = key else {
@@ -132,7 +132,7 @@ enum TemplateFunctions {
         return .string(String(decoding: bytes[bounds[0]..<bounds[1]], as: UTF8.self))
     }
 
-    /// The first argument stands between the others.
+    /// Joins the remaining arguments, using the first as the separator.
     private static func join(_ arguments: [TemplateValue]) throws(TemplateError) -> String {
         var texts: [String] = []
         for argument in arguments { texts.append(try string(argument)) }
@@ -142,7 +142,7 @@ enum TemplateFunctions {
         return texts.dropFirst().joined(separator: texts[0])
     }
 
-    // MARK: Comparing
+    // MARK: Comparison
 
     private static func compare(
         _ name: String,

@@ -1,6 +1,6 @@
 import Basics
 
-/// Cuts a template's source into pieces, as Go's template package does.
+/// Splits a template into tokens, as Go's template package does.
 struct TemplateLexer {
     private static let keywords: Set<String> = [
         "if", "else", "end", "range", "with", "define", "block", "template", "break", "continue",
@@ -14,7 +14,7 @@ struct TemplateLexer {
 
     private init(_ text: String) { source = Array(text.utf8) }
 
-    /// - Throws: The first fault.
+    /// - Throws: The first error.
     static func tokens(of text: String) throws(TemplateError) -> [TemplateToken] {
         var lexer = TemplateLexer(text)
         try lexer.readAll()
@@ -53,7 +53,7 @@ struct TemplateLexer {
         position = place
     }
 
-    /// Text up to the next action; whether the action trims it.
+    /// Reads text up to the next action, and returns whether that action trims the text.
     private mutating func readText(trimsStart: Bool) -> Bool {
         if trimsStart {
             var start = position
@@ -73,7 +73,7 @@ struct TemplateLexer {
         return trims
     }
 
-    /// An action or a comment; whether it trims the text after it.
+    /// Reads an action or a comment, and returns whether it trims the following text.
     private mutating func readAction(trimmed: Bool) throws(TemplateError) -> Bool {
         let start = position
         let inside = position + (trimmed ? 4 : 2)
@@ -203,7 +203,7 @@ extension TemplateLexer {
         try finishWord(kind, from: start, to: end)
     }
 
-    /// A word must end where something else may begin.
+    /// Adds a word token after checking that a valid terminator follows it.
     private mutating func finishWord(
         _ kind: TemplateToken.Kind,
         from start: Int,
@@ -270,7 +270,7 @@ extension TemplateLexer {
         move(to: end)
     }
 
-    /// What stands between two marks, its escapes resolved, and where it ends.
+    /// Returns the unescaped text between two quotes, and its end position.
     private func unescaped(
         until mark: UInt8,
         _ complaint: String

@@ -1,7 +1,7 @@
-/// A part of a template that was read.
+/// A node of a parsed template.
 indirect enum TemplateNode: Sendable {
     case text(String)
-    /// What the pipeline gives is printed, unless it is kept in a variable.
+    /// A pipeline whose result is printed unless it is assigned to a variable.
     case action(TemplatePipeline)
     case branch(Branch)
     case range(Branch)
@@ -16,17 +16,17 @@ indirect enum TemplateNode: Sendable {
     }
 }
 
-/// Where something stands in the source, and what it says there.
+/// A position in the source and the text at that position.
 struct TemplatePlace: Sendable {
     var position: Int
     var text: String
 }
 
-/// Commands, each of which gets what the one before it gives as its last argument.
+/// A pipeline, in which each command receives the previous result as its last argument.
 struct TemplatePipeline: Sendable {
-    /// Variables that get the value.
+    /// The variables that receive the result.
     var variables: [String] = []
-    /// Whether the variables are new ones.
+    /// Whether the variables are declared rather than assigned.
     var declares = false
     var commands: [[TemplateOperand]] = []
 
@@ -38,7 +38,7 @@ struct TemplatePipeline: Sendable {
     }
 }
 
-/// One word of a command.
+/// One operand of a command.
 struct TemplateOperand: Sendable {
     indirect enum Kind: Sendable {
         case dot, null

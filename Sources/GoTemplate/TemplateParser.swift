@@ -1,14 +1,14 @@
 import Basics
 
-/// Reads the pieces of a template.
+/// Parses template tokens into a tree.
 struct TemplateParser {
-    /// Deeper templates are refused: no task's template needs more, and the program's stack is finite.
+    /// The nesting limit, which protects the stack and exceeds the needs of any task template.
     static let depthMaximum = 100
 
     private let tokens: [TemplateToken]
     private var next = 0
     private let functions: Set<String>
-    /// Names of variables that may be used here; `$` always.
+    /// The variables in scope, which always include `$`.
     private var variables = ["$"]
     private var depth = 0
     private var loopDepth = 0
@@ -46,7 +46,8 @@ struct TemplateParser {
         return nodes
     }
 
-    /// Nodes up to `{{end}}`, `{{else}}` or the end; the word that stopped it.
+    /// Parses up to `{{end}}`, `{{else}}` or the end of the source, and returns the nodes and the
+    /// terminating keyword.
     private mutating func list(
         isTop: Bool = false
     ) throws(TemplateError) -> (nodes: [TemplateNode], stop: String?) {
@@ -142,7 +143,7 @@ struct TemplateParser {
         return .init(condition: condition, body: body, otherwise: otherwise)
     }
 
-    /// What follows `{{else`: another condition of the same kind, or a list.
+    /// Parses the text after `{{else`: another condition of the same kind, or a list of nodes.
     private mutating func alternative(to word: String) throws(TemplateError) -> [TemplateNode] {
         skipSpace()
         if token.kind == .keyword, token.text == word, word != "range" {
@@ -188,7 +189,7 @@ extension TemplateParser {
         .openParenthesis,
     ]
 
-    /// `$a :=`, `$a =` or, in a range, `$a, $b :=`.
+    /// Parses `$a :=`, `$a =` or, in a range, `$a, $b :=`.
     private mutating func readVariables(
         into pipeline: inout TemplatePipeline,
         isRange: Bool
@@ -259,7 +260,7 @@ extension TemplateParser {
         }
     }
 
-    /// A pipe must have something behind it.
+    /// Checks that a command follows the pipe.
     private mutating func requireMore() throws(TemplateError) {
         skipSpace()
         if token.kind == .closeAction || token.kind == .closeParenthesis {

@@ -1,8 +1,9 @@
 import Basics
 
-/// One use of a template.
+/// One execution of a template.
 struct TemplateRun {
-    /// Templates must not keep a manager busy: no honest one comes near.
+    /// Limits that stop a template from tying up a manager, far above the needs of any legitimate
+    /// template.
     private static let stepMaximum = 100_000
     private static let outputMaximum = 8_000_000
     private static let depthMaximum = 100
@@ -34,7 +35,7 @@ struct TemplateRun {
         return output
     }
 
-    // MARK: Faults
+    // MARK: Errors
 
     private func fault(_ text: String, at place: TemplatePlace) -> TemplateError {
         let before = Array(source.utf8.prefix(place.position))
@@ -49,7 +50,9 @@ struct TemplateRun {
     private mutating func countStep() throws(TemplateError) {
         steps += 1
         if steps > Self.stepMaximum || output.utf8.count > Self.outputMaximum {
-            throw TemplateError("template: expansion: the template does too much")
+            throw TemplateError(
+                "template: expansion: the template exceeds the limit on steps or output size"
+            )
         }
     }
 
@@ -272,7 +275,7 @@ struct TemplateRun {
         for operand in command.dropFirst() {
             let argument = try value(of: operand, dot)
             arguments.append(argument)
-            // `and` and `or` look no further than they must.
+            // `and` and `or` short-circuit.
             if name == "and", !argument.isTrue { return argument }
             if name == "or", argument.isTrue { return argument }
         }

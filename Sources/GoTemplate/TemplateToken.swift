@@ -1,10 +1,10 @@
 import Basics
 
-/// One piece of a template's source.
+/// A template token.
 struct TemplateToken: Hashable, Sendable {
     enum Kind: Hashable, Sendable {
         case text, openAction, closeAction, space
-        /// A quoted or raw string; the value is what it stands for.
+        /// A quoted or raw string; the token's text is the unescaped value.
         case string
         case number, character
         /// `$` or `$name`.
@@ -13,7 +13,7 @@ struct TemplateToken: Hashable, Sendable {
         case field
         /// A single `.`.
         case dot
-        /// A function's name.
+        /// A function name.
         case identifier
         /// `if`, `range` and so on.
         case keyword
@@ -23,14 +23,14 @@ struct TemplateToken: Hashable, Sendable {
     }
 
     var kind: Kind
-    /// The source, or for a string what it stands for.
+    /// The source text, or the unescaped value of a string.
     var text: String
-    /// Bytes before it in the source.
+    /// The byte offset in the source.
     var position: Int
-    /// From 1.
+    /// The line number, starting at 1.
     var line: Int
 
-    /// The piece as a fault names it.
+    /// The token as it appears in error messages.
     var name: String {
         switch kind {
         case .end: "EOF"

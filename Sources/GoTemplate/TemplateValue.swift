@@ -1,6 +1,6 @@
-/// What a template works with.
+/// A value in a template.
 package indirect enum TemplateValue: Hashable, Sendable {
-    /// No value at all.
+    /// No value.
     case missing
     case string(String)
     case int(Int)
@@ -9,7 +9,7 @@ package indirect enum TemplateValue: Hashable, Sendable {
     case map([String: String])
     case record(Record)
 
-    /// Named fields; the type is what faults call it.
+    /// A struct with named fields; `type` is its name in error messages.
     package struct Record: Hashable, Sendable {
         package struct Field: Hashable, Sendable {
             var name: String
@@ -26,7 +26,7 @@ package indirect enum TemplateValue: Hashable, Sendable {
         subscript(name: String) -> TemplateValue? { fields.first { $0.name == name }?.value }
     }
 
-    /// A number as Go writes one; `nil` for anything else.
+    /// Parses a Go number literal, and returns `nil` for other text.
     init?(number text: String) {
         let digits = text.hasPrefix("+") ? String(text.dropFirst()) : text
         if digits.lowercased().hasPrefix("0x"), let value = Int(digits.dropFirst(2), radix: 16) {
@@ -54,7 +54,7 @@ package indirect enum TemplateValue: Hashable, Sendable {
         }
     }
 
-    /// Whether `if` takes it for true.
+    /// Whether `if` treats the value as true.
     var isTrue: Bool {
         switch self {
         case .missing: false
@@ -67,7 +67,7 @@ package indirect enum TemplateValue: Hashable, Sendable {
         }
     }
 
-    /// As it is printed.
+    /// The value as a template prints it.
     var text: String {
         switch self {
         case .missing: "<no value>"

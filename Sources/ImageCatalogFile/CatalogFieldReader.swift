@@ -2,7 +2,7 @@ import Agents
 import Basics
 import YAMLText
 
-/// A value of the file with its place.
+/// A value in the catalog file, with its location.
 struct CatalogField {
     let key: String
     let node: YAMLElement
@@ -10,10 +10,10 @@ struct CatalogField {
     let file: String
 
     var line: Int { node.place.line }
-    /// Whether nothing stands behind the key.
+    /// Whether the key has no value.
     var isNull: Bool { node.isNull }
     var isList: Bool { node.items != nil }
-    /// The value, if it is a single one.
+    /// The value, if it is a scalar.
     var scalar: String? { node.text }
 
     func error(_ problem: ImageCatalogError.Problem) -> ImageCatalogError {
@@ -24,7 +24,7 @@ struct CatalogField {
         error(.badValue(scalar ?? "…", expected: form))
     }
 
-    // MARK: Reading
+    // MARK: Parsing
 
     func text() throws(ImageCatalogError) -> String {
         guard let scalar else { throw error(.notAText) }
@@ -58,7 +58,7 @@ struct CatalogField {
 
     func integer(_ range: ClosedRange<Int>) throws(ImageCatalogError) -> Int {
         guard let number = Int(try text()), range.contains(number) else {
-            throw expected("a whole number from \(range.lowerBound) to \(range.upperBound)")
+            throw expected("an integer from \(range.lowerBound) to \(range.upperBound)")
         }
         return number
     }
@@ -70,7 +70,7 @@ struct CatalogField {
         return duration
     }
 
-    /// `2s`, or `1s..3s`.
+    /// Parses a duration such as `2s`, or a range such as `1s..3s`.
     func range() throws(ImageCatalogError) -> DurationRange {
         let text = try text()
         let form = "a duration such as 2s, or a range such as 1s..3s"
@@ -81,7 +81,7 @@ struct CatalogField {
         return DurationRange(low, high)
     }
 
-    /// `73MB`, `1.2GB`, `900kB`, or bytes.
+    /// Parses a size such as `73MB`, `1.2GB` or `900kB`, or a number of bytes.
     func size() throws(ImageCatalogError) -> Int64 {
         let text = try text()
         let units: [(String, Double)] = [("kB", 1e3), ("MB", 1e6), ("GB", 1e9), ("B", 1), ("", 1)]
@@ -95,7 +95,7 @@ struct CatalogField {
 
     func rate() throws(ImageCatalogError) -> Double {
         guard let rate = Double(try text()), rate >= 0, rate <= 10_000 else {
-            throw expected("requests a second, from 0 to 10000")
+            throw expected("a number of requests per second from 0 to 10000")
         }
         return rate
     }
@@ -112,7 +112,7 @@ struct CatalogField {
         }
     }
 
-    /// `KEY: value` pairs, in the order of the file.
+    /// Parses `KEY: value` pairs in file order.
     func pairs() throws(ImageCatalogError) -> [(name: String, value: String)] {
         var pairs: [(String, String)] = []
         for field in try reader(keys: nil).all { pairs.append((field.key, try field.text())) }
@@ -124,13 +124,13 @@ struct CatalogField {
     }
 }
 
-/// The keys of one mapping, each of which must be known.
+/// Reads the fields of one mapping, rejecting unknown keys.
 struct CatalogFieldReader {
-    /// In the order of the file.
+    /// The fields in file order.
     let all: [CatalogField]
     private let place: ImageCatalogError
 
-    // `keys` are those that may stand here; `nil` = any.
+    // Creates a reader that allows the given `keys`, or any key if `keys` is `nil`.
     init(
         _ node: YAMLElement,
         path: String,
@@ -169,7 +169,7 @@ struct CatalogFieldReader {
         all = fields
     }
 
-    /// The value behind a key; `nil` when the key is absent or nothing stands behind it.
+    /// Returns the value of a key, or `nil` if the key is missing or null.
     func take(_ key: String) -> CatalogField? {
         all.first { $0.key == key && !$0.isNull }
     }

@@ -1,8 +1,8 @@
 import Agents
 
-/// Reads an image's health check, and how its application feels.
+/// Parses an image's health check and the simulated health of its application.
 enum HealthReader {
-    /// `none`, or the settings of a `HEALTHCHECK`.
+    /// Parses `none` or the settings of a `HEALTHCHECK`.
     static func check(_ field: CatalogField) throws(ImageCatalogError) -> ImageHealthCheck? {
         if field.scalar != nil {
             guard try field.text() == "none" else {
@@ -34,7 +34,7 @@ enum HealthReader {
         return behavior
     }
 
-    /// `30s`, or `5 requests`.
+    /// Parses a failure trigger such as `30s` or `5 requests`.
     private static func failure(_ field: CatalogField) throws(ImageCatalogError)
         -> HealthBehavior.Failure
     {

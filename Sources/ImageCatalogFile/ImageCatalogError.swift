@@ -1,4 +1,4 @@
-/// What is wrong with a catalogue file, and where.
+/// An error in a catalog file, with its location.
 package struct ImageCatalogError: Error, Hashable, Sendable, CustomStringConvertible {
     package enum Problem: Hashable, Sendable {
         case notYAML(String)
@@ -7,15 +7,15 @@ package struct ImageCatalogError: Error, Hashable, Sendable, CustomStringConvert
         case notAMapping
         case notAList
         case notAText
-        /// The value cannot be read; `expected` says what it should look like.
+        /// The value is invalid; `expected` describes the valid form.
         case badValue(String, expected: String)
         case badTemplate(String, expected: String)
     }
 
     package var file: String
-    /// From 1.
+    /// The line number, starting at 1.
     package var line: Int
-    /// The keys that lead there: `images › nginx › logs[0]`.
+    /// The key path, such as `images › nginx › logs[0]`.
     package var path: String
     package var problem: Problem
 
@@ -35,17 +35,17 @@ package struct ImageCatalogError: Error, Hashable, Sendable, CustomStringConvert
 extension ImageCatalogError.Problem {
     fileprivate var text: String {
         switch self {
-        case .notYAML(let reason): "not valid YAML: \(reason)"
+        case .notYAML(let reason): "invalid YAML: \(reason)"
         case .unknownKey(let key, let nearest?):
             "unknown key \"\(key)\"; did you mean \"\(nearest)\"?"
         case .unknownKey(let key, nil): "unknown key \"\(key)\""
-        case .missingKey(let keys): "it needs \(keys)"
-        case .notAMapping: "it must be a mapping of keys to values"
-        case .notAList: "it must be a list"
-        case .notAText: "it must be a single value"
+        case .missingKey(let keys): "requires \(keys)"
+        case .notAMapping: "must be a mapping of keys to values"
+        case .notAList: "must be a list"
+        case .notAText: "must be a single value"
         case .badValue(let value, let expected): "\"\(value)\" is not \(expected)"
         case .badTemplate(let text, let expected):
-            "{{\(text)}} means nothing in a line; it may be \(expected)"
+            "invalid placeholder {{\(text)}}; it must be \(expected)"
         }
     }
 }

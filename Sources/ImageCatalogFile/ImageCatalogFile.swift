@@ -1,15 +1,17 @@
 package import Agents
 import YAMLText
 
-/// Reads image catalogues from YAML; the format is explained in `images/README.md`.
+/// Parses image catalogs from YAML.
+///
+/// The format is documented in `images/README.md`.
 package enum ImageCatalogFile {
-    /// Reads a catalogue.
+    /// Parses a catalog.
     ///
     /// - Parameters:
-    ///   - text: the YAML text.
-    ///   - file: its name, for errors.
-    /// - Returns: the catalogue; without entries for an empty text.
-    /// - Throws: the first thing that is wrong with it, and where.
+    ///   - text: The YAML text.
+    ///   - file: The file name to use in errors.
+    /// - Returns: The catalog, which has no entries if the text is empty.
+    /// - Throws: The first error, with its location.
     package static func parse(
         _ text: String,
         file: String
@@ -47,9 +49,9 @@ package enum ImageCatalogFile {
 }
 
 extension ImageCatalog {
-    /// The catalogue that comes with the program.
+    /// The built-in catalog.
     package static let standard: ImageCatalog = {
-        // A text that cannot be read never leaves the tests.
+        // The tests ensure that the built-in text parses.
         do { return try ImageCatalogFile.parse(standardText, file: "images/catalog.yml") } catch {
             return ImageCatalog()
         }

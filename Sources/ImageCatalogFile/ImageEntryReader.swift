@@ -1,8 +1,8 @@
 import Agents
 
-/// Reads one repository of the catalogue.
+/// Parses one repository of the catalog.
 struct ImageEntryReader {
-    /// Keys that a repository and each of its tags may have.
+    /// The keys allowed on a repository and on each of its tags.
     private static let profileKeys = [
         "size", "pull", "create", "start", "stop", "environment", "ports", "volumes",
         "default_platform",
@@ -27,7 +27,7 @@ struct ImageEntryReader {
         )
     }
 
-    /// Tags as a list of patterns, or as a mapping of patterns to what differs.
+    /// Parses tags as a list of patterns, or as a mapping from patterns to overrides.
     private func read(
         _ tags: CatalogField,
         _ shared: ImageProfile
@@ -50,7 +50,7 @@ struct ImageEntryReader {
     }
 }
 
-/// Reads what a repository or a tag says of its containers.
+/// Parses the container behavior defined by a repository or a tag.
 struct ProfileReader {
     private let fields: CatalogFieldReader
 
@@ -99,7 +99,7 @@ struct ProfileReader {
         }
     }
 
-    /// What a link of some 100 Mbit/s makes of a size, more or less.
+    /// Estimates the time to pull an image of this size at about 50 MB/s.
     private static func pullTime(of bytes: Int64) -> DurationRange {
         let seconds = 0.4 + Double(bytes) / 50e6
         return DurationRange(.seconds(seconds * 0.7), .seconds(seconds * 1.3))

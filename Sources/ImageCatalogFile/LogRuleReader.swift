@@ -1,6 +1,6 @@
 import Agents
 
-/// Reads one rule of what a container writes.
+/// Parses one rule for a container's log output.
 struct LogRuleReader {
     private static let triggers = ["start", "every", "request", "stop"]
     private static let keys =
@@ -25,7 +25,10 @@ struct LogRuleReader {
         }
         if case .every(let period, _) = rule.trigger, rule.duration >= .nanoseconds(period.low) {
             throw field.error(
-                .badValue("every", expected: "longer than the \(rule.linesEachTime) lines take")
+                .badValue(
+                    "every",
+                    expected: "longer than the time needed to write \(rule.linesEachTime) lines"
+                )
             )
         }
         return rule
@@ -40,7 +43,7 @@ struct LogRuleReader {
         if let start = fields.take("start") { return .start(after: try start.duration()) }
         if let every = fields.take("every") {
             let period = try every.range()
-            guard period.low > 0 else { throw every.expected("longer than nothing") }
+            guard period.low > 0 else { throw every.expected("a positive duration") }
             return .every(period, after: try fields.take("after")?.duration() ?? .zero)
         }
         if let request = fields.take("request") {

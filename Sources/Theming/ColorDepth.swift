@@ -1,6 +1,6 @@
 import Basics
 
-/// How many colours a terminal can show, fewest first.
+/// The color capability of a terminal, from fewest colors to most.
 package enum ColorDepth: Int, CaseIterable, Comparable, Hashable, Sendable {
     /// Attributes only: bold, dim, underline, reverse.
     case mono
@@ -13,10 +13,10 @@ package enum ColorDepth: Int, CaseIterable, Comparable, Hashable, Sendable {
         left.rawValue < right.rawValue
     }
 
-    /// Decides from `NO_COLOR`, `COLORTERM`, `TERM` and what terminfo knows of the terminal.
+    /// Detects the depth from `NO_COLOR`, `COLORTERM`, `TERM` and terminfo.
     ///
-    /// `terminfoColors` is the number there, -1 or 0 for none. A terminal without colours stays so,
-    /// whatever `COLORTERM` says.
+    /// `terminfoColors` is the number of colors in terminfo, or -1 or 0 for none. A terminal
+    /// without colors is monochrome regardless of `COLORTERM`.
     package static func detect(
         environment: [String: String],
         terminfoColors: Int
@@ -34,7 +34,7 @@ package enum ColorDepth: Int, CaseIterable, Comparable, Hashable, Sendable {
         }
     }
 
-    /// Reads the name a user gives on the command line or in the settings.
+    /// Parses a depth name from the command line or the configuration.
     package init?(name: String) {
         switch name {
         case "mono", "none", "1": self = .mono
@@ -48,7 +48,7 @@ package enum ColorDepth: Int, CaseIterable, Comparable, Hashable, Sendable {
 }
 
 extension ColorDepth {
-    /// The nearest colour that this depth has.
+    /// Returns the nearest color that is available at this depth.
     package func nearest(to color: ColorValue) -> ColorValue {
         switch (color, self) {
         case (.standard, _), (_, .mono):
@@ -72,14 +72,17 @@ extension ColorDepth {
         }
     }
 
-    /// Whether this depth shows a colour as a plain one in bold: what eight colours do for bright ones.
+    /// Returns whether a bright color is shown as its normal variant in bold, as on 8-color
+    /// terminals.
     func isBrightByBold(_ color: ColorValue) -> Bool {
         guard self == .eight, case .palette(let index) = ColorDepth.sixteen.nearest(to: color)
         else { return false }
         return index > 8
     }
 
-    /// The plain colour for a bright one; dark grey becomes white, or it would be black on black.
+    /// Returns the normal variant of a bright color.
+    ///
+    /// Dark gray becomes white, to avoid black on black.
     private static func darkOf(_ index: UInt8) -> UInt8 {
         if index < 8 { return index }
         return index == 8 ? 7 : index - 8
@@ -87,7 +90,7 @@ extension ColorDepth {
 }
 
 extension RGB {
-    /// What xterm shows for one of its 256 colours.
+    /// Creates the color that xterm shows for one of its 256 palette entries.
     package init(palette index: UInt8) {
         switch index {
         case 0..<16:
@@ -102,7 +105,7 @@ extension RGB {
         }
     }
 
-    /// The nearest of the 16 named colours, as the eye weighs the three parts.
+    /// The index of the nearest of the 16 named colors, by perceptually weighted distance.
     var nearestNamedIndex: UInt8 {
         let distances = NamedColors.usualValues.map { distance(to: $0) }
         let nearest = distances.indices.min { distances[$0] < distances[$1] } ?? 0

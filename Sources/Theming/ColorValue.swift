@@ -1,4 +1,4 @@
-/// A colour by its red, green and blue parts, 0 to 255 each.
+/// A color with red, green and blue components from 0 to 255.
 package struct RGB: Hashable, Sendable {
     package let red: UInt8
     package let green: UInt8
@@ -10,7 +10,7 @@ package struct RGB: Hashable, Sendable {
         self.blue = blue
     }
 
-    /// Reads `#rrggbb`.
+    /// Parses `#rrggbb`.
     package init?(hex text: String) {
         guard text.utf8.count == 7, text.hasPrefix("#"),
             text.dropFirst().allSatisfy(\.isHexDigit),
@@ -23,7 +23,7 @@ package struct RGB: Hashable, Sendable {
         )
     }
 
-    /// `#rrggbb`.
+    /// The color as `#rrggbb`.
     package var hex: String {
         "#"
             + [red, green, blue].map { channel in
@@ -34,18 +34,18 @@ package struct RGB: Hashable, Sendable {
     }
 }
 
-/// A colour as a theme names it and as a terminal is told.
+/// A color, as specified in a theme and sent to a terminal.
 package enum ColorValue: Hashable, Sendable {
-    /// Whatever the terminal has for text or background.
+    /// The terminal's default foreground or background color.
     case standard
-    /// One of the 256 colours of xterm; the first 16 are the user's own.
+    /// One of xterm's 256 colors; the first 16 are configured by the user.
     case palette(UInt8)
     case rgb(RGB)
 }
 
-/// The 16 colours that every colour terminal has, by name.
+/// The names of the 16 standard terminal colors.
 package enum NamedColors {
-    /// In the terminal's order, 0 to 15.
+    /// The names in palette order, 0 to 15.
     package static let names: [String] = [
         "black", "red", "green", "yellow", "blue", "magenta", "cyan", "white",
         "bright-black", "bright-red", "bright-green", "bright-yellow",
@@ -56,7 +56,7 @@ package enum NamedColors {
         names.firstIndex(of: name).map { UInt8($0) }
     }
 
-    /// What xterm shows for the 16 unless the user has chosen others.
+    /// xterm's default values for the 16 colors.
     static let usualValues: [RGB] = [
         RGB(0, 0, 0), RGB(205, 0, 0), RGB(0, 205, 0), RGB(205, 205, 0),
         RGB(0, 0, 238), RGB(205, 0, 205), RGB(0, 205, 205), RGB(229, 229, 229),

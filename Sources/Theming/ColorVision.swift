@@ -4,14 +4,16 @@ import Glibc
 import Darwin
 #endif
 
-/// How somebody sees colours: with all three kinds of cones, or without one.
+/// A type of color vision: normal, or lacking one of the three cone types.
 package enum ColorVision: String, CaseIterable, Hashable, Sendable {
     case usual
-    /// Without the cones for red, for green, for blue.
+    /// Lacking the red, green or blue cones, respectively.
     case protanopia, deuteranopia, tritanopia
 
-    /// Rows of what red, green and blue light become, after Viénot, Brettel and Mollon (1999); for
-    /// blue a single plane stands for their two.
+    /// The matrix that simulates this vision in linear RGB, after Viénot, Brettel and Mollon
+    /// (1999).
+    ///
+    /// For tritanopia, a single plane approximates their two planes.
     private var matrix: [[Double]] {
         switch self {
         case .usual: [[1, 0, 0], [0, 1, 0], [0, 0, 1]]
@@ -24,14 +26,15 @@ package enum ColorVision: String, CaseIterable, Hashable, Sendable {
         }
     }
 
-    /// How far apart two colours are for these eyes, in CIE 1976 units; 2.3 can just be told apart.
+    /// Returns the perceived distance between two colors in CIE 1976 units, where 2.3 is just
+    /// noticeable.
     package func distance(_ left: RGB, _ right: RGB) -> Double {
         let (one, other) = (lab(left), lab(right))
         let sum = zip(one, other).reduce(0) { $0 + ($1.0 - $1.1) * ($1.0 - $1.1) }
         return sum.squareRoot()
     }
 
-    /// The colour as these eyes see it, in CIE 1976 L*a*b*.
+    /// Returns the color as perceived with this vision, in CIE 1976 L*a*b*.
     private func lab(_ color: RGB) -> [Double] {
         let light = [color.red, color.green, color.blue].map(RGB.linear)
         let seen = matrix.map { row in

@@ -5,12 +5,12 @@ import Darwin
 #endif
 
 extension RGB {
-    /// Relative luminance by WCAG 2: 0 for black, 1 for white.
+    /// The WCAG 2 relative luminance, from 0 for black to 1 for white.
     package var luminance: Double {
         0.2126 * Self.linear(red) + 0.7152 * Self.linear(green) + 0.0722 * Self.linear(blue)
     }
 
-    /// Contrast by WCAG 2: from 1 (the same) to 21 (black on white).
+    /// Returns the WCAG 2 contrast ratio, from 1 (identical) to 21 (black on white).
     package func contrast(with other: RGB) -> Double {
         let light = max(luminance, other.luminance)
         let dark = min(luminance, other.luminance)

@@ -1,13 +1,13 @@
 import TOMLKit
 
-/// A parsed TOML text as plain values, with the lines on which its keys stand.
+/// A parsed TOML document as plain values, with the line numbers of its keys.
 struct TOMLDocument {
     indirect enum Node {
         case string(String)
         case array([Node])
         case table([Entry])
         case number(Int)
-        /// Dates and the like, which no theme uses.
+        /// Dates and other types that themes do not use.
         case other
     }
 
@@ -16,7 +16,7 @@ struct TOMLDocument {
         let node: Node
     }
 
-    /// In alphabetical order, which is the parser's.
+    /// The entries in alphabetical order, as the parser returns them.
     let entries: [Entry]
     private let lines: KeyLines
 
@@ -36,7 +36,7 @@ struct TOMLDocument {
         lines = KeyLines(text)
     }
 
-    /// The line of a key, or of the table around it when the key has no line of its own.
+    /// Returns the line of a key, or of its enclosing table if the key has no line of its own.
     func line(of path: [String]) -> Int? { lines.line(of: path) }
 
     private static func entries(of table: TOMLTable) -> [Entry] {
@@ -52,7 +52,8 @@ struct TOMLDocument {
     }
 }
 
-/// Where each key of a TOML text stands: the parser says it for syntax errors only.
+/// Finds the line of each key in a TOML text, because the parser reports lines only for syntax
+/// errors.
 private struct KeyLines {
     private var lines: [String: Int] = [:]
 

@@ -1,6 +1,6 @@
 package import Cells
 
-/// What a slot looks like on one terminal.
+/// The style of a slot on a specific terminal.
 package struct ResolvedStyle: Hashable, Sendable {
     package var foreground: ColorValue
     package var background: ColorValue
@@ -17,22 +17,22 @@ package struct ResolvedStyle: Hashable, Sendable {
     }
 }
 
-/// What a theme says about one slot; `nil` is "nothing said".
+/// A theme's settings for one slot; `nil` means unset.
 package struct SlotStyle: Hashable, Sendable {
     package var foreground: ColorValue?
     package var background: ColorValue?
     package var attributes: CellAttributes?
-    /// Instead of `foreground` where there are only 16 colours or 8.
+    /// Replaces `foreground` on terminals with 16 or 8 colors.
     package var foreground16: ColorValue?
     package var background16: ColorValue?
-    /// Instead of `attributes` where there are no colours.
+    /// Replaces `attributes` on terminals without colors.
     package var monoAttributes: CellAttributes?
 
     package init() {}
 
-    /// This, and what it does not say from `other`.
+    /// Returns this style with its unset fields inherited from `other`.
     ///
-    /// A new colour does not keep the old one's stand-in for 16 colours.
+    /// A slot that overrides a color does not inherit the 16-color fallback of the old color.
     func over(_ other: SlotStyle) -> SlotStyle {
         var merged = self
         if foreground == nil {
@@ -49,21 +49,21 @@ package struct SlotStyle: Hashable, Sendable {
     }
 }
 
-/// The looks of all slots, complete.
+/// A complete set of styles for all slots.
 package struct Theme: Equatable, Sendable {
-    /// What a theme takes the terminal's own background to be.
+    /// The terminal background that a theme assumes.
     package enum Kind: String, Hashable, Sendable {
         case dark, light
     }
 
     package let name: String
     package let kind: Kind
-    /// Where the colour values come from; empty for our own.
+    /// The source of the color palette; empty for skep's own palettes.
     package let credit: String
-    /// One for each slot, in the order of `Slot.allCases`.
+    /// One style for each slot, in the order of `StyleRole.allCases`.
     private let styles: [SlotStyle]
 
-    /// Completes `styles`: colours that a slot does not name are those of `text`.
+    /// Creates a theme, taking the colors that a slot does not set from `text`.
     init(name: String, kind: Kind, credit: String, styles: [StyleRole: SlotStyle]) {
         self.name = name
         self.kind = kind
@@ -72,10 +72,10 @@ package struct Theme: Equatable, Sendable {
         self.styles = StyleRole.allCases.map { (styles[$0] ?? SlotStyle()).over(text) }
     }
 
-    /// What the theme says about a slot, before it is brought down to a terminal.
+    /// Returns a slot's style as declared, before it is adapted to a color depth.
     package func declared(_ slot: StyleRole) -> SlotStyle { styles[Int(slot.rawValue)] }
 
-    /// What a slot looks like on a terminal of this depth.
+    /// Returns a slot's style for a terminal with the given color depth.
     package func style(for slot: StyleRole, depth: ColorDepth) -> ResolvedStyle {
         let style = declared(slot)
         let attributes = style.attributes ?? []
@@ -111,7 +111,8 @@ extension SlotStyle {
 }
 
 extension ResolvedStyle {
-    /// With few colours, text and background may come out the same; then black or white is written.
+    /// Switches the foreground to black or white if color reduction made it equal to the
+    /// background.
     fileprivate func keptVisible() -> ResolvedStyle {
         guard foreground == background, case .palette(let index) = background else { return self }
         var visible = self

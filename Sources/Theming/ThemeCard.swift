@@ -1,8 +1,8 @@
 import Cells
 
-/// A table of a theme's resolved looks, for review and as its golden file.
+/// A table of a theme's resolved styles, used for review and as its golden file.
 package enum ThemeCard {
-    /// One line a slot: its name, contrast, and the look at each depth.
+    /// Returns one line per slot, with its name, its contrast and its style at each depth.
     package static func text(of theme: Theme) -> String {
         var lines = ["theme \(theme.name), \(theme.kind.rawValue)"]
         for slot in StyleRole.allCases { lines.append(line(slot, in: theme)) }
@@ -38,7 +38,7 @@ package enum ThemeCard {
 }
 
 extension ColorDepth {
-    /// Short, for people: `truecolor`, `256`, `16`, `8`, `mono`.
+    /// The short display name: `truecolor`, `256`, `16`, `8` or `mono`.
     package var label: String {
         switch self {
         case .mono: "mono"

@@ -1,23 +1,24 @@
 package import Cells
 
-/// Whether a theme can be read by everybody, on every terminal.
+/// Checks that a theme is readable on every terminal and with every type of color vision.
 package enum ThemeCheck {
-    /// By WCAG 2, for text.
+    /// The WCAG 2 minimum contrast for text.
     static let textContrast = 4.5
-    /// By WCAG 2, for lines and other graphics.
+    /// The WCAG 2 minimum contrast for lines and other graphics.
     static let lineContrast = 3.0
-    /// The states of a task or a node; they must differ even without colours.
+    /// The task and node states, which must be distinguishable even without colors.
     static let states: [StyleRole] = [.ok, .progress, .warn, .bad, .off, .unknown]
-    /// States that nobody may take for one another, whatever colours he sees.
+    /// Pairs of states that must be distinguishable with every type of color vision.
     private static let pairs: [(StyleRole, StyleRole)] = [
         (.ok, .progress), (.ok, .warn), (.ok, .bad), (.warn, .bad),
     ]
-    /// Colours of two states that are closer than this, in CIE 1976 units, need another attribute.
+    /// Two states whose colors are closer than this, in CIE 1976 units, must differ in an
+    /// attribute.
     static let stateDistance = 7.0
 
-    /// Everything that is wrong, slot by slot.
+    /// Returns all problems in a theme, slot by slot.
     ///
-    /// `file` is what to call the theme in the messages, `lines` where it speaks of a slot.
+    /// `file` is the theme's name in messages, and `lines` maps slot names to line numbers.
     package static func problems(
         of theme: Theme,
         file: String,
@@ -33,7 +34,8 @@ package enum ThemeCheck {
         }
     }
 
-    /// Contrast of a slot as it is declared, the terminal's own colours guessed from the kind.
+    /// Returns the contrast of a slot as declared, estimating the terminal's default colors from
+    /// the theme's kind.
     package static func contrast(of slot: StyleRole, in theme: Theme) -> Double {
         let style = theme.style(for: slot, depth: .trueColor)
         let foreground = style.foreground.usualValue(or: theme.kind.usualForeground)
@@ -69,12 +71,12 @@ package enum ThemeCheck {
         return found
     }
 
-    /// States that differ neither by colour nor by an attribute, for some eyes.
+    /// Finds states that differ in neither color nor attributes for some type of color vision.
     private static func confusable(_ theme: Theme) -> [ThemeProblem.Reason] {
         pairs.flatMap { first, second -> [ThemeProblem.Reason] in
             let one = theme.style(for: first, depth: .trueColor)
             let other = theme.style(for: second, depth: .trueColor)
-            // The 16 colours are the user's own, and nobody knows what they look like.
+            // The 16 named colors are configured by the user, so their actual values are unknown.
             guard one.attributes == other.attributes, case .rgb = one.foreground,
                 case .rgb = other.foreground
             else { return [] }
@@ -87,7 +89,8 @@ package enum ThemeCheck {
         }
     }
 
-    /// How far apart two slots' colours are for some eyes, in CIE 1976 units.
+    /// Returns the perceived distance between two slots' colors for a type of vision, in CIE 1976
+    /// units.
     package static func distance(
         _ first: StyleRole,
         _ second: StyleRole,
@@ -103,7 +106,7 @@ package enum ThemeCheck {
 }
 
 extension ThemeProblem.Reason {
-    /// The slot a finding of the check is about.
+    /// The slot that the problem applies to.
     fileprivate var slot: StyleRole? {
         switch self {
         case .weakContrast(let slot, _, _), .invisible(let slot, _), .sameInMono(_, let slot),

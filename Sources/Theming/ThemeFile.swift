@@ -1,28 +1,29 @@
 import Basics
 import Cells
 
-/// A theme file as it was read: nothing inherited yet.
+/// A parsed theme file, before inheritance is applied.
 struct ThemeFile {
     private(set) var file: String
     var name: String?
     var base: String?
     var kind: Theme.Kind?
     var credit: String?
-    /// By slot name; also holds groups (`log`, `banner`), which speak for all their slots.
+    /// The styles by slot name, including groups (`log`, `banner`) that apply to all of their
+    /// slots.
     var slots: [String: SlotStyle] = [:]
-    /// The line of each slot that is said something about.
+    /// The line of each slot that the file sets.
     var slotLines: [String: Int] = [:]
     var baseLine: Int?
     var problems: [ThemeProblem] = []
 
-    /// The form of theme files; a later one has a higher number.
+    /// The version of the theme file format; later formats have higher numbers.
     static let version = 1
     static let topKeys = ["version", "name", "base", "kind", "credit", "palette", "slots"]
     static let fields = ["fg", "bg", "attrs", "fg16", "bg16", "mono"]
     static let groups = ["log", "banner"]
     static let slotNames = StyleRole.allCases.map(\.name) + groups
 
-    /// Reads `text`; what is wrong with it is in `problems`.
+    /// Parses `text` and collects any errors in `problems`.
     init(_ text: String, file: String) {
         self.file = file
         do {
@@ -35,7 +36,7 @@ struct ThemeFile {
         problems.sort { ($0.line ?? 0, "\($0.reason)") < ($1.line ?? 0, "\($1.reason)") }
     }
 
-    /// What this file says about a slot: itself, then the part before the dot.
+    /// Returns this file's style for a slot, falling back to the slot's group.
     func style(of slot: StyleRole) -> SlotStyle {
         let own = slots[slot.name] ?? SlotStyle()
         guard slot.groupName != slot.name else { return own }
@@ -48,7 +49,7 @@ extension StyleRole {
     var groupName: String { String(name.prefix { $0 != "." }) }
 }
 
-/// Turns a TOML document into a theme file, and collects everything that is wrong.
+/// Converts a TOML document to a theme file and collects all errors.
 private struct ThemeReader {
     private let document: TOMLDocument
     private(set) var theme: ThemeFile
@@ -112,7 +113,9 @@ private struct ThemeReader {
         for entry in entries { readSlot(entry, name: entry.key) }
     }
 
-    /// A bare `border.focus = …` comes as a table within a table, and is taken for what it means.
+    /// Parses a slot.
+    ///
+    /// An unquoted `border.focus = …` arrives as a nested table and is treated as a dotted name.
     private mutating func readSlot(_ entry: TOMLDocument.Entry, name: String) {
         let path = ["slots", name]
         guard case .table(let fields) = entry.node else {
@@ -178,7 +181,7 @@ extension ThemeReader {
         return nil
     }
 
-    /// One of the 16, or `default`: what is meant for terminals that have no more.
+    /// Parses one of the 16 named colors or `default`, for terminals limited to those colors.
     private mutating func namedColor(_ node: TOMLDocument.Node, at path: [String]) -> ColorValue? {
         guard let text = string(node, at: path) else { return nil }
         if text == "default" { return .standard }
@@ -214,7 +217,7 @@ extension ThemeReader {
 
     private mutating func string(_ node: TOMLDocument.Node, at path: [String]) -> String? {
         if case .string(let text) = node { return text }
-        report(.wrongType(key: path.last ?? "", wanted: "text in quotes"), at: path)
+        report(.wrongType(key: path.last ?? "", wanted: "a quoted string"), at: path)
         return nil
     }
 

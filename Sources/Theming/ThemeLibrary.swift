@@ -3,19 +3,20 @@ import Cells
 import FoundationEssentials
 import Synchronization
 
-/// Finds themes by name: in folders first, then among those that are built in.
+/// Finds themes by name, searching directories first and then the built-in themes.
 package struct ThemeLibrary: Sendable {
-    /// Searched in this order.
+    /// The directories to search, in order.
     package let folders: [String]
 
     package init(folders: [String] = []) {
         self.folders = folders
     }
 
-    /// The usual places: the user's own, then what was installed, then what lies by the program.
+    /// Returns the default directories: the user's themes, installed themes, then themes next to
+    /// the executable.
     ///
-    /// `executable` is the folder of the running program, when known; of the environment,
-    /// `XDG_CONFIG_HOME`, `XDG_DATA_HOME` and `HOME` are looked at.
+    /// `executable` is the directory of the running program, if known. The environment variables
+    /// used are `XDG_CONFIG_HOME`, `XDG_DATA_HOME` and `HOME`.
     package static func usualFolders(
         executable: String?,
         environment: [String: String]
@@ -33,7 +34,7 @@ package struct ThemeLibrary: Sendable {
         return folders
     }
 
-    /// The names of all themes that can be asked for, sorted.
+    /// The names of all available themes, sorted.
     package var names: [String] {
         var names = Set(BuiltInThemes.all.map(\.name))
         for folder in folders {
@@ -45,22 +46,22 @@ package struct ThemeLibrary: Sendable {
         return names.sorted()
     }
 
-    /// The theme of that name, with all that it inherits.
+    /// Loads the named theme and applies its inheritance.
     ///
-    /// A name with a slash or ending in `.toml` is the path of a file.
+    /// A name that contains a slash or ends in `.toml` is treated as a file path.
     package func theme(named name: String) throws(ThemeFailure) -> Theme {
         try resolve(source(named: name), visited: [Self.plainName(name)])
     }
 
-    /// A theme from its text; `file` stands in error messages.
+    /// Loads a theme from text, using `file` in error messages.
     package func theme(text: String, file: String) throws(ThemeFailure) -> Theme {
         let name = Self.plainName(file)
         return try resolve(ThemeFile(text, file: file), visited: [name])
     }
 
-    /// The paths that decide what a theme is: where it and its bases lie, or would be found first.
+    /// Returns every path where the theme or one of its bases could be found.
     ///
-    /// Who watches them learns of every change, also of a file that begins to hide another one.
+    /// Watching these paths detects every change, including a new file that shadows another.
     package func places(ofThemeNamed name: String) -> [String] {
         var places: [String] = []
         var next: String? = name
@@ -72,7 +73,7 @@ package struct ThemeLibrary: Sendable {
         return places
     }
 
-    /// What is wrong with a theme, from syntax to contrast; empty for a good one.
+    /// Returns all problems in a theme, from syntax to contrast; empty for a valid theme.
     package func problems(ofThemeNamed name: String) -> [ThemeProblem] {
         do throws(ThemeFailure) {
             let file = try source(named: name)
@@ -83,7 +84,7 @@ package struct ThemeLibrary: Sendable {
         }
     }
 
-    /// `themes/nord.toml` and `nord` are both called nord.
+    /// Returns the bare theme name, which is `nord` for both `themes/nord.toml` and `nord`.
     private static func plainName(_ name: String) -> String {
         let last = name.split(separator: "/").last.map { String($0) } ?? name
         return last.hasSuffix(".toml") ? String(last.dropLast(".toml".count)) : last
@@ -101,13 +102,13 @@ extension ThemeLibrary {
         throw ThemeFailure(problems: [unknownTheme(name, file: "themes", line: nil)])
     }
 
-    /// Where a theme's own file may lie, in the order in which it is looked for.
+    /// Returns the candidate paths of a theme's file, in search order.
     private func paths(ofThemeNamed name: String) -> [String] {
         let isPath = name.contains("/") || name.hasSuffix(".toml")
         return isPath ? [name] : folders.map { "\($0)/\(name).toml" }
     }
 
-    /// Those of the built-in themes that were asked for: the parser never gives back what it took.
+    /// A cache of the parsed built-in themes, because the parser never frees its memory.
     private static let known = Mutex<[String: ThemeFile]>([:])
 
     private static func parsed(_ theme: (name: String, text: String)) -> ThemeFile {
@@ -121,7 +122,7 @@ extension ThemeLibrary {
 
     private func text(ofFile path: String) throws(ThemeFailure) -> String {
         guard let data = FileManager.default.contents(atPath: path) else {
-            let problem = ThemeProblem(file: path, reason: .unreadable("no permission"))
+            let problem = ThemeProblem(file: path, reason: .unreadable("permission denied"))
             throw ThemeFailure(problems: [problem])
         }
         do throws(TextFile.Problem) { return try TextFile.settings(of: Array(data)) } catch {
@@ -143,7 +144,7 @@ extension ThemeLibrary {
         )
     }
 
-    /// Lays the files of a chain of bases over one another, the derived one on top.
+    /// Merges a chain of theme files, with each derived theme overriding its base.
     private func resolve(
         _ file: ThemeFile,
         visited: [String]
@@ -169,7 +170,7 @@ extension ThemeLibrary {
         )
     }
 
-    /// A file, its base, the base of that, and so on.
+    /// Returns a file followed by all of its bases, nearest first.
     private func chain(
         from file: ThemeFile,
         visited: [String]

@@ -1,6 +1,6 @@
 package import Cells
 
-/// One thing that is wrong with a theme, and where.
+/// A problem in a theme, with its location.
 package struct ThemeProblem: Error, Hashable, Sendable {
     package enum Reason: Hashable, Sendable {
         case unreadable(String)
@@ -15,22 +15,22 @@ package struct ThemeProblem: Error, Hashable, Sendable {
         case unknownTheme(String)
         case reservedName(String)
         case wrongType(key: String, wanted: String)
-        /// The chain of bases, the first one again at its end.
+        /// The chain of bases, ending with the repeated theme.
         case inheritanceCycle([String])
         case missingSlot(StyleRole)
-        /// Contrast and what it should be at least, in hundredths.
+        /// The actual and the minimum contrast, in hundredths.
         case weakContrast(StyleRole, found: Int, wanted: Int)
         case invisible(StyleRole, ColorDepth)
         case sameInMono(StyleRole, StyleRole)
         case confusable(StyleRole, StyleRole, ColorVision)
     }
 
-    /// The file, or the name of a theme that is built in.
+    /// The file path, or the name of a built-in theme.
     package var file: String
-    /// Counted from 1; `nil` when the whole file is meant.
+    /// The line number, starting at 1; `nil` if the problem applies to the whole file.
     package var line: Int?
     package var reason: Reason
-    /// The valid word that is nearest to a wrong one.
+    /// The valid word that is most similar to the invalid word.
     package var suggestion: String?
 
     init(file: String, line: Int? = nil, reason: Reason, suggestion: String? = nil) {
@@ -41,7 +41,7 @@ package struct ThemeProblem: Error, Hashable, Sendable {
     }
 }
 
-/// Why a theme cannot be used: at least one problem, in the order of the lines.
+/// An error in loading a theme, with one or more problems sorted by line.
 package struct ThemeFailure: Error, Hashable, Sendable, CustomStringConvertible {
     package let problems: [ThemeProblem]
 
@@ -51,7 +51,8 @@ package struct ThemeFailure: Error, Hashable, Sendable, CustomStringConvertible 
 }
 
 extension ThemeProblem: CustomStringConvertible {
-    /// One line for people, such as `themes/mine.toml:12: unknown slot "bordr"`, and a hint.
+    /// A one-line message such as `themes/mine.toml:12: unknown slot "bordr"`, followed by any
+    /// suggestion.
     package var description: String {
         let place = line.map { "\(file):\($0)" } ?? file
         let hint = suggestion.map { "; did you mean \"\($0)\"?" } ?? ""
@@ -63,32 +64,33 @@ extension ThemeProblem.Reason: CustomStringConvertible {
     package var description: String {
         switch self {
         case .unreadable(let why): "cannot read this file: \(why)"
-        case .notTOML(let why): "this is not TOML: \(why)"
+        case .notTOML(let why): "invalid TOML: \(why)"
         case .laterVersion(let known):
-            "this is no version of theme files that this skep knows; it knows \(known)"
+            "unsupported theme file version; this skep supports version \(known)"
         case .unknownKey(let key): "unknown key \"\(key)\""
         case .unknownSlot(let name): "unknown slot \"\(name)\""
         case .unknownField(let name): "unknown field \"\(name)\" in a slot"
         case .unknownColor(let name): "unknown color \"\(name)\""
         case .unknownAttribute(let name): "unknown attribute \"\(name)\""
         case .unknownKind(let name): "unknown kind \"\(name)\""
-        case .unknownTheme(let name): "there is no theme \"\(name)\""
-        case .reservedName(let name): "\"\(name)\" is a color already and cannot be redefined"
+        case .unknownTheme(let name): "theme \"\(name)\" not found"
+        case .reservedName(let name): "\"\(name)\" is a built-in color name and cannot be redefined"
         case .wrongType(let key, let wanted): "\"\(key)\" must be \(wanted)"
         case .inheritanceCycle(let names):
-            "themes cannot inherit in a circle: \(names.joined(separator: " → "))"
-        case .missingSlot(let slot): "slot \"\(slot.name)\" is missing and has no base"
+            "circular theme inheritance: \(names.joined(separator: " → "))"
+        case .missingSlot(let slot):
+            "slot \"\(slot.name)\" is not set in this theme or a base theme"
         case .weakContrast(let slot, let found, let wanted):
             "slot \"\(slot.name)\" has a contrast of \(Self.decimal(found)):1 "
                 + "and needs \(Self.decimal(wanted)):1"
         case .invisible(let slot, let depth):
-            "slot \"\(slot.name)\" cannot be seen at color depth \(depth)"
+            "slot \"\(slot.name)\" is invisible at color depth \(depth)"
         case .sameInMono(let first, let second):
             "slots \"\(first.name)\" and \"\(second.name)\" look the same without colors"
         case .confusable(let first, let second, let vision):
             "slots \"\(first.name)\" and \"\(second.name)\" look alike "
                 + (vision == .usual ? "" : "with \(vision.rawValue) ")
-                + "and differ in no attribute"
+                + "and have the same attributes"
         }
     }
 

@@ -1,4 +1,4 @@
-/// A part of a YAML text: what is written there, and nothing of what it means.
+/// A YAML node as written, without type resolution.
 package struct YAMLElement: Sendable {
     package enum Content: Sendable {
         case scalar(String, isPlain: Bool)
@@ -13,7 +13,7 @@ package struct YAMLElement: Sendable {
     }
 
     package let content: Content
-    /// Empty where none is written.
+    /// The explicit tag; empty if there is none.
     package let tag: String
     package let anchor: String?
     package let place: YAMLPlace
@@ -27,7 +27,7 @@ package struct YAMLElement: Sendable {
         if case .mapping(let members) = content { members } else { nil }
     }
 
-    /// Whether it is nothing, or a plain word for it.
+    /// Whether the node is empty, or a plain `~` or `null`.
     package var isNull: Bool {
         if case .scalar(let text, isPlain: true) = content {
             return ["", "~", "null"].contains(text)
@@ -36,13 +36,13 @@ package struct YAMLElement: Sendable {
     }
 }
 
-/// Counted from 1; columns in Unicode scalars.
+/// A position with line and column starting at 1; columns count Unicode scalars.
 package struct YAMLPlace: Hashable, Sendable {
     package let line: Int
     package let column: Int
 }
 
-/// Why a text is no YAML.
+/// A YAML parse error.
 package struct YAMLFault: Error, Hashable, Sendable, CustomStringConvertible {
     package enum Kind: Hashable, Sendable {
         case syntax
@@ -51,9 +51,9 @@ package struct YAMLFault: Error, Hashable, Sendable, CustomStringConvertible {
     }
 
     package let kind: Kind
-    /// In libyaml's words.
+    /// The message, in libyaml's wording.
     package let problem: String
-    /// What the parser was at, and where that began.
+    /// The construct being parsed, and the line where it started.
     package var context: String?
     package var contextLine: Int?
     package let place: YAMLPlace

@@ -1,15 +1,15 @@
 import CYAML
 
 extension YAMLElement {
-    /// The deepest nesting of settings.
+    /// The maximum nesting depth of a settings file.
     private static let settingsDepth = 100
 
-    /// The first document of a text; `nil` if there is none.
+    /// Parses the first document of a text, or returns `nil` if there is no document.
     ///
     /// - Parameters:
-    ///   - text: the text.
-    ///   - depth: how deeply its parts may be nested.
-    /// - Returns: the document with its aliases as they are written, and keys that are there twice.
+    ///   - text: The YAML text.
+    ///   - depth: The maximum nesting depth.
+    /// - Returns: The document, with aliases unresolved and duplicate keys preserved.
     /// - Throws: ``YAMLFault``
     package static func document(
         in text: String,
@@ -18,9 +18,9 @@ extension YAMLElement {
         try parse(text, YAMLParser.Options(depth: depth, isForSettings: false))
     }
 
-    /// The only document of a text; `nil` if there is none.
+    /// Parses a text with a single document, or returns `nil` if there is no document.
     ///
-    /// Aliases are what they stand for, and no key is there twice.
+    /// Aliases are resolved, and duplicate keys are rejected.
     package static func settings(in text: String) throws(YAMLFault) -> YAMLElement? {
         try parse(text, YAMLParser.Options(depth: settingsDepth, isForSettings: true))
     }
@@ -41,7 +41,7 @@ extension YAMLElement {
     }
 }
 
-/// Puts libyaml's events together.
+/// Builds a tree from libyaml's events.
 private final class YAMLParser {
     struct Options {
         let depth: Int
@@ -53,11 +53,13 @@ private final class YAMLParser {
     private let options: Options
     private var anchors: [String: YAMLElement] = [:]
 
-    /// The bytes must stay where they are until ``end()``.
+    /// Creates a parser.
+    ///
+    /// The bytes must remain valid until ``end()`` is called.
     init(_ bytes: UnsafeBufferPointer<UInt8>, _ options: Options) {
         self.bytes = bytes
         self.options = options
-        // Nothing but a lack of memory comes in its way.
+        // Initialization fails only if memory is exhausted.
         precondition(yaml_parser_initialize(&parser) == 1)
         yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING)
         yaml_parser_set_input_string(&parser, bytes.baseAddress, bytes.count)
@@ -73,13 +75,13 @@ private final class YAMLParser {
         if options.isForSettings {
             let end = try next()
             guard end.kind == YAML_STREAM_END_EVENT else {
-                throw fault("there is a second document", at: end.place)
+                throw fault("multiple documents are not supported", at: end.place)
             }
         }
         return root
     }
 
-    /// What an event says, in Swift's own memory.
+    /// A libyaml event, copied into Swift-managed memory.
     private struct Event {
         let kind: yaml_event_type_t
         let place: YAMLPlace
@@ -161,7 +163,7 @@ private final class YAMLParser {
             if options.isForSettings, let name = key.text, !names.insert(name).inserted {
                 throw YAMLFault(
                     kind: .duplicateKey(name),
-                    problem: "\"\(name)\" is there twice",
+                    problem: "duplicate key \"\(name)\"",
                     place: key.place
                 )
             }
@@ -171,7 +173,7 @@ private final class YAMLParser {
         return members
     }
 
-    // MARK: - What is wrong
+    // MARK: - Errors
 
     private func fault(_ problem: String, at place: YAMLPlace) -> YAMLFault {
         YAMLFault(kind: .syntax, problem: problem, place: place)

@@ -1,17 +1,18 @@
 import SwarmModel
 
-/// The fields of an object as Go's encoder writes them, so that what docker leaves out is left out.
+/// Builds the fields of a JSON object like Go's encoder, so that the same fields are omitted as in
+/// Docker.
 struct JSONFields {
     private var members: [JSONValue.Member] = []
 
     var value: JSONValue { .object(members) }
 
-    /// Writes a value whatever it is, and null for none.
+    /// Always writes the field, using null for `nil`.
     mutating func write(_ key: String, _ value: JSONValue?) {
         members.append(.init(key: key, value: value ?? .null))
     }
 
-    /// Writes what is there.
+    /// Writes the field only if it has a value.
     mutating func put(_ key: String, _ value: JSONValue?) {
         if let value { write(key, value) }
     }

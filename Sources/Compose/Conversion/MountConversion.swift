@@ -1,7 +1,7 @@
 import Basics
 import SwarmModel
 
-/// Makes the mounts of a service.
+/// Converts the mounts of a service.
 ///
 /// - Source: docker/cli `cli/compose/convert/volume.go`.
 struct MountConversion {
@@ -59,7 +59,7 @@ struct MountConversion {
         }
     }
 
-    /// Where the data comes from, and for a named volume how it is made.
+    /// Returns the mount source and, for a named volume, the options for creating it.
     private func source(
         of mount: StackMount,
         _ kind: String

@@ -1,12 +1,12 @@
 import Basics
 import SwarmModel
 
-// Secrets, configs, and the credentials that may be one.
+// Converts secrets, configs and the credential spec, which may refer to a config.
 extension ServiceConversion {
     private struct Reference {
         let name: String
         let id: String
-        /// `nil` for what only the engine needs.
+        /// `nil` for a runtime reference, which only the engine uses.
         let file: StackReference?
 
         func json(_ kind: String) -> JSONValue {
@@ -30,7 +30,9 @@ extension ServiceConversion {
         }
     }
 
-    /// References in order of names, and as they are written where one object has several targets.
+    /// Returns references sorted by name.
+    ///
+    /// Multiple targets of the same object keep their order in the file.
     private func references(
         _ references: [StackReference]?,
         _ objects: [String: StackObject],
@@ -55,7 +57,7 @@ extension ServiceConversion {
             guard let id = id(name) else { throw .notFound(kind, name, service: key) }
             found.append(Reference(name: name, id: id, file: file))
         }
-        // Docker leaves the order of several targets of one object to chance.
+        // In Docker, the order of multiple targets of the same object is unspecified.
         return found.enumerated().sorted {
             ($0.element.name, $0.offset) < ($1.element.name, $1.offset)
         }
@@ -82,7 +84,7 @@ extension ServiceConversion {
             .map { $0.json("Secret") }
     }
 
-    /// The configs, and their ids by name; that of the credentials is among them.
+    /// Returns the config references and their IDs by name, including the credential spec's config.
     func configs() throws(ComposeError) -> ([JSONValue], [String: String]) {
         let objects = conversion.file.configs
         var all = try references(service.configs, objects, .config, id: ids.config)

@@ -1,13 +1,13 @@
 import Basics
 import SwarmModel
 
-/// Finds the ids of secrets and configs by their names in the cluster.
+/// Looks up the IDs of secrets and configs by their names in the cluster.
 struct ObjectIDs {
     let secret: (String) -> String?
     let config: (String) -> String?
 }
 
-/// Makes the body of the request that `docker stack deploy` sends for a service.
+/// Builds the request body that `docker stack deploy` sends for a service.
 ///
 /// - Source: docker/cli `cli/compose/convert/service.go`.
 struct ServiceConversion {
@@ -18,7 +18,7 @@ struct ServiceConversion {
 
     var stack: StackName { conversion.stack }
 
-    /// A fault with docker's words, at the key of the service that is to blame.
+    /// Returns an error with Docker's message, located at the service key that caused it.
     func fault(_ words: String, in part: String) -> ComposeError {
         .refused("service \(key): \(words)", at: service.places[part] ?? service.place)
     }
@@ -68,7 +68,7 @@ struct ServiceConversion {
         }
     }
 
-    // MARK: - The container
+    // MARK: - Container spec
 
     private func container(
         secrets: [JSONValue],
@@ -129,7 +129,7 @@ struct ServiceConversion {
         )
     }
 
-    /// `address name`, as the engine has them.
+    /// The extra hosts in the engine's format, `address name`.
     private var hosts: [String] {
         service.hosts.map { host in
             let parts = host.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
@@ -137,7 +137,9 @@ struct ServiceConversion {
         }
     }
 
-    /// Upper case with `CAP_` before them; what is added is not dropped, and `ALL` stands alone.
+    /// The capabilities in uppercase with the `CAP_` prefix.
+    ///
+    /// An added capability is never dropped, and `ALL` replaces the other entries.
     private var capabilities: (added: [String], dropped: [String]) {
         func normal(_ names: [String]) -> Set<String> {
             let all = Set(
@@ -186,7 +188,7 @@ struct ServiceConversion {
         }
     }
 
-    // MARK: - The task
+    // MARK: - Task template
 
     private func resources() throws(ComposeError) -> JSONValue {
         func share(_ resources: StackResources?) throws(ComposeError) -> Int64 {
@@ -237,7 +239,7 @@ struct ServiceConversion {
         }
     }
 
-    /// `deploy.restart_policy`, or else the service's own `restart`.
+    /// Converts `deploy.restart_policy`, falling back to the service's `restart` key.
     private func restart() throws(ComposeError) -> JSONValue? {
         if let policy = service.deploy.restart {
             return .fields { fields in
@@ -293,7 +295,7 @@ struct ServiceConversion {
         }
     }
 
-    /// In order of the networks' names; the service's own name is the last alias.
+    /// Returns network attachments sorted by network name, with the service name as the last alias.
     private func networks() throws(ComposeError) -> [JSONValue] {
         let file = conversion.file
         let attachments = service.networks.isEmpty ? ["default": nil] : service.networks
@@ -318,7 +320,7 @@ struct ServiceConversion {
         }
     }
 
-    /// Networks that every node has of its own know no aliases.
+    /// Returns false for a node's predefined networks, which do not support aliases.
     ///
     /// - Source: moby `api/types/container/hostconfig_unix.go`: `IsUserDefined`.
     private static func takesAliases(_ network: String) -> Bool {
@@ -326,7 +328,7 @@ struct ServiceConversion {
             && !network.hasPrefix("container:")
     }
 
-    // MARK: - The service
+    // MARK: - Service spec
 
     private func mode() throws(ComposeError) -> JSONValue {
         let replicas = service.deploy.replicas.map { JSONValue.number("\($0)") }
@@ -381,7 +383,7 @@ struct ServiceConversion {
 }
 
 extension String {
-    /// Without white space at both ends.
+    /// The string without leading and trailing whitespace.
     fileprivate var trimmed: String {
         var rest = self[...].drop(while: \.isWhitespace)
         while rest.last?.isWhitespace == true { rest.removeLast() }

@@ -1,7 +1,7 @@
 import Basics
 import SwarmModel
 
-/// Makes the bodies of the requests that `docker stack deploy` sends for a file.
+/// Builds the request bodies that `docker stack deploy` sends for a file.
 ///
 /// - Source: docker/cli `cli/compose/convert/compose.go`; `cli/command/stack/swarm/deploy_composefile.go`.
 struct StackConversion {
@@ -21,7 +21,9 @@ struct StackConversion {
 
     // MARK: - Networks
 
-    /// The networks that services join; one without any joins the stack's own.
+    /// The networks that services attach to.
+    ///
+    /// A service without networks attaches to the stack's default network.
     private var joined: [String] {
         Set(
             file.services.values.flatMap { service in
@@ -30,12 +32,12 @@ struct StackConversion {
         ).sorted()
     }
 
-    /// Networks that must be there already.
+    /// The networks that must already exist.
     var externalNetworks: [String] {
         Set(joined.compactMap { file.networks[$0] }.filter(\.isExternal).map(\.name)).sorted()
     }
 
-    /// Those to be made, by name.
+    /// The networks to create, sorted by name.
     var networks: [JSONValue] {
         var networks: [String: JSONValue] = [:]
         for key in joined {
@@ -77,7 +79,7 @@ struct StackConversion {
 
     // MARK: - Secrets and configs
 
-    /// Those to be made, by name.
+    /// Returns the secrets or configs to create, sorted by name.
     func objects(_ objects: [String: StackObject]) -> [JSONValue] {
         objects.filter { !$0.value.isExternal }
             .map { key, object in (name: name(object.name, key), object: object) }

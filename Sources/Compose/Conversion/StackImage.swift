@@ -1,8 +1,8 @@
 import SwarmModel
 
-/// Images as docker reads them in a stack file.
+/// Validates image references in a stack file as Docker does.
 enum StackImage {
-    /// Why docker would not take an image; `nil` if it would.
+    /// Returns Docker's error for an invalid image reference, or `nil` if the reference is valid.
     ///
     /// - Source: distribution/reference `normalize.go`: `ParseAnyReference`.
     static func problem(of image: String) -> String? {
@@ -21,7 +21,9 @@ enum StackImage {
         text.utf8.count == 64 && text.utf8.allSatisfy { "0123456789abcdef".utf8.contains($0) }
     }
 
-    /// The name without its registry; that of docker's own images begins with `library/`.
+    /// Returns the name without its registry.
+    ///
+    /// Official images get the `library/` prefix.
     private static func path(of image: String) -> String {
         guard let slash = image.firstIndex(of: "/") else { return "library/" + image }
         let domain = image[..<slash]

@@ -1,10 +1,10 @@
 import SwarmModel
 
-/// The name of a stack, and what it makes of the names in a file.
+/// A stack name, which scopes the names in a stack file.
 package struct StackName: Hashable, Sendable {
     package let text: String
 
-    /// - Throws: `invalidStackName` for a name of nothing but white space and quotes.
+    /// - Throws: `invalidStackName` if the name contains only whitespace and quotes.
     package init(_ text: String) throws(ComposeError) {
         guard text.contains(where: { !$0.isWhitespace && $0 != "\"" && $0 != "'" }) else {
             throw .invalidStackName(text)
@@ -12,7 +12,7 @@ package struct StackName: Hashable, Sendable {
         self.text = text
     }
 
-    /// `STACK_name`.
+    /// Returns `STACK_name`.
     package func scoped(_ name: String) -> String { "\(text)_\(name)" }
 
     func labels(_ own: [String: String]) -> [String: String] {

@@ -1,7 +1,7 @@
 import Basics
 import SwarmModel
 
-/// One service in a stack file's words: ``ServiceConversion`` backwards.
+/// Converts one service to stack file syntax, as the inverse of ``ServiceConversion``.
 struct ServiceExport {
     private let spec: ServiceSpec
     private let stack: StackSpecs
@@ -14,7 +14,7 @@ struct ServiceExport {
 
     var key: String { String(spec.name.trimmingPrefix(stack.name + "_")) }
 
-    /// What it has that `docker stack deploy` has no key for.
+    /// The service's settings that have no key in a `docker stack deploy` file.
     var unwritten: [String] {
         let resources = spec.task.resources
         var isStaggered = false
@@ -26,7 +26,7 @@ struct ServiceExport {
             ("--memory-swap", resources.swapBytes != nil),
             ("--memory-swappiness", resources.memorySwappiness != nil),
             ("--max-concurrent", isStaggered),
-            ("its privileges", container.privileges ?? Privileges() != Privileges()),
+            ("privileges", container.privileges ?? Privileges() != Privileges()),
             (
                 "tmpfs-mode",
                 container.mounts.contains { $0.tmpfsMode != 0 || !$0.tmpfsOptions.isEmpty }
@@ -50,10 +50,10 @@ struct ServiceExport {
         }
     }
 
-    // MARK: - The container
+    // MARK: - Container spec
 
     private func process(_ fields: inout JSONFields) {
-        // As the stack's file had it, unless the service has another one by now.
+        // Use the image from the original stack file, unless the service's image has changed since.
         let written = spec.labels[StackLabel.image].flatMap {
             ImageReference.tagged($0) == container.image ? $0 : nil
         }
@@ -159,7 +159,7 @@ struct ServiceExport {
         }
     }
 
-    // MARK: - The service
+    // MARK: - Service spec
 
     private func deploy(_ fields: inout JSONFields) {
         if spec.mode.replicas == nil { fields.put("mode", spec.mode.name) }

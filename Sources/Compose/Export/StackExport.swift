@@ -1,9 +1,10 @@
 import Basics
 package import SwarmModel
 
-/// Writes services that run as the stack file that would deploy them: ``StackConversion`` backwards.
+/// Exports running services as a stack file that would deploy them, as the inverse of
+/// ``StackConversion``.
 ///
-/// Secrets are named as external ones, since their values belong into no file.
+/// Secrets are declared as external, because their values must not be written to a file.
 package struct StackExport {
     package static let fileName = "stack.yml"
 
@@ -11,7 +12,8 @@ package struct StackExport {
     private let externalNetworks: Set<String>
     private let externalConfigs: Set<String>
 
-    /// The external networks and configs, by their names, are others' where the stack goes.
+    /// Creates an export that declares the named networks and configs as external, because the
+    /// stack does not own them at its destination.
     package init(
         _ stack: StackSpecs,
         externalNetworks: Set<String> = [],
@@ -22,23 +24,24 @@ package struct StackExport {
         self.externalConfigs = externalConfigs
     }
 
-    /// The stack file and those of its configs, by their paths beside each other.
+    /// The stack file and its config files, with paths relative to the same directory.
     package var files: [(path: String, bytes: [UInt8])] {
         let own = configs.filter { !externalConfigs.contains($0.name) }
         return [(Self.fileName, Array(YAMLWriter.block(Self.node(document)).utf8))]
             + own.map { (Self.path(of: $0), $0.data) }
     }
 
-    /// What the files do not bring along.
+    /// Warnings about settings and data that the export omits.
     package var warnings: [String] {
         let lost = stack.services.compactMap { service in
             let fields = ServiceExport(service, in: self).unwritten.joined(separator: ", ")
-            return fields.isEmpty ? nil : "\(service.name): a stack file cannot say \(fields)"
+            return fields.isEmpty
+                ? nil : "\(service.name): not supported in a stack file: \(fields)"
         }
-        return lost + volumes.keys.sorted().map { "the data of volume \($0) stays where it is" }
+        return lost + volumes.keys.sorted().map { "the data in volume \($0) is not copied" }
     }
 
-    /// The names of the secrets that have to be there already.
+    /// The names of the secrets that must already exist.
     package var secrets: [String] {
         Set(stack.services.flatMap(\.task.container.secrets).map(\.name)).sorted()
     }
@@ -52,17 +55,19 @@ package struct StackExport {
         return Dictionary(named.map { ($0.source, $0) }) { first, _ in first }
     }
 
-    /// A name comes from an engine, and leads into no other folder.
+    /// Returns the path of a config's file.
+    ///
+    /// The name comes from an engine, so slashes are replaced to prevent path traversal.
     private static func path(of config: ConfigSpec) -> String {
         "configs/" + config.name.replacing("/", with: "_")
     }
 
-    /// Without those that deploying adds.
+    /// Returns the labels without the ones that a stack deployment adds.
     static func own(_ labels: [String: String]) -> [String: String] {
         labels.filter { $0.key != StackLabel.namespace && $0.key != StackLabel.image }
     }
 
-    // MARK: - The document
+    // MARK: - Document
 
     private var document: JSONValue {
         .fields { file in
@@ -96,7 +101,7 @@ package struct StackExport {
         return .fields { fields in
             fields.put("name", network.name)
             fields.put("driver", network.driver.name)
-            // Each swarm numbers its overlays by itself.
+            // Each swarm assigns its own VXLAN IDs to overlay networks.
             fields.put(
                 "driver_opts",
                 network.driver.options.filter { !$0.key.hasSuffix(".vxlanid_list") }
@@ -159,7 +164,7 @@ package struct StackExport {
 }
 
 extension JSONFields {
-    /// Writes an object, unless nothing is in it.
+    /// Writes an object unless it is empty.
     mutating func section(_ key: String, _ fill: (inout JSONFields) -> Void) {
         let value = JSONValue.fields(fill)
         if !value.members.isEmpty { write(key, value) }

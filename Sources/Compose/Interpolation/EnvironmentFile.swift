@@ -1,12 +1,14 @@
 import Basics
 
-/// Reads files of `NAME=value` lines: the project's `.env`, and a service's `env_file`.
+/// Parses files of `NAME=value` lines: the project's `.env` and a service's `env_file`.
 enum EnvironmentFile {
-    /// Docker reads no longer line of an `env_file`.
+    /// Docker's limit on the length of a line in an `env_file`.
     private static let lineMaximum = 65_536
 
-    /// A service's `env_file` as `docker stack deploy` reads it: a value is the rest of its line,
-    /// quotes and all; a name alone takes its value from outside, or is left out.
+    /// Parses a service's `env_file` as `docker stack deploy` does.
+    ///
+    /// A value is the rest of the line, including quotes. A name without a value is looked up in
+    /// `outside`, and omitted if it is not set there.
     static func plain(
         _ file: SourceFile,
         outside: [String: String]
@@ -42,9 +44,10 @@ enum EnvironmentFile {
         return entries
     }
 
-    /// Reads the project's `.env` file.
+    /// Parses the project's `.env` file.
     ///
-    /// It may have `export`, comments, quotes, and variables in all but single quotes. A variable is looked up outside first, then among the lines above.
+    /// The file may contain `export`, comments, quotes and variables, which are not expanded in
+    /// single quotes. A variable is looked up in `outside` first, then in the preceding lines.
     static func dotEnv(
         _ file: SourceFile,
         outside: [String: String]
@@ -80,7 +83,8 @@ enum EnvironmentFile {
         return values
     }
 
-    /// What stands behind the equal sign, and whether variables in it stay as they are.
+    /// Returns the value after the equal sign, and whether it is a literal that must not be
+    /// interpolated.
     private static func value(
         _ text: Substring,
         at place: SourcePlace
@@ -123,7 +127,10 @@ enum EnvironmentFile {
         switch fault {
         case .tooLong:
             .environmentFile(
-                "variables make the file longer than \(VariableTemplate.maximumLength) characters",
+                """
+                the file exceeds \(VariableTemplate.maximumLength) characters after expanding \
+                variables
+                """,
                 at: place
             )
         case .invalid: .environmentFile("invalid variable in \(Quoted.text(text))", at: place)

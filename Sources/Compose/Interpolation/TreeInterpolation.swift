@@ -1,11 +1,13 @@
-/// Replaces the variables in all texts of a tree as `docker compose` does; keys stay as they are.
+/// Interpolates variables in all string values of a tree, as `docker compose` does.
+///
+/// Keys are not interpolated.
 struct TreeInterpolation {
     let environment: [String: String]
     private var template = VariableTemplate()
 
     init(environment: [String: String]) { self.environment = environment }
 
-    /// Variables that were used without a value, in order, each once.
+    /// The variables that were used but not set, in order and without duplicates.
     var unset: [String] { template.unset }
 
     mutating func interpolate(
@@ -28,7 +30,7 @@ struct TreeInterpolation {
                 changed.set(.init(key: entry.key, keyPlace: entry.keyPlace, value: value))
             }
             return node.with(.mapping(changed))
-        // It reads no dates, and no whole numbers beyond its own.
+        // `docker compose` has no date type and no integers beyond the range of `Int64`.
         case .date(let date):
             return node.with(.text(date.written))
         case .large(let value):
@@ -51,7 +53,10 @@ struct TreeInterpolation {
                 throw .invalidValue(
                     path: path.description,
                     reason:
-                        "variables make the file longer than \(VariableTemplate.maximumLength) characters",
+                        """
+                        the file exceeds \(VariableTemplate.maximumLength) characters after \
+                        expanding variables
+                        """,
                     at: place
                 )
             case .invalid: throw .interpolation(text, path: path.description, at: place)

@@ -1,14 +1,14 @@
-/// Replaces `$NAME`, `${NAME}` and the forms with a default, an alternative or a demand.
+/// Expands `$NAME`, `${NAME}`, and the forms for default, alternative and required values.
 ///
-/// The rules are those of the Compose Specification: `-` looks at unset, `:-` at unset or empty,
-/// `+` and `:+` take the alternative when there is a value, `?` and `:?` refuse when there is
-/// none. What follows the operator may hold variables itself. `$$` is a dollar sign, and so is one
-/// that begins none of these.
+/// The rules follow the Compose Specification. `-` applies the default if the variable is unset,
+/// and `:-` if it is unset or empty. `+` and `:+` use the alternative if there is a value. `?` and
+/// `:?` fail if there is no value. The text after the operator may contain variables. `$$` is a
+/// literal dollar sign, as is a `$` that starts none of these forms.
 struct VariableTemplate {
-    /// How deep defaults may stand inside defaults.
+    /// The maximum nesting depth of defaults.
     static let maximumDepth = 20
 
-    /// How many characters all results together may have that came out of variables.
+    /// The maximum total number of characters that variable expansion may produce.
     static let maximumLength = 4_194_304
 
     enum Fault: Error, Hashable {
@@ -19,7 +19,7 @@ struct VariableTemplate {
 
     typealias Lookup = (String) -> String?
 
-    /// Variables that were used without a value, in order, each once.
+    /// The variables that were used but not set, in order and without duplicates.
     private(set) var unset: [String] = []
     private var length = 0
 
@@ -63,7 +63,7 @@ struct VariableTemplate {
         return String(result)
     }
 
-    /// What stands between the brace that comes next and the one that closes it.
+    /// Consumes and returns the text between the next opening brace and its matching closing brace.
     private static func braced(
         _ rest: inout Substring.UnicodeScalarView
     ) throws(Fault) -> Substring.UnicodeScalarView {
@@ -79,7 +79,7 @@ struct VariableTemplate {
         throw .invalid
     }
 
-    /// Takes a name off the front; empty if none stands there.
+    /// Consumes a leading variable name, or returns an empty string if there is no name.
     private static func name(_ rest: inout Substring.UnicodeScalarView) -> String {
         guard let first = rest.first, isNameStart(first) else { return "" }
         let name = rest.prefix { isNameStart($0) || ("0"..."9").contains($0) }

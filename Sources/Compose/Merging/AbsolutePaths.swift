@@ -1,4 +1,4 @@
-/// Paths of a merged file as seen from anywhere, as `docker compose config` prints them.
+/// Makes the paths in a merged file absolute, as `docker compose config` prints them.
 struct AbsolutePaths {
     let folder: String
 
@@ -21,7 +21,9 @@ struct AbsolutePaths {
         return changing(node, ["source"], always)
     }
 
-    /// The tree with a change of all values behind some keys; `*` stands for any key, and for items.
+    /// Returns the tree with `change` applied to all values at a key path.
+    ///
+    /// `*` matches any key or list item.
     private func changing(
         _ node: YAMLNode,
         _ keys: ArraySlice<String>,

@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// The files as `docker compose` reads them: one tree in canonical form, and what there is to say.
+/// The files loaded under `docker compose` rules: one merged tree in canonical form, plus warnings.
 struct LoadedFiles {
     private(set) var tree: YAMLNode
     private(set) var warnings: [ComposeWarning] = []
@@ -34,7 +34,7 @@ struct LoadedFiles {
         guard let version = node.text else {
             throw .wrongType(
                 path: "version",
-                expected: "a text such as \"3.8\" (put it in quotes)",
+                expected: "a string such as \"3.8\" (put it in quotes)",
                 found: node.found,
                 at: node.place
             )
@@ -47,7 +47,7 @@ struct LoadedFiles {
         return version
     }
 
-    /// Names of objects are made of letters, digits and `._-`.
+    /// Checks that object names contain only letters, digits and `._-`.
     private static func checkKeys(of root: YAMLNode) throws(ComposeError) {
         for section in ["services", "networks", "volumes", "configs", "secrets"] {
             for entry in root.mapping?[section]?.mapping?.entries ?? [] {
@@ -59,8 +59,8 @@ struct LoadedFiles {
                 guard isName, !entry.key.isEmpty else {
                     throw .invalidValue(
                         path: section,
-                        reason: "\(Quoted.text(entry.key)) is no name: "
-                            + "letters, digits, dots, dashes and underscores only",
+                        reason: "invalid name \(Quoted.text(entry.key)): use only letters, "
+                            + "digits, dots, dashes and underscores",
                         at: entry.keyPlace
                     )
                 }

@@ -1,13 +1,13 @@
-/// Lays a later file over an earlier one, both in canonical form.
+/// Merges a later file into an earlier file, both in canonical form.
 ///
-/// The rules are those of `docker compose -f a -f b config`: see ``MergeRule``.
+/// The rules match `docker compose -f a -f b config`. See ``MergeRule``.
 enum TreeMerge {
-    /// The whole file.
+    /// Merges two complete files.
     static func merge(_ base: YAMLNode, _ override: YAMLNode) throws(ComposeError) -> YAMLNode {
         try merge(base, override, as: .record(.file), rule: .deep, at: TreePath())
     }
 
-    /// Takes out what `!reset` marks, and the marks of `!override`.
+    /// Removes the values tagged `!reset`, and strips the `!override` tags.
     static func settled(_ node: YAMLNode) -> YAMLNode? {
         if node.directive == .reset { return nil }
         switch node.content {
@@ -80,7 +80,7 @@ enum TreeMerge {
         return merged
     }
 
-    /// What stands under a key, and how it is merged.
+    /// Returns the shape and merge rule for the value of a key.
     private static func inner(of shape: Shape, _ key: String) -> (Shape, MergeRule) {
         switch shape {
         case .record(let record):
@@ -93,7 +93,7 @@ enum TreeMerge {
         }
     }
 
-    /// Whether both name a driver, and not the same.
+    /// Returns whether both nodes specify a driver and the drivers differ.
     private static func differs(_ one: YAMLNode?, _ other: YAMLNode?) -> Bool {
         guard let one, let other else { return false }
         return one.content != other.content

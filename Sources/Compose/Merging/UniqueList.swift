@@ -1,6 +1,8 @@
-/// Lists in which an entry replaces an earlier one that stands for the same thing.
+/// Deduplicates lists in which a later entry replaces an earlier entry with the same key.
 enum UniqueList {
-    /// The entries without repetitions: of those with one key the last, in the first's place.
+    /// Returns the entries without duplicates.
+    ///
+    /// The last entry with a key takes the position of the first.
     static func unique(_ items: [YAMLNode], by key: UniqueKey) -> [YAMLNode] {
         var positions: [String: Int] = [:]
         var unique: [YAMLNode] = []

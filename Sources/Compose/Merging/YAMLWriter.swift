@@ -1,14 +1,14 @@
-/// Writes a tree as YAML: keys in order, lists indented, texts in quotes where they need them.
+/// Writes a tree as YAML, with sorted keys, indented lists, and quotes only where needed.
 ///
-/// A dollar sign is doubled, so that reading the text again gives the same tree.
+/// Dollar signs are doubled, so that loading the output produces the same tree.
 enum YAMLWriter {
-    /// A document in block style.
+    /// Returns a document in block style.
     static func block(_ node: YAMLNode) -> String {
         guard let mapping = node.mapping, !mapping.entries.isEmpty else { return flow(node) + "\n" }
         return lines(mapping, indent: 0)
     }
 
-    /// One line in flow style.
+    /// Returns one line in flow style.
     static func flow(_ node: YAMLNode) -> String {
         switch node.content {
         case .null: return "null"
@@ -41,7 +41,7 @@ enum YAMLWriter {
         }.joined()
     }
 
-    /// What follows a key: on its line, or on lines of its own.
+    /// Returns the value that follows a key, either on the same line or as an indented block.
     private static func value(_ node: YAMLNode, indent: Int) -> String {
         if let mapping = node.mapping, !mapping.entries.isEmpty {
             return "\n" + lines(mapping, indent: indent + 2)
@@ -64,13 +64,15 @@ enum YAMLWriter {
         return margin + "- " + flow(node) + "\n"
     }
 
-    // MARK: - Texts
+    // MARK: - Strings
 
     private static func scalar(_ text: String) -> String {
         key(text.replacing("$", with: "$$"))
     }
 
-    /// Keys hold no variables, so their dollar signs stay single.
+    /// Quotes a key if needed.
+    ///
+    /// Keys are not interpolated, so dollar signs are not doubled.
     private static func key(_ text: String) -> String {
         guard needsQuotes(text) else { return text }
         return "\"" + text.unicodeScalars.map(quoted).joined() + "\""
@@ -100,7 +102,7 @@ enum YAMLWriter {
         }
     }
 
-    /// Words that some YAML readers take for booleans.
+    /// Words that some YAML parsers read as booleans.
     private static let words: Set<String> = ["y", "n", "yes", "no", "on", "off", "true", "false"]
 
     private static func needsQuotes(_ text: String) -> Bool {
@@ -113,7 +115,7 @@ enum YAMLWriter {
         if " ?:,[]{}#&*!|>'\"%@`=".unicodeScalars.contains(first) || last == " " || last == ":" {
             return true
         }
-        // Older readers take `12:30` for a number in base sixty, and `2024-01-01` for a date.
+        // Older parsers read `12:30` as a base-60 number and `2024-01-01` as a date.
         if ("0"..."9").contains(first),
             text.utf8.allSatisfy({ "0123456789:._-+".utf8.contains($0) })
         {

@@ -1,23 +1,23 @@
 package import Basics
 package import SwarmModel
 
-/// What a set of stack files means: merged, with variables replaced, checked.
+/// A set of stack files after merging, interpolation and validation.
 package struct ComposeStack: Hashable, Sendable {
-    /// A service as a file calls it.
+    /// A service under its name in the stack file.
     package struct Service: Hashable, Sendable {
         package let name: String
-        /// Where it is written.
+        /// The location of the service's definition.
         package let place: SourcePlace
     }
 
     let file: StackFile
-    /// What the user should hear before anything is deployed.
+    /// Warnings to show before deploying.
     package let warnings: [ComposeWarning]
 
-    /// A stack of no files: what is to be deployed is known otherwise.
+    /// A stack without files, for deployments whose specs come from another source.
     package static let empty = ComposeStack(file: StackFile(), warnings: [])
 
-    /// In order of their names.
+    /// The services, sorted by name.
     package var services: [Service] {
         file.services.sorted { $0.key < $1.key }.map {
             Service(name: $0.key, place: $0.value.place)
@@ -25,23 +25,23 @@ package struct ComposeStack: Hashable, Sendable {
     }
 }
 
-/// What a stack needs besides its services, under the names it gets in a cluster.
+/// The networks, secrets and configs of a stack, under their names in the cluster.
 package struct StackObjects: Hashable, Sendable {
-    /// Networks that a service joins, by name.
+    /// The networks that services attach to, sorted by name.
     package var networks: [NetworkSpec]
-    /// Networks that must be there already, by name.
+    /// The names of the networks that must already exist.
     package var externalNetworks: [String]
     package var secrets: [SecretSpec]
     package var configs: [ConfigSpec]
 }
 
-/// One object that docker would make.
+/// A request that Docker would send to create one object.
 package struct StackCreation: Hashable, Sendable {
     package let path: String
     package let body: JSONValue
 }
 
-/// Finds ids for the names that services refer to.
+/// Maps the names that services refer to onto IDs.
 package struct StackResolver: Sendable {
     package var networks: [String: NetworkID]
     package var configs: [String: ConfigID]
@@ -59,13 +59,13 @@ package struct StackResolver: Sendable {
 }
 
 extension ComposeStack {
-    /// All that `docker stack deploy` asks of a cluster that has no such stack yet, in its order.
+    /// Returns the requests that `docker stack deploy` sends for a new stack, in the same order.
     ///
     /// - Parameters:
-    ///   - stack: the stack's name.
-    ///   - id: the id that a secret or config of a name has, or will get.
-    /// - Returns: networks, secrets, configs and services, each kind by name.
-    /// - Throws: what docker finds wrong only when it puts the parts together.
+    ///   - stack: The stack name.
+    ///   - id: Returns the existing or future ID for the name of a secret or config.
+    /// - Returns: Requests for networks, secrets, configs and services, each group sorted by name.
+    /// - Throws: Errors that Docker detects only when it converts the whole stack.
     package func requests(
         of stack: StackName,
         id: (String) -> String
@@ -75,7 +75,7 @@ extension ComposeStack {
             var names: Set<String> = []
             return bodies.map { body in
                 let name = body["Name"]?.text ?? ""
-                // One that there is already, since two keys have one name, is changed.
+                // If two keys have the same name, the second request updates the existing object.
                 let isNew = names.insert(name).inserted
                 let path = isNew ? "/\(kind)/create" : "/\(kind)/\(id(name))/update"
                 return StackCreation(path: path, body: body)
@@ -104,16 +104,16 @@ extension ComposeStack {
         return services
     }
 
-    // MARK: - As the cluster has it
+    // MARK: - Cluster specs
 
-    /// The networks, secrets and configs of the stack of that name.
+    /// Returns the networks, secrets and configs of the named stack.
     ///
-    /// Networks that no service joins are left out, as docker does; secrets and configs are not.
+    /// As in Docker, unused networks are omitted, but unused secrets and configs are included.
     package func objects(of stack: StackName) -> StackObjects {
         let conversion = StackConversion(file: file, stack: stack)
-        // What is written here can be read: it was when the stack was loaded.
+        // Decoding cannot fail, because the same bodies were checked when the stack was loaded.
         func read<Spec: Decodable>(_ bodies: [JSONValue], _ spec: Spec.Type) -> [Spec] {
-            // Two keys may stand for one object.
+            // Two keys may refer to the same object.
             let different = bodies.enumerated().filter { !bodies[..<$0].contains($1) }
             return different.compactMap { try? $0.element.decoded(spec) }
         }
@@ -125,12 +125,12 @@ extension ComposeStack {
         )
     }
 
-    /// The specs of all services of the stack of that name, in order of their names.
+    /// Returns the specs of all services in the named stack, sorted by name.
     ///
-    /// They are read from what docker would send, as an engine reads it.
+    /// The specs are decoded from the requests that Docker would send, as an engine decodes them.
     ///
-    /// - Throws: `notFound` for a name that the resolver does not know, and an engine's words for a spec
-    ///   that none would take.
+    /// - Throws: `notFound` for a name that the resolver does not know, or the engine's error for
+    ///   an invalid spec.
     package func serviceSpecs(
         of stack: StackName,
         resolver: StackResolver
@@ -152,7 +152,7 @@ extension ComposeStack {
         return specs
     }
 
-    /// Clients call networks by their names; the cluster knows their ids.
+    /// Replaces network names, which clients use, with the IDs that the cluster stores.
     private static func withNetworkIDs(
         _ body: JSONValue,
         of service: Service,

@@ -1,4 +1,4 @@
-/// The options of services that a swarm has no use for.
+/// Collects the service options that a swarm ignores.
 struct IgnoredOptions {
     private var unsupported: Set<String> = []
     private var deprecated: [String: String] = [:]
@@ -36,7 +36,7 @@ struct IgnoredOptions {
     }
 }
 
-/// Ports that are bound to one address, which a swarm does not do.
+/// Warns about ports bound to a specific address, which a swarm does not support.
 enum PortAddresses {
     static func warnings(in root: YAMLNode) -> [ComposeWarning] {
         var warnings: [ComposeWarning] = []

@@ -1,18 +1,23 @@
-/// What to say of a key that docker does not take.
+/// Builds hints for keys that Docker rejects.
 import Basics
 enum KeyAdvice {
-    /// What may have been meant by a key in some place, or who would take it.
+    /// Returns a hint for a rejected key: the version or tool that supports it, or a similar valid
+    /// key.
     static func hint(for key: String, at path: String, among schema: Schema) -> String? {
         if let version = version(of: key, at: path) {
-            return "docker knows it from version 3.\(version) on: leave `version` out"
+            return "this key requires version 3.\(version) or later: remove `version`"
         }
-        if path == "(root)", key == "name" { return "docker compose takes it: use --rules compose" }
-        if keysOfCompose(at: path).contains(key) { return "only docker compose knows it" }
+        if path == "(root)", key == "name" {
+            return "this key is supported by docker compose: use --rules compose"
+        }
+        if keysOfCompose(at: path).contains(key) {
+            return "this key is only supported by docker compose"
+        }
         let nearest = NearestWord.nearest(to: key, among: schema.fields.keys.sorted())
         return nearest.map { "did you mean `\($0)`?" }
     }
 
-    /// The first version of the format that has the key in this place.
+    /// Returns the first format version that supports the key at this path.
     private static func version(of key: String, at path: String) -> Int? {
         let keys = path == "(root)" ? [] : path.split(separator: ".").map(String.init)
         return (0...StackFormat.newest).first { version in
@@ -33,7 +38,7 @@ enum KeyAdvice {
 }
 
 extension Schema {
-    /// What may stand behind some keys.
+    /// Returns the schema for the value at a key path.
     fileprivate func inner(_ keys: ArraySlice<String>) -> Schema? {
         guard let key = keys.first else { return self }
         let rest = keys.dropFirst()

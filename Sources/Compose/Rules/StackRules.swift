@@ -1,9 +1,13 @@
-/// Whose rules files are read by: the two commands that take them do not agree on much.
+/// The rules for loading files, which differ greatly between `docker stack deploy` and `docker
+/// compose`.
 package enum StackRules: String, Hashable, Sendable, CaseIterable {
-    /// `docker stack deploy -c a -c b`: variables from the environment alone, strict about types and
-    /// keys.
+    /// The rules of `docker stack deploy -c a -c b`.
+    ///
+    /// Variables come only from the environment, and types and keys are checked strictly.
     case stack
-    /// `docker compose -f a -f b config`: a `.env` beside the first file counts, lists of several
-    /// files are merged by what their entries stand for, and short and long forms mix.
+    /// The rules of `docker compose -f a -f b config`.
+    ///
+    /// A `.env` next to the first file is loaded, lists are merged by the identity of their
+    /// entries, and short and long syntax can be mixed.
     case compose
 }

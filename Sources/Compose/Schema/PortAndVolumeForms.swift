@@ -1,4 +1,4 @@
-/// `[[address:]published:]target[/protocol]`, each port alone or as a range.
+/// Expands `[[address:]published:]target[/protocol]`, where each port may be a range.
 enum PortForms {
     static func expand(_ node: YAMLNode, at path: TreePath) throws(ComposeError) -> YAMLNode {
         guard let items = node.list else { return node }
@@ -46,13 +46,13 @@ enum PortForms {
         } catch {
             throw .invalidValue(
                 path: path.description,
-                reason: "\(Quoted.text(text)) is no port: \(error.reason)",
+                reason: "invalid port \(Quoted.text(text)): \(error.reason)",
                 at: node.place
             )
         }
     }
 
-    /// Puts in what the long form may leave out.
+    /// Fills in the defaults for fields that the long syntax may omit.
     private static func completed(_ node: YAMLNode) -> YAMLNode {
         guard var mapping = node.mapping else { return node }
         let standard: [(String, YAMLNode.Content)] = [
@@ -67,7 +67,7 @@ enum PortForms {
     }
 }
 
-/// `[source:]target[:options]`.
+/// Expands `[source:]target[:options]`.
 enum VolumeForms {
     static func expand(_ node: YAMLNode, at path: TreePath) throws(ComposeError) -> YAMLNode {
         guard let text = node.text else { return node }

@@ -1,6 +1,6 @@
 import Basics
 
-/// Checks single values and writes them in canonical form.
+/// Validates scalar values and converts them to canonical form.
 enum ScalarShapes {
     static func content(
         of node: YAMLNode,
@@ -26,7 +26,7 @@ enum ScalarShapes {
         }
     }
 
-    /// Billionths of a core as the shortest decimal number.
+    /// Formats nano CPUs as the shortest decimal number of cores.
     static func cores(_ nanoCPUs: Int64) -> String {
         let (whole, rest) = nanoCPUs.quotientAndRemainder(dividingBy: 1_000_000_000)
         var digits = String(rest)
@@ -36,7 +36,7 @@ enum ScalarShapes {
     }
 }
 
-/// One value on its way through a check.
+/// A value being validated, with its path for error messages.
 private struct Value {
     let node: YAMLNode
     let path: TreePath
@@ -53,8 +53,8 @@ private struct Value {
         switch node.content {
         case .text: return node.content
         case .integer, .number, .boolean:
-            throw wrong("a text (put it in quotes)")
-        default: throw wrong("a text")
+            throw wrong("a string (put it in quotes)")
+        default: throw wrong("a string")
         }
     }
 
@@ -63,8 +63,8 @@ private struct Value {
         case .text: return node.content
         case .integer(let value): return .text("\(value)")
         case .number(let value): return .text(GoNumber.text(value))
-        case .boolean: throw wrong("a text or a number (put it in quotes)")
-        default: throw wrong("a text or a number")
+        case .boolean: throw wrong("a string or a number (put it in quotes)")
+        default: throw wrong("a string or a number")
         }
     }
 
@@ -82,10 +82,10 @@ private struct Value {
         if case .integer(let value) = node.content { found = value }
         if case .number(let value) = node.content { found = Int64(exactly: value) }
         if let text = node.text { found = Int64(text) }
-        guard let found else { throw wrong("a whole number") }
+        guard let found else { throw wrong("an integer") }
         guard range.contains(found) else {
             let most = range.upperBound == .max ? "" : " and at most \(range.upperBound)"
-            throw invalid("\(found) is out of range: at least \(range.lowerBound)\(most)")
+            throw invalid("\(found) is out of range: must be at least \(range.lowerBound)\(most)")
         }
         return found
     }
@@ -102,7 +102,9 @@ private struct Value {
     func duration() throws(ComposeError) -> YAMLNode.Content {
         guard let text = node.text else { throw wrong("a duration such as \"1m30s\"") }
         guard let duration = GoDuration.parse(text) else {
-            throw invalid("\(Quoted.text(text)) is no duration; write it as \"1m30s\" or \"500ms\"")
+            throw invalid(
+                "invalid duration \(Quoted.text(text)); use a value such as \"1m30s\" or \"500ms\""
+            )
         }
         return .text(GoDuration.format(duration))
     }
@@ -111,7 +113,9 @@ private struct Value {
         if case .integer(let value) = node.content, value >= 0 { return value }
         guard let text = node.text else { throw wrong("a size such as \"100M\"") }
         guard let bytes = try? ByteSize.parse(text) else {
-            throw invalid("\(Quoted.text(text)) is no size; write it as \"100M\" or \"1g\"")
+            throw invalid(
+                "invalid size \(Quoted.text(text)); use a value such as \"100M\" or \"1g\""
+            )
         }
         return bytes
     }
@@ -125,7 +129,9 @@ private struct Value {
         default: throw wrong("a number of cores such as \"0.50\"")
         }
         guard let nanoCPUs = try? CPUShare.nanoCPUs(text) else {
-            throw invalid("\(Quoted.text(text)) is no number of cores; write it as \"0.50\"")
+            throw invalid(
+                "invalid number of cores \(Quoted.text(text)); use a value such as \"0.50\""
+            )
         }
         return ScalarShapes.cores(nanoCPUs)
     }
@@ -136,7 +142,7 @@ private struct Value {
         if let text = node.text { found = Int64(text, radix: 8) }
         guard let found else { throw wrong("permission bits such as 0440") }
         guard (0...0o7777).contains(found) else {
-            throw invalid("\(found) is out of range: permission bits reach from 0 to 07777")
+            throw invalid("\(found) is out of range: permission bits must be between 0 and 07777")
         }
         return found
     }
@@ -146,7 +152,7 @@ private struct Value {
         if words.contains(text) { return node.content }
         let nearest = NearestWord.nearest(to: text, among: words)
         throw invalid(
-            "\(Quoted.text(text)) is none of \(words.joined(separator: ", "))"
+            "\(Quoted.text(text)) is not one of \(words.joined(separator: ", "))"
                 + (nearest.map { "; did you mean `\($0)`?" } ?? "")
         )
     }

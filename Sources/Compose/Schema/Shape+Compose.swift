@@ -1,4 +1,4 @@
-/// The Compose file format, version 3.0 to 3.13, as `docker stack deploy` knows it.
+/// The Compose file format, versions 3.0 to 3.13, as supported by `docker stack deploy`.
 extension Record {
     static let file = Record(
         [
@@ -148,7 +148,7 @@ extension Record {
     ])
 }
 
-/// `deploy`.
+/// The schema of the `deploy` section.
 extension Record {
     static let deploy = Record([
         "mode": SchemaField(.choice(["replicated", "global", "replicated-job", "global-job"])),

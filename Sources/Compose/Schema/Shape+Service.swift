@@ -1,4 +1,4 @@
-/// A service.
+/// The schema of a service.
 extension Record {
     static let service = Record(
         serviceFields.merging(ignoredServiceFields) { used, _ in used },
@@ -11,7 +11,7 @@ extension Record {
             "pre_stop", "profiles", "provider", "pull_policy", "pull_refresh_after", "runtime",
             "scale", "storage_opt", "use_api_socket", "uts",
         ],
-        // The words are docker's own, this one's "yet" included.
+        // These are Docker's exact messages, including the "yet".
         forbidden: [
             "extends": "Support for `extends` is not implemented yet.",
             "volume_driver": "Instead of setting the volume driver on the service, define a volume "
@@ -86,8 +86,10 @@ extension Record {
         "working_dir": SchemaField(.text),
     ]
 
-    /// Keys that are read, merged and rendered, but do nothing in a swarm; all but `restart`,
-    /// which docker names among them and yet falls back to.
+    /// Keys that are parsed, merged and rendered but have no effect in a swarm.
+    ///
+    /// The exception is `restart`, which Docker reports as unsupported but still uses as a
+    /// fallback.
     private static let ignoredServiceFields: [String: SchemaField] = [
         "build": SchemaField(.short(.build, .anything), .unsupported),
         "cgroupns_mode": SchemaField(.text, .unsupported),

@@ -1,43 +1,45 @@
-/// What may stand at one place of a Compose file.
+/// The type of value that is allowed at one position in a Compose file.
 indirect enum Shape: Sendable {
     case anything
     case text
-    /// Text or a number, kept as text; booleans must be quoted, as for docker.
+    /// A string or a number, stored as a string.
+    ///
+    /// As in Docker, booleans must be quoted.
     case scalar
-    /// The same, or nothing.
+    /// Like `scalar`, but may be null.
     case scalarOrNothing
-    /// The same; nothing counts as an empty text.
+    /// Like `scalar`, but null becomes an empty string.
     case scalarOrEmpty
     case boolean
     case integer(ClosedRange<Int64>)
     case number
     /// `1m30s`.
     case duration
-    /// `100M`; kept as a text that tells the bytes.
+    /// A size such as `100M`, stored as a string that holds the number of bytes.
     case size
-    /// The same, kept as a number.
+    /// Like `size`, but stored as a number.
     case byteCount
-    /// A share of cores, as text or number.
+    /// A number of CPU cores, as a string or a number.
     case cpus
-    /// Permission bits; text is read as octal.
+    /// Permission bits; a string is parsed as octal.
     case mode
     case choice([String])
     case list(Shape)
-    /// Keys of the user's own.
+    /// A mapping with user-defined keys.
     case dictionary(Shape)
     case record(Record)
-    /// Something that may also be written in a shorter way.
+    /// A value that also has a short syntax.
     case short(ShortForm, Shape)
 }
 
-/// A mapping whose keys are known.
+/// A mapping with a fixed set of keys.
 struct Record: Sendable {
     let fields: [String: SchemaField]
-    /// Keys of the Compose Specification that the stack format does not have.
+    /// Keys of the Compose Specification that the stack format does not support.
     let composeOnly: Set<String>
-    /// Keys that docker refuses, with its advice.
+    /// Keys that Docker rejects, with Docker's advice.
     let forbidden: [String: String]
-    /// Keys that `docker compose config` writes and docker skips; they are dropped.
+    /// Keys that `docker compose config` writes and Docker ignores, which are dropped.
     let skipped: Set<String>
 
     init(
@@ -55,14 +57,14 @@ struct Record: Sendable {
 
 /// One key of a record.
 struct SchemaField: Sendable {
-    /// What docker does with a service's key.
+    /// How Docker treats a service key.
     enum Effect: Sendable, Hashable {
         case used
-        /// Named in "Ignoring unsupported options".
+        /// Listed in the "Ignoring unsupported options" warning.
         case unsupported
-        /// Named in "Ignoring deprecated options", with the reason.
+        /// Listed in the "Ignoring deprecated options" warning, with the reason.
         case deprecated(String)
-        /// Dropped by docker without a word.
+        /// Silently dropped by Docker.
         case withoutEffect
     }
 
@@ -77,54 +79,54 @@ struct SchemaField: Sendable {
     }
 }
 
-/// How a later file's value meets an earlier one's.
+/// How a value from a later file is merged with the value from an earlier file.
 enum MergeRule: Sendable, Hashable {
-    /// Mappings by key, lists one after the other, everything else replaced.
+    /// Mappings are merged by key, lists are concatenated, and other values are replaced.
     case deep
     case replace
-    /// Lists one after the other; of those with the same key the last counts, in the first's place.
+    /// Lists are concatenated, and the last entry with a key takes the position of the first.
     case unique(UniqueKey)
-    /// Options are merged only for the same driver.
+    /// Options are merged only if the driver is the same.
     case logging
 }
 
-/// What makes two entries of a list one.
+/// The key that identifies duplicate entries in a list.
 enum UniqueKey: Sendable, Hashable {
     /// The whole entry.
     case whole
-    /// Address, published and target port, protocol; not the mode.
+    /// The address, published port, target port and protocol, but not the mode.
     case port
-    /// The path inside the container; relative ones are below the given folder.
+    /// The path inside the container; relative paths are resolved against the given directory.
     case target(folder: String)
     case subnet
 }
 
-/// Ways to write something shorter than in full.
+/// The short syntaxes of Compose values.
 enum ShortForm: Sendable, Hashable {
-    /// One text instead of a list of one.
+    /// A single string instead of a list with one item.
     case single
     /// `- NAME=value` instead of a mapping.
     case pairs
-    /// A command line instead of its words.
+    /// A command line instead of a list of arguments.
     case words
-    /// A command line for the shell instead of `["CMD-SHELL", …]`.
+    /// A shell command instead of `["CMD-SHELL", …]`.
     case healthTest
     /// A name instead of `{source: name}`.
     case source
-    /// `8080:80` instead of published and target, ranges included.
+    /// `8080:80` instead of `published` and `target`, including ranges.
     case ports
     /// `data:/path:ro` instead of type, source and target.
     case volume
     /// A list of names instead of a mapping.
     case names
-    /// A mapping of names to conditions, of which only the names count.
+    /// A mapping of names to conditions, where only the names are used.
     case keys
-    /// One number for soft and hard.
+    /// One number for both the soft and the hard limit.
     case ulimit
-    /// `external: {name: x}`, the way before `name:`.
+    /// `external: {name: x}`, the legacy form of `name:`.
     case external
-    /// Mappings and both separators instead of `host:address`.
+    /// A mapping, or a list with `=` or `:` as the separator, instead of `host:address`.
     case hosts
-    /// A folder instead of `{context: folder}`.
+    /// A directory instead of `{context: directory}`.
     case build
 }

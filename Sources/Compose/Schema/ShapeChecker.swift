@@ -1,7 +1,9 @@
 import Basics
 
-/// Checks a tree against a shape, and brings it into canonical form: every value in its long
-/// form, texts that stand for numbers as numbers, durations and sizes always written alike.
+/// Validates a tree against a shape and converts it to canonical form.
+///
+/// Short syntax is expanded, numeric strings become numbers, and durations and sizes are
+/// normalized.
 struct ShapeChecker {
     func check(
         _ node: YAMLNode,
@@ -90,7 +92,9 @@ struct ShapeChecker {
         return node.with(.mapping(checked))
     }
 
-    /// Nothing written is nothing said; only a command is taken back by it.
+    /// Validates a field.
+    ///
+    /// A null value counts as absent, except that it resets a command.
     private func check(
         _ value: YAMLNode,
         of field: SchemaField,

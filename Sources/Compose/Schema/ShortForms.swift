@@ -1,7 +1,6 @@
-/// Writes out what may be written shorter.
+/// Expands short syntax to long syntax.
 ///
-/// What is none of the short forms passes unchanged, and
-/// is judged by the shape of the long one.
+/// A value that matches no short syntax passes through and is validated against the long syntax.
 import Basics
 enum ShortForms {
     static func expand(
@@ -26,7 +25,7 @@ enum ShortForms {
         }
     }
 
-    /// A mapping made of values that have no places of their own.
+    /// Builds a mapping from values that have no source location, using the location of `node`.
     static func mapping(
         _ pairs: [(key: String, value: YAMLNode.Content)],
         like node: YAMLNode
@@ -67,7 +66,9 @@ enum ShortForms {
         }
     }
 
-    /// `NAME=value`; a name alone has no value.
+    /// Expands `NAME=value` items.
+    ///
+    /// A name without `=` gets a null value.
     private static func pairs(
         _ node: YAMLNode,
         at path: TreePath
@@ -78,7 +79,7 @@ enum ShortForms {
             guard let text = item.text else {
                 throw .wrongType(
                     path: path.index(index).description,
-                    expected: "a text such as \"NAME=value\"",
+                    expected: "a string such as \"NAME=value\"",
                     found: item.found,
                     at: item.place
                 )
@@ -156,7 +157,7 @@ enum ShortForms {
         return node.with(.mapping(mapping))
     }
 
-    /// All to `host:address`, addresses without brackets.
+    /// Normalizes all forms to `host:address`, without brackets around the address.
     private static func hosts(
         _ node: YAMLNode,
         at path: TreePath

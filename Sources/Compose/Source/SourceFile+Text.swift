@@ -1,7 +1,7 @@
 import Basics
 
 extension SourceFile {
-    /// The largest file that is read, in bytes.
+    /// The maximum file size in bytes.
     static let maximumSize = 1_048_576
 
     var text: String {

@@ -1,6 +1,6 @@
-/// A file as it was read: where from, and its bytes.
+/// The path and contents of a file that was read.
 package struct SourceFile: Hashable, Sendable {
-    /// The path as the user wrote it; `-` for standard input.
+    /// The path as the user wrote it; `-` for stdin.
     package var path: String
     package var bytes: [UInt8]
 
@@ -14,9 +14,9 @@ package struct SourceFile: Hashable, Sendable {
     }
 }
 
-/// Where something is written.
+/// A location in a source file.
 ///
-/// Lines and columns count from 1, columns in Unicode scalars.
+/// Lines and columns start at 1. Columns count Unicode scalars.
 package struct SourcePlace: Hashable, Sendable {
     package var file: String
     package var line: Int
@@ -29,37 +29,41 @@ package struct SourcePlace: Hashable, Sendable {
     }
 }
 
-/// Reads a file that a Compose file names: a config, a secret, an `env_file`.
+/// Reads a file that a Compose file refers to: a config, a secret or an `env_file`.
 ///
-/// The path is joined to the project's folder already.
+/// The path is already resolved against the project directory.
 package typealias ComposeFileReader = (_ path: String) throws(UnreadableFile) -> [UInt8]
 
-/// Why a file could not be read, in words for the user.
+/// A user-facing error for a file that could not be read.
 package struct UnreadableFile: Error, Hashable, Sendable {
     package var reason: String
     package init(reason: String) { self.reason = reason }
 }
 
-/// Paths as text: the pure part of what a file system does with them.
+/// Lexical path operations that do not access the file system.
 enum FilePath {
-    /// The folder of a file; empty for a bare name, which stands in the working folder.
+    /// Returns the directory of a file, or an empty string for a bare name in the working
+    /// directory.
     static func folder(of path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "" }
         return slash == path.startIndex ? "/" : String(path[..<slash])
     }
 
-    /// A path as seen from a folder; absolute paths stay as they are.
+    /// Resolves a path against a directory and normalizes it.
+    ///
+    /// An absolute path ignores the directory.
     static func join(_ folder: String, _ path: String) -> String {
         if path.hasPrefix("/") || folder.isEmpty { return cleaned(path) }
         return cleaned(folder + "/" + path)
     }
 
-    /// A path as seen from a folder; one that is absolute stays as it is written.
+    /// Resolves a relative path against a directory, and returns an absolute path exactly as
+    /// written.
     static func absolute(_ path: String, in folder: String) -> String {
         path.hasPrefix("/") ? path : join(folder, path)
     }
 
-    /// Without `.`, doubled slashes, and every `..` that has a folder to leave.
+    /// Removes `.` and repeated slashes, and resolves every `..` that follows a directory name.
     private static func cleaned(_ path: String) -> String {
         var parts: [Substring] = []
         for part in path.split(separator: "/") where part != "." {
@@ -75,9 +79,10 @@ enum FilePath {
     }
 }
 
-/// Folders of Windows nodes, named on another system.
+/// Handles paths for Windows nodes on other operating systems.
 enum WindowsPath {
-    /// Whether a path begins at a drive or a server: `C:\data`, `\\server\share\data`.
+    /// Returns whether a path starts with a drive or a server, such as `C:\data` or
+    /// `\\server\share\data`.
     ///
     /// - Source: docker/cli `cli/compose/loader/windows_path.go`.
     static func isAbsolute(_ path: String) -> Bool {

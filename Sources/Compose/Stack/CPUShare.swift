@@ -1,10 +1,10 @@
-/// A share of cores as docker reads it: `0.5`, `1/4`, `2e-1`.
+/// Parses a number of CPU cores as Docker does: `0.5`, `1/4` or `2e-1`.
 ///
 /// - Source: docker/cli `opts/opts.go`: `ParseCPUs`; Go's `big.Rat.SetString`.
 enum CPUShare {
     struct Fault: Error { let reason: String }
 
-    /// Billionths of a core.
+    /// Returns the value in billionths of a core.
     static func nanoCPUs(_ text: String) throws(Fault) -> Int64 {
         guard let share = rational(text) else {
             throw Fault(reason: "failed to parse \(text) as a rational number")
@@ -23,7 +23,7 @@ enum CPUShare {
         return Int64(truncatingIfNeeded: digits / share.divisor)
     }
 
-    /// A number as a fraction that is to be multiplied by a power of ten.
+    /// A fraction multiplied by a power of ten.
     private typealias Rational = (digits: Int128, divisor: Int128, exponent: Int)
 
     private static func rational(_ text: String) -> Rational? {

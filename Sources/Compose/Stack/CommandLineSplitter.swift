@@ -1,5 +1,6 @@
-/// Splits a command line as docker does: at white space, line ends included, with quotes, backslashes
-/// and comments, but without variables.
+/// Splits a command line at whitespace, including newlines, as Docker does.
+///
+/// Quotes, backslashes and comments are supported, but variables are not.
 ///
 /// - Source: google/shlex `shlex.go`.
 enum CommandLineSplitter {

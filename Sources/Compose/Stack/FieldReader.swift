@@ -1,14 +1,14 @@
 import Basics
 
-/// Reads the values of a mapping as docker's loader does once a file has passed its schema.
+/// Decodes the values of a mapping as Docker's loader does after schema validation.
 ///
-/// The schema leaves some kinds open; where docker then stops, its words begin with where in its own
-/// types that was: `Deploy.Replicas`.
+/// The schema does not restrict every type. The remaining errors start with the field's path in
+/// Docker's Go types, such as `Deploy.Replicas`.
 ///
 /// - Source: go-viper/mapstructure `mapstructure.go`; docker/cli `cli/compose/loader/loader.go`.
 struct FieldReader {
     let fields: YAMLMapping
-    /// Where the mapping is in docker's types.
+    /// The path of the mapping in Docker's Go types.
     let path: String
     let place: SourcePlace
 
@@ -25,7 +25,7 @@ struct FieldReader {
         .refused("decoding failed due to the following error(s): \(words)", at: place)
     }
 
-    /// The value of a key, whatever its case; `nil` if there is none, or nothing in it.
+    /// Returns the value of a key, ignoring case, or `nil` if the key is missing or null.
     func node(_ key: String) -> YAMLNode? {
         let node =
             fields[key]
@@ -33,7 +33,8 @@ struct FieldReader {
         return node?.isNull == false ? node : nil
     }
 
-    /// The name that docker's types have for a key: `max_attempts` stays, `delay` is `Delay`.
+    /// Returns a key's name in Docker's Go types: `max_attempts` is unchanged, and `delay` becomes
+    /// `Delay`.
     func name(of key: String) -> String {
         let name =
             key.contains { "_-".contains($0) } ? key : key.prefix(1).uppercased() + key.dropFirst()
@@ -52,7 +53,7 @@ struct FieldReader {
         )
     }
 
-    // MARK: - Single values
+    // MARK: - Scalars
 
     func text(_ key: String) throws(ComposeError) -> String {
         guard let node = node(key) else { return "" }
@@ -102,7 +103,7 @@ struct FieldReader {
         return Float(value)
     }
 
-    /// Nanoseconds.
+    /// Returns a duration in nanoseconds.
     func duration(_ key: String) throws(ComposeError) -> Int64? {
         guard let node = node(key) else { return nil }
         guard let text = node.text, let duration = GoDuration.parse(text) else {
@@ -125,7 +126,7 @@ struct FieldReader {
         }
     }
 
-    // MARK: - Several values
+    // MARK: - Collections
 
     func items(_ key: String) throws(ComposeError) -> [YAMLNode]? {
         guard let node = node(key) else { return nil }
@@ -147,13 +148,13 @@ struct FieldReader {
         return texts
     }
 
-    /// A list, or one text for a list of one.
+    /// Decodes a list of strings, or a single string as a list with one item.
     func oneOrMore(_ key: String) throws(ComposeError) -> [String]? {
         if let text = node(key)?.text { return [text] }
         return try texts(key)
     }
 
-    /// The words of a command, or a command line.
+    /// Decodes a command from a list of arguments or from a command line.
     func command(_ key: String) throws(ComposeError) -> [String] {
         guard let node = node(key), let line = node.text else { return try texts(key) ?? [] }
         do throws(CommandLineSplitter.Fault) {
@@ -163,7 +164,9 @@ struct FieldReader {
         }
     }
 
-    /// `NAME: value` or `- NAME=value`; a name alone has no value.
+    /// Decodes `NAME: value` or `- NAME=value` entries.
+    ///
+    /// A name without a value maps to `nil`.
     func pairs(_ key: String) throws(ComposeError) -> [String: String?]? {
         guard let node = node(key) else { return nil }
         var pairs: [String: String?] = [:]
@@ -178,7 +181,7 @@ struct FieldReader {
         return pairs
     }
 
-    /// The same where a name without a value has an empty one.
+    /// Like `pairs`, but a name without a value maps to an empty string.
     func labels(_ key: String) throws(ComposeError) -> [String: String] {
         (try pairs(key) ?? [:]).mapValues { $0 ?? "" }
     }
@@ -197,7 +200,7 @@ struct FieldReader {
 }
 
 extension YAMLNode {
-    /// A single value as Go prints it; `nil` for nothing, and for what is not single.
+    /// The scalar value as Go prints it; `nil` for null, lists and mappings.
     var goText: String? {
         switch content {
         case .null, .list, .mapping: nil
@@ -210,7 +213,7 @@ extension YAMLNode {
         }
     }
 
-    /// The kind of value in Go's words.
+    /// The name of the value's Go type.
     var goKind: String {
         switch content {
         case .null: "nil"
@@ -226,7 +229,7 @@ extension YAMLNode {
     }
 }
 
-/// Bytes as docker reads them: `100M`, `1g`, `64 kib`, `1.5G`, `4096`; powers of 1024.
+/// Parses a byte size as Docker does, in powers of 1024: `100M`, `1g`, `64 kib`, `1.5G` or `4096`.
 ///
 /// - Source: docker/go-units `size.go`: `RAMInBytes`.
 enum ByteSize {
@@ -254,7 +257,9 @@ enum ByteSize {
         return whole(number * power)
     }
 
-    /// What does not fit is the least there is, as on the machines that docker runs on.
+    /// Truncates to an integer.
+    ///
+    /// An overflow gives the minimum value, as on the CPUs that Docker runs on.
     private static func whole(_ number: Double) -> Int64 {
         Int64(exactly: number.rounded(.towardZero)) ?? .min
     }

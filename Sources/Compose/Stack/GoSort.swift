@@ -1,8 +1,8 @@
-/// Go's own order of equal elements.
+/// Reproduces the order that Go's unstable sort gives to equal elements.
 ///
-/// Docker sorts the ports of a service by what they are published under, and several may be published
-/// under one number, or none. From the thirteenth element on, Go's algorithm moves equal ones about; an
-/// engine compares ports one by one, so another order would restart every task.
+/// Docker sorts a service's ports by published port, which can be equal or unset for several ports.
+/// With 13 or more elements, Go's algorithm reorders equal elements. The engine compares ports by
+/// position, so a different order would restart every task.
 ///
 /// - Source: Go's `sort.Slice`: a pattern-defeating quicksort.
 struct GoSort<Element> {
@@ -110,7 +110,7 @@ struct GoSort<Element> {
         }
     }
 
-    /// Puts at most five pairs right; says whether all are then.
+    /// Fixes up to five out-of-order pairs, and returns whether the range is then sorted.
     private mutating func finishSorted(_ start: Int, _ end: Int) -> Bool {
         var index = start + 1
         for _ in 0..<5 {

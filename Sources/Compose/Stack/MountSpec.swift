@@ -1,4 +1,4 @@
-/// `[source:]target[:options]`.
+/// Parses the short volume syntax, `[source:]target[:options]`.
 ///
 /// - Source: docker/cli `cli/compose/loader/volume.go`.
 enum MountSpec {
@@ -37,7 +37,7 @@ enum MountSpec {
         return mount
     }
 
-    /// Options that nobody knows are passed over.
+    /// Applies mount options, ignoring unknown ones.
     private static func take(_ options: String, for mount: inout StackMount) {
         for option in options.split(separator: ",").map(String.init) {
             switch option {
@@ -49,7 +49,7 @@ enum MountSpec {
         }
     }
 
-    /// Split at colons, but not behind the letter of a Windows drive.
+    /// Splits at colons, except after a Windows drive letter.
     private static func sections(of text: String) -> [String] {
         var sections: [String.UnicodeScalarView] = [.init()]
         for scalar in text.unicodeScalars {

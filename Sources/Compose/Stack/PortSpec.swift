@@ -1,17 +1,17 @@
 import SwarmModel
 
-/// `[[address:]published:]target[/protocol]`, each port alone or as a range.
+/// Parses `[[address:]published:]target[/protocol]`, where each port may be a range.
 ///
 /// - Source: docker/go-connections `nat/nat.go`; docker/cli `opts/swarmopts/port.go`.
 enum PortSpec {
     struct Fault: Error { let reason: String }
 
-    /// A port inside, and those under which it is published; 0 if any will do.
+    /// A container port and its published ports; 0 means any port.
     struct Binding {
         let target: UInt16
         let published: ClosedRange<UInt16>
         let transport: String
-        /// Of no effect in a swarm.
+        /// The host address, which has no effect in a swarm.
         let address: String
     }
 
@@ -54,7 +54,8 @@ enum PortSpec {
         }
     }
 
-    /// The ports as docker sends them: each target with its protocol in the order of its text.
+    /// Returns the ports in the order that Docker sends them, sorted by the string
+    /// `target/protocol`.
     static func ports(_ text: String) throws(Fault) -> [StackPort] {
         let sorted = try parse(text).sorted { one, other in
             ("\(one.target)/\(one.transport)") < ("\(other.target)/\(other.transport)")

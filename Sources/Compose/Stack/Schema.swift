@@ -1,4 +1,4 @@
-/// What may stand at one place of a file, in the terms of JSON Schema.
+/// A JSON Schema for one position in a file.
 struct Schema: Sendable {
     enum Kind: String, Sendable {
         case string, number, integer, boolean, object, array, null
@@ -8,7 +8,7 @@ struct Schema: Sendable {
         case ports, duration
     }
 
-    /// Which keys a mapping may have beside those that are known.
+    /// A pattern for the keys that a mapping allows in addition to its known keys.
     enum Keys: Sendable {
         case any, names, words, extensions
 
@@ -27,14 +27,14 @@ struct Schema: Sendable {
         }
     }
 
-    /// Empty = anything.
+    /// The allowed types; empty allows any type.
     var kinds: [Kind] = []
     var fields: [String: Schema] = [:]
     var patterns: [(keys: Keys, schema: Schema)] = []
-    /// Whether no other keys are allowed.
+    /// Whether additional keys are rejected.
     var isClosed = false
     var required: [String] = []
-    /// What every item of a list has to be; one or none.
+    /// The schema for every list item; holds at most one element.
     var items: [Schema] = []
     var isUnique = false
     var oneOf: [Schema] = []
@@ -57,17 +57,17 @@ struct Schema: Sendable {
         Schema(kinds: [.array], items: [items], isUnique: isUnique)
     }
 
-    /// A mapping with these keys and no others.
+    /// Returns a schema for a mapping with only these keys.
     static func closed(_ fields: [String: Schema]) -> Schema {
         Schema(kinds: [.object], fields: fields, isClosed: true)
     }
 
-    /// A mapping with these keys, and whatever else somebody writes.
+    /// Returns a schema for a mapping with these keys and any additional keys.
     static func open(_ fields: [String: Schema] = [:]) -> Schema {
         Schema(kinds: [.object], fields: fields)
     }
 
-    /// A mapping with keys of the user's own.
+    /// Returns a schema for a mapping with user-defined keys.
     static func mapping(_ keys: Keys, _ schema: Schema, isClosed: Bool = false) -> Schema {
         Schema(kinds: [.object], patterns: [(keys, schema)], isClosed: isClosed)
     }
@@ -78,14 +78,14 @@ struct Schema: Sendable {
         return schema
     }
 
-    /// The same, or nothing at all.
+    /// This schema, also allowing null.
     var orNull: Schema {
         var schema = self
         schema.kinds.append(.null)
         return schema
     }
 
-    /// The same with keys that begin with `x-`.
+    /// This schema, also allowing keys that start with `x-`.
     var extensible: Schema {
         var schema = self
         schema.patterns.append((.extensions, .anything))

@@ -1,26 +1,25 @@
 import Basics
 
-/// One thing that a schema does not allow.
+/// A schema violation.
 struct SchemaFault {
     enum Kind: Hashable {
         case type, choice, other
     }
 
     let kind: Kind
-    /// The keys and indexes that lead there, with dots between them.
+    /// The keys and indexes that lead to the value, separated by dots.
     let path: String
     let description: String
     let place: SourcePlace
-    /// How to put it right, where that is known.
+    /// A suggested fix, if one is known.
     var hint: String?
 
     fileprivate var depth: Int { path.count { $0 == "." } }
 }
 
-/// Checks a tree against a schema, and finds of all faults the one that docker tells.
+/// Validates a tree against a schema and selects the violation that Docker would report.
 ///
-/// Where several forms are allowed, the faults of the one that comes closest count; how close each
-/// comes is counted in points.
+/// If several forms are allowed, each is scored, and the violations of the closest match are used.
 ///
 /// - Source: gojsonschema `validation.go`; docker/cli `cli/compose/schema/schema.go`: `toError`.
 struct SchemaChecker {
@@ -41,19 +40,20 @@ struct SchemaChecker {
 
     private static let root = "(root)"
 
-    /// The fault that docker would tell; `nil` if all is well.
+    /// Returns the error that Docker would report, or `nil` if the tree is valid.
     static func fault(in node: YAMLNode, _ schema: Schema) -> ComposeError? {
         var verdict = Verdict()
         check(node, schema, at: root, &verdict)
         guard let worst = mostSpecific(of: verdict.faults) else { return nil }
         let fault = verdict.faults[worst]
-        // Of a choice, docker tells what is wrong with the form that comes closest.
+        // For a `oneOf` violation, Docker reports the error of the closest form.
         let isInside = fault.kind == .choice && worst + 1 < verdict.faults.count
         let inner = isInside ? verdict.faults[worst + 1] : fault
         return .refused("\(fault.path) \(inner.description)", hint: inner.hint, at: fault.place)
     }
 
-    /// The first of those that lie deepest; a wrong type goes before others there.
+    /// Returns the index of the first violation at the greatest depth, preferring type errors at
+    /// that depth.
     private static func mostSpecific(of faults: [SchemaFault]) -> Int? {
         var worst: Int?
         for (index, fault) in faults.enumerated() {
@@ -124,7 +124,7 @@ struct SchemaChecker {
         }
     }
 
-    /// Exactly one of the forms has to fit.
+    /// Checks that exactly one of the `oneOf` forms matches.
     private static func checkForms(
         _ node: YAMLNode,
         _ schema: Schema,
@@ -183,7 +183,7 @@ struct SchemaChecker {
                             path: path,
                             description: "array items[\(first),\(index)] must be unique",
                             place: item.place,
-                            hint: "\(Quoted.bare(text)) stands there twice"
+                            hint: "\(Quoted.bare(text)) is listed twice"
                         )
                     )
                 }
@@ -284,15 +284,15 @@ struct SchemaChecker {
         verdict.points += 1
     }
 
-    /// What is wrong with a port or a duration; `nil` if nothing is.
+    /// Returns the reason that a port or duration is invalid, or `nil` if it is valid.
     private static func problem(of node: YAMLNode, as format: Schema.Format) -> String? {
         switch format {
         case .duration:
             if let text = node.text, GoDuration.parse(text) != nil { return nil }
-            return "write it as `1m30s` or `500ms`"
+            return "use a value such as `1m30s` or `500ms`"
         case .ports:
             do throws(PortSpec.Fault) {
-                // A fraction passes here, and is refused where it is read.
+                // A fractional number passes here and is rejected later, during decoding.
                 if case .number = node.content { return nil }
                 _ = try PortSpec.parse(node.goText ?? "")
                 return nil
@@ -302,7 +302,7 @@ struct SchemaChecker {
         }
     }
 
-    // MARK: - Words
+    // MARK: - Messages
 
     private static func words(for kinds: [Schema.Kind]) -> String {
         let words = kinds.map { kind in
@@ -324,19 +324,19 @@ struct SchemaChecker {
             if kinds.contains(.boolean),
                 ["yes", "no", "on", "off", "y", "n"].contains(text.lowercased())
             {
-                return "write `true` or `false`"
+                return "use `true` or `false`"
             }
             guard !kinds.contains(.string) else { return nil }
             var bare = node
             bare.content = ScalarResolution.content(ofPlain: text)
-            return bare.text == nil && isOne(of: kinds, bare) ? "write it without quotes" : nil
+            return bare.text == nil && isOne(of: kinds, bare) ? "remove the quotes" : nil
         default: return nil
         }
     }
 }
 
 extension YAMLNode {
-    /// A number of any kind.
+    /// The value of any numeric node as a `Double`.
     var double: Double? {
         switch content {
         case .integer(let value): Double(value)

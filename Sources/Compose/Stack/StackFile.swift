@@ -1,8 +1,8 @@
 import SwarmModel
 
-/// What one stack file says, or several together, in the terms of docker's own loader.
+/// The contents of one stack file or several merged files, modeled on the types of Docker's loader.
 ///
-/// Where docker tells what is empty from what was never said, so does this: such values are optional.
+/// Values are optional wherever Docker distinguishes empty from unset.
 ///
 /// - Source: docker/cli `cli/compose/types/types.go`.
 struct StackFile: Hashable, Sendable {
@@ -18,12 +18,12 @@ struct StackService: Hashable, Sendable {
     var entrypoint: [String] = []
     var command: [String] = []
     var hostname = ""
-    /// `host:address`.
+    /// Extra hosts as `host:address`.
     var hosts: [String] = []
     var dns: [String]?
     var dnsSearch: [String]?
     var healthcheck: StackHealthcheck?
-    /// A name without a value is handed on as it is.
+    /// A name without a value is passed on unchanged.
     var environment: [String: String?] = [:]
     var labels: [String: String] = [:]
     var folder = ""
@@ -48,10 +48,12 @@ struct StackService: Hashable, Sendable {
     var ports: [StackPort]?
     var restart = ""
     var deploy = StackDeploy()
-    /// Keys that begin with `x-`: nothing comes of them, but files may disagree about their kind.
+    /// Keys that start with `x-`.
+    ///
+    /// They have no effect, but merging fails if their types differ between files.
     var extensions = YAMLMapping()
     var place: SourcePlace
-    /// Where its keys are written, and the networks that it joins.
+    /// The source locations of the service's keys and network attachments.
     var places: [String: SourcePlace] = [:]
 }
 
@@ -104,15 +106,15 @@ struct StackMount: Hashable, Sendable {
     var target = ""
     var readOnly = false
     var consistency = ""
-    /// How a bind mount spreads; `nil` if nothing was said of binding.
+    /// The bind propagation mode; `nil` if there are no bind options.
     var propagation: String?
     var volume: VolumeOptions?
-    /// The size of what is in memory; `nil` if nothing was said of it.
+    /// The size of a tmpfs mount; `nil` if there are no tmpfs options.
     var tmpfsSize: Int64?
     var place: SourcePlace?
 }
 
-/// Where a secret or config is to appear.
+/// A service's reference to a secret or config, with its target file.
 struct StackReference: Hashable, Sendable {
     var source = ""
     var target = ""
@@ -155,7 +157,7 @@ struct StackResources: Hashable, Sendable {
     var cpus = ""
     var memory: Int64 = 0
     var pids: Int64 = 0
-    /// `nil` for one that says nothing.
+    /// The generic resources; `nil` stands for an empty entry.
     var generic: [Generic?] = []
 }
 
@@ -190,7 +192,7 @@ struct StackVolume: Hashable, Sendable {
 struct StackObject: Hashable, Sendable {
     var name = ""
     var file = ""
-    /// Whether nothing was said of where it comes from.
+    /// Whether the definition specifies no source for the data.
     var isWithoutFile = false
     var isExternal = false
     var labels: [String: String] = [:]
@@ -198,6 +200,6 @@ struct StackObject: Hashable, Sendable {
     var driverOptions: [String: String] = [:]
     var templateDriver = ""
     var place: SourcePlace
-    /// What is in the file, once it has been read.
+    /// The contents of the file, after it has been read.
     var data: [UInt8] = []
 }

@@ -1,4 +1,4 @@
-// `deploy` of a service.
+// Decodes the `deploy` section of a service.
 extension StackFileReading {
     func deploy(_ fields: FieldReader) throws(ComposeError) -> StackDeploy {
         var deploy = StackDeploy()

@@ -1,6 +1,7 @@
-// What stands beside the services.
+// Decodes networks, volumes, secrets and configs.
 extension StackFileReading {
-    /// Whether it is external, and the name that the old form `external: {name: x}` has.
+    /// Returns whether an object is external, and the name from the legacy form `external: {name:
+    /// x}`.
     private func external(
         _ fields: FieldReader
     ) throws(ComposeError) -> (isExternal: Bool, name: String) {
@@ -9,7 +10,7 @@ extension StackFileReading {
         return (try fields.flag("external") ?? false, "")
     }
 
-    /// What an external object is called; its key, if nothing else is said.
+    /// Returns the name of an external object, which defaults to its key.
     private func name(
         _ name: String,
         or old: String,

@@ -1,10 +1,11 @@
 import Basics
 
-/// Turns the tree of one file into what docker's loader makes of it.
+/// Decodes the tree of one file as Docker's loader does.
 ///
 /// - Source: docker/cli `cli/compose/loader/loader.go`: `loadSections`.
 struct StackFileReading {
-    /// The most ports that a service may publish: a range of all there are, and some more.
+    /// The maximum number of ports that a service may publish, somewhat more than the full port
+    /// range.
     static let maximumPorts = 100_000
 
     let input: ComposeInput
@@ -38,7 +39,7 @@ struct StackFileReading {
         try sections.inner(key)?.fields.entries ?? []
     }
 
-    /// The fields of an object that may have none.
+    /// Returns the fields of an object, treating null as an empty mapping.
     func fields(of entry: YAMLMapping.Entry) throws(ComposeError) -> FieldReader {
         let node = entry.value.isNull ? entry.value.with(.mapping(YAMLMapping())) : entry.value
         return try FieldReader(node, path: "[\(entry.key)]")
@@ -99,7 +100,7 @@ struct StackFileReading {
         return service
     }
 
-    /// What nothing comes of, and docker reads nevertheless.
+    /// Checks the types of keys that have no effect but that Docker still decodes.
     private func checkOthers(_ fields: FieldReader) throws(ComposeError) {
         _ = try fields.text("shm_size")
         for key in ["devices", "depends_on", "links", "external_links", "security_opt"] {
@@ -108,13 +109,14 @@ struct StackFileReading {
         _ = try fields.oneOrMore("tmpfs")
     }
 
-    /// `host:address`, whatever stands between the two, and addresses without brackets.
+    /// Returns extra hosts as `host:address`, accepting either separator and removing brackets from
+    /// addresses.
     private func hosts(_ fields: FieldReader) throws(ComposeError) -> [String] {
         guard let node = fields.node("extra_hosts") else { return [] }
         var hosts: [(name: Substring, address: Substring)] = []
         for entry in node.mapping?.entries ?? [] {
             guard var address = entry.value.goText else { continue }
-            // What Go prints for a number where a text is asked for is what docker sends.
+            // Docker formats a number with Go's `%s` verb and sends the result.
             if entry.value.double != nil { address = "%!s(\(entry.value.goKind)=\(address))" }
             hosts.append(Self.host("\(entry.key):\(address)", at: ":") ?? ("", ""))
         }
@@ -320,8 +322,10 @@ struct StackFileReading {
         return mount
     }
 
-    /// The folder of the node that is bound: relative ones start at the project's folder, and absolute
-    /// ones stay as they are written, be they of Linux or Windows.
+    /// Resolves the source of a bind mount.
+    ///
+    /// Relative paths start at the project directory, and absolute Linux or Windows paths are
+    /// unchanged.
     private func folder(_ source: String) -> String {
         var source = source
         if source.hasPrefix("~"), let home = input.environment["HOME"] {
@@ -333,8 +337,9 @@ struct StackFileReading {
 
     // MARK: - Environment
 
-    /// What the service says goes before what its files say; what has no value, or an empty one, takes it
-    /// from outside.
+    /// Builds the environment, with `environment` overriding `env_file`.
+    ///
+    /// A missing or empty value is taken from the caller's environment.
     private func environment(_ fields: FieldReader) throws(ComposeError) -> [String: String?] {
         var environment: [String: String?] = [:]
         for (index, name) in (try fields.oneOrMore("env_file") ?? []).enumerated() {

@@ -1,14 +1,14 @@
-/// What `docker stack deploy` takes for a stack file, by the version that the file names.
+/// The schema that `docker stack deploy` applies to a stack file, by format version.
 ///
 /// - Source: docker/cli `cli/compose/schema/data`.
 struct StackFormat {
-    /// The last that docker knows, and what a file means that names none.
+    /// The newest version that Docker supports, and the default for a file without a version.
     static let newest = 13
 
     /// The `x` of `3.x`.
     let version: Int
 
-    /// - Parameter version: as the file has it; `nil` if it names none.
+    /// - Parameter version: The version in the file, or `nil` if the file has no version.
     init?(_ version: String?) {
         switch version {
         case nil, "", "3": self.version = Self.newest
@@ -21,7 +21,7 @@ struct StackFormat {
 
     private init(version: Int) { self.version = version }
 
-    /// The same in the newest version.
+    /// The format in its newest version.
     static let latest = StackFormat(version: newest)
 
     private func since(_ version: Int, _ fields: [String: Schema]) -> [String: Schema] {
@@ -32,7 +32,7 @@ struct StackFormat {
         self.version >= version ? schema.extensible : schema
     }
 
-    // MARK: - The file
+    // MARK: - Top level
 
     var file: Schema {
         var fields: [String: Schema] = [
@@ -219,7 +219,7 @@ struct StackFormat {
         return .closed(fields)
     }
 
-    // MARK: - What stands beside the services
+    // MARK: - Networks, volumes, secrets and configs
 
     private var network: Schema {
         var fields: [String: Schema] = [

@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// Reads files as `docker stack deploy -c a -c b` does.
+/// Loads files as `docker stack deploy -c a -c b` does.
 ///
 /// - Source: docker/cli `cli/compose/loader/loader.go`: `Load`.
 struct StackLoader {
@@ -45,7 +45,7 @@ struct StackLoader {
         return (merged ?? StackFile(), warnings + IgnoredOptions(in: roots).warnings)
     }
 
-    /// The version that a file names, and the one that it means.
+    /// Returns a file's version as written and in normalized form.
     private static func version(
         of root: YAMLNode
     ) -> (text: String?, normal: String, place: SourcePlace) {
@@ -55,7 +55,7 @@ struct StackLoader {
         return (text, isNewest ? "3.\(StackFormat.newest)" : text ?? "", node?.place ?? root.place)
     }
 
-    /// Options that docker refuses with advice, before it looks at anything else.
+    /// Checks for forbidden options, which Docker rejects with advice before any other validation.
     private static func checkForbidden(_ root: YAMLNode) throws(ComposeError) {
         for service in root.mapping?["services"]?.mapping?.entries ?? [] {
             for entry in service.value.mapping?.entries ?? [] {
@@ -79,7 +79,8 @@ struct StackLoader {
         return (own.map { [$0] } ?? []) + inner.flatMap(directives)
     }
 
-    /// Docker writes the tree as JSON before it checks it, and some things cannot be.
+    /// Rejects values that cannot be encoded as JSON, because Docker encodes the tree before
+    /// validating it.
     private static func checkValues(of node: YAMLNode) throws(ComposeError) {
         switch node.content {
         case .number(let value) where !value.isFinite:
@@ -90,7 +91,7 @@ struct StackLoader {
             if let place = mapping.otherKey {
                 throw .refused(
                     "json: unsupported type: map[interface {}]interface {}",
-                    hint: "a key must be a text: put it in quotes",
+                    hint: "a key must be a string: put it in quotes",
                     at: place
                 )
             }
@@ -99,7 +100,8 @@ struct StackLoader {
         }
     }
 
-    /// Says that a `.env` is there which docker does not read, and what it would have set.
+    /// Warns that Docker does not read the `.env` file, and lists the variables that it would have
+    /// set.
     private func dotEnv(_ variables: StackVariables) -> [ComposeWarning] {
         guard let file = input.dotEnv else { return [] }
         let values = (try? EnvironmentFile.dotEnv(file, outside: input.environment)) ?? [:]

@@ -1,12 +1,13 @@
-/// Lays a later file over an earlier one as `docker stack deploy -c a -c b` does.
+/// Merges a later file into an earlier file, as `docker stack deploy -c a -c b` does.
 ///
-/// What is empty or zero in the later file says nothing, unless it counts something. Lists are put one
-/// behind the other, but for commands, and for ports, mounts, secrets and configs: of these, one for
-/// each published port, target or source is kept, as soon as both files have the service.
+/// Empty and zero values in the later file are ignored, except for counts. Lists are concatenated,
+/// except for commands, ports, mounts, secrets and configs. If both files define the service, only
+/// one entry is kept for each published port, target or source.
 ///
 /// - Source: docker/cli `cli/compose/loader/merge.go`; mergo `merge.go`.
 enum StackMerge {
-    /// - Throws: for keys of the user's own that are a list in the later file alone.
+    /// - Throws: An error if an extension key is a list in the later file but not in the earlier
+    ///   file.
     static func merge(_ base: StackFile, _ other: StackFile) throws(ComposeError) -> StackFile {
         var merged = base
         for (name, service) in other.services {
@@ -15,7 +16,7 @@ enum StackMerge {
                     try merge(earlier, service, name)
                 } ?? service
         }
-        // Objects are replaced as wholes.
+        // Top-level objects are replaced entirely, not merged.
         merged.networks.merge(other.networks) { _, new in new }
         merged.volumes.merge(other.volumes) { _, new in new }
         merged.secrets.merge(other.secrets) { _, new in new }
@@ -67,7 +68,7 @@ enum StackMerge {
         return merged
     }
 
-    // MARK: - Kinds of values
+    // MARK: - Value types
 
     private static func replace(_ value: inout String, _ other: String) {
         if !other.isEmpty { value = other }
@@ -82,7 +83,7 @@ enum StackMerge {
     }
 
     private static func append(_ value: inout [String]?, _ other: [String]?) {
-        // An empty list behind none is none.
+        // Appending an empty list to `nil` leaves `nil`.
         if let other, value != nil || !other.isEmpty { value = (value ?? []) + other }
     }
 
@@ -95,7 +96,9 @@ enum StackMerge {
         return merge(base, other)
     }
 
-    /// One value for each key, the last, in the order of the keys; a list behind none stays as it is.
+    /// Merges two lists, keeping the last value for each key and sorting by key.
+    ///
+    /// If there is no earlier list, the later list is used unchanged.
     private static func unite<Value, Key: Hashable & Comparable>(
         _ values: inout [Value]?,
         _ other: [Value]?,
@@ -109,9 +112,11 @@ enum StackMerge {
         values = all.sorted { $0.key < $1.key }.map(\.value)
     }
 
-    // MARK: - Parts of a service
+    // MARK: - Service fields
 
-    /// An empty value takes the place of an empty one only.
+    /// Merges environments.
+    ///
+    /// An empty value does not override a non-empty value.
     private static func environment(
         _ base: [String: String?],
         _ other: [String: String?]
@@ -135,7 +140,9 @@ enum StackMerge {
         return merged
     }
 
-    /// Options are merged for one driver only, and lost where the earlier file has none.
+    /// Merges logging options only if the driver is the same.
+    ///
+    /// They are dropped if the earlier file has no options.
     private static func logging(_ base: StackLogging, _ other: StackLogging) -> StackLogging {
         guard base.driver == other.driver || base.driver.isEmpty || other.driver.isEmpty else {
             return other
@@ -146,7 +153,9 @@ enum StackMerge {
         )
     }
 
-    /// Of a network that both files name, the later one says the aliases, be it none.
+    /// Merges network attachments.
+    ///
+    /// If both files list a network, the later file's aliases are used, even if they are empty.
     private static func networks(
         _ base: [String: StackAttachment?],
         _ other: [String: StackAttachment?]
@@ -203,7 +212,7 @@ enum StackMerge {
         return merged
     }
 
-    // MARK: - Keys of the user's own
+    // MARK: - Extension keys
 
     private static func extensions(
         _ base: YAMLMapping,

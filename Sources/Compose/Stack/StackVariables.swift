@@ -1,25 +1,27 @@
 import Basics
 import SwarmModel
 
-/// Replaces `$NAME` and `${NAME}`, with a default behind `-` or `:-` and a demand behind `?` or `:?`.
+/// Expands `$NAME` and `${NAME}`, with `-` or `:-` for a default and `?` or `:?` for a required
+/// value.
 ///
-/// Not as a shell does: a default ends at the next `}` and is taken as it is, and `$NAME-text` has one,
-/// too. Of several faults in one text, only one behind the last variable counts.
+/// Unlike in a shell, a default ends at the next `}` and is not expanded, and `$NAME-text` also has
+/// a default. An error is reported only if no valid variable follows it in the string.
 ///
 /// - Source: docker/cli `cli/compose/template/template.go`.
 struct StackVariables {
     struct Fault: Error {
-        /// What docker calls an invalid template: the text, or what is demanded.
+        /// The text for Docker's invalid template error: the string itself, or the message about a
+        /// required variable.
         let template: String
     }
 
-    /// How many characters all results together may have that came out of variables.
+    /// The maximum total number of characters that variable expansion may produce.
     private static let maximumLength = 4_194_304
 
     let environment: [String: String]
-    /// Variables that were used without a value, in order, each once.
+    /// The variables that were used but not set, in order and without duplicates.
     private(set) var unset: [String] = []
-    /// All that were named.
+    /// All variables that were referenced.
     private(set) var used: Set<String> = []
     private var length = 0
     private(set) var isTooLong = false
@@ -62,7 +64,7 @@ struct StackVariables {
         return String(result)
     }
 
-    /// Takes a name with what belongs to it off the front, with braces or without.
+    /// Consumes a leading variable name with its operator and argument, with or without braces.
     private static func expression(_ rest: inout Substring.UnicodeScalarView) -> String? {
         let isBraced = rest.first == "{"
         var ahead = isBraced ? rest.dropFirst() : rest
@@ -87,7 +89,9 @@ struct StackVariables {
         ("a"..."z").contains(scalar) || ("A"..."Z").contains(scalar) || scalar == "_"
     }
 
-    /// The signs are looked for in this order, wherever they stand.
+    /// Evaluates an expression.
+    ///
+    /// Operators are searched for in this order, regardless of their position.
     private mutating func value(of expression: String) throws(Fault) -> String {
         if let (name, text) = Self.parts(of: expression, at: ":-") {
             let value = lookup(name) ?? ""
@@ -116,9 +120,10 @@ struct StackVariables {
     }
 }
 
-/// Replaces the variables in all texts of a tree.
+/// Interpolates variables in all string values of a tree.
 ///
-/// Where docker wants a number or a truth value, a text that a variable has changed becomes one.
+/// A string changed by interpolation is converted to a number or a boolean where Docker expects
+/// that type.
 ///
 /// - Source: docker/cli `cli/compose/interpolation/interpolation.go`, `cli/compose/loader/interpolate.go`.
 struct StackInterpolation {
@@ -144,7 +149,7 @@ struct StackInterpolation {
             for item in items { changed.append(try interpolate(item, at: path + ["[]"])) }
             return node.with(.list(changed))
         case .mapping(let mapping):
-            // Docker does not look into mappings that it will not take anyway.
+            // Docker skips mappings with non-string keys, which it rejects later.
             guard mapping.otherKey == nil else { return node }
             let changed = try mapping.compactMapValues { entry throws(ComposeError) in
                 try interpolate(entry.value, at: path + [entry.key])
@@ -167,7 +172,7 @@ struct StackInterpolation {
             throw .interpolation(error.template, path: name, at: place)
         }
         if variables.isTooLong {
-            throw .refused("\(name): variables make the file too long", at: place)
+            throw .refused("\(name): the file is too large after expanding variables", at: place)
         }
         guard changed != text, let cast = Self.cast(for: name) else { return .text(changed) }
         guard let content = Self.content(of: changed, cast) else {

@@ -1,4 +1,5 @@
-/// What a plain scalar means to docker's YAML: `yes` is a text, `010` is eight, `08` is a float.
+/// Resolves plain scalars like Docker's YAML parser: `yes` is a string, `010` is eight, and `08` is
+/// a float.
 ///
 /// - Source: go-yaml v3 `resolve.go`.
 enum ScalarResolution {
@@ -21,7 +22,8 @@ enum ScalarResolution {
         return whole(digits) ?? decimal(digits) ?? .text(text)
     }
 
-    /// Decimal, `0x`, `0b`, `0o`, and a leading zero for octal.
+    /// Parses a decimal integer, an integer with a `0x`, `0b` or `0o` prefix, or octal with a
+    /// leading zero.
     private static func whole(_ text: String) -> YAMLNode.Content? {
         var rest = Substring(text)
         let sign = rest.first.flatMap { "+-".contains($0) ? $0 : nil }
@@ -33,7 +35,7 @@ enum ScalarResolution {
             radix = prefix ?? 8
             rest = rest.dropFirst(prefix == nil ? 1 : 2)
         }
-        // Swift takes a sign behind the prefix, Go does not.
+        // Swift accepts a sign after the prefix, but Go does not.
         guard rest.first?.isHexDigit == true, rest.first?.isASCII == true else { return nil }
         if let value = Int64((sign == "-" ? "-" : "") + rest, radix: radix) {
             return .integer(value)
@@ -41,7 +43,7 @@ enum ScalarResolution {
         return sign == nil ? UInt64(rest, radix: radix).map { .large($0) } : nil
     }
 
-    /// `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`, unless it is out of range.
+    /// Parses `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?` if the value is in range.
     private static func decimal(_ text: String) -> YAMLNode.Content? {
         var rest = Substring(text)
         if rest.first == "-" || rest.first == "+" { rest = rest.dropFirst() }
@@ -64,9 +66,11 @@ enum ScalarResolution {
     }
 }
 
-/// Floating-point numbers as Go reads and writes them.
+/// Parses and formats floating-point numbers as Go does.
 enum GoNumber {
-    /// Decimal or hexadecimal, with underscores between digits; `nil` for what is none, or too large.
+    /// Parses a decimal or hexadecimal number, allowing underscores between digits.
+    ///
+    /// Returns `nil` if the number is invalid or too large.
     ///
     /// - Source: Go's `strconv.ParseFloat`.
     static func parse(_ text: some StringProtocol) -> Double? {
@@ -82,7 +86,7 @@ enum GoNumber {
         return value
     }
 
-    /// Without the underscores that may stand between two digits; `nil` if one stands elsewhere.
+    /// Removes underscores between digits, or returns `nil` if an underscore appears anywhere else.
     static func withoutSeparators(_ text: String) -> String? {
         let parts = text.split(separator: "_", omittingEmptySubsequences: false)
         let isFine = zip(parts, parts.dropFirst()).allSatisfy { before, after in
@@ -92,14 +96,14 @@ enum GoNumber {
         return isFine ? parts.joined() : nil
     }
 
-    /// As `%v` does, since docker turns numbers into text so: `1.5`, `1e+06`.
+    /// Formats a number like `%v`, which Docker uses to convert numbers to strings: `1.5`, `1e+06`.
     static func text(_ value: Double) -> String {
         if value.isNaN { return "NaN" }
         if value.isInfinite { return value < 0 ? "-Inf" : "+Inf" }
         return text(value, wholeDigits: 6)
     }
 
-    /// As JSON has them.
+    /// Formats a number for JSON.
     static func json(_ value: Float) -> String { text(value, wholeDigits: 21) }
 
     private static func text<Value: BinaryFloatingPoint & CustomStringConvertible>(
@@ -113,7 +117,8 @@ enum GoNumber {
         return sign + plain(digits, exponent)
     }
 
-    /// The shortest digits that read back as the value, and the decimal exponent of the first.
+    /// Returns the shortest digits that round-trip to the value, and the decimal exponent of the
+    /// first digit.
     private static func shortest(
         _ value: some CustomStringConvertible
     ) -> (digits: [Character], exponent: Int) {

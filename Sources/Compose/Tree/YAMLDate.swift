@@ -1,10 +1,11 @@
-/// A date that stands in a file without quotes, such as `2024-01-31`.
+/// An unquoted date, such as `2024-01-31`.
 ///
-/// Docker's YAML makes a point in time of it, and prints that where a text is asked for.
+/// Docker's YAML parser converts it to a timestamp, and prints the timestamp where a string is
+/// expected.
 struct YAMLDate: Hashable, Sendable {
-    /// As it stands in the file.
+    /// The date as written in the file.
     let written: String
-    /// As Go prints times: `2024-01-31 00:00:00 +0000 UTC`.
+    /// The date in Go's time format: `2024-01-31 00:00:00 +0000 UTC`.
     let printed: String
 
     private struct Zone {
@@ -12,7 +13,7 @@ struct YAMLDate: Hashable, Sendable {
         var isUTC = true
     }
 
-    /// Reads the forms that docker's YAML knows; `nil` for anything else.
+    /// Parses the formats that Docker's YAML parser supports, and returns `nil` for other text.
     ///
     /// - Source: go-yaml v3 `resolve.go`: `allowedTimestampFormats`; Go's `time.Parse`.
     init?(_ text: String) {
@@ -99,6 +100,6 @@ struct YAMLDate: Hashable, Sendable {
 }
 
 extension Character {
-    /// One of the ten that ASCII has.
+    /// Whether the character is an ASCII digit.
     var isDigit: Bool { ("0"..."9").contains(self) }
 }

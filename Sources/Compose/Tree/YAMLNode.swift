@@ -1,10 +1,10 @@
-/// A value of a Compose file, and where it is written.
+/// A value in a Compose file, with its source location.
 struct YAMLNode: Hashable, Sendable {
     enum Content: Hashable, Sendable {
         case null
         case boolean(Bool)
         case integer(Int64)
-        /// A whole number beyond the range of the others.
+        /// An integer that is too large for `Int64`.
         case large(UInt64)
         case number(Double)
         case date(YAMLDate)
@@ -13,11 +13,11 @@ struct YAMLNode: Hashable, Sendable {
         case mapping(YAMLMapping)
     }
 
-    /// What a later file wants done with what an earlier one says.
+    /// A tag that controls how a value is merged with an earlier file.
     enum Directive: Hashable, Sendable {
-        /// `!reset`: forget the value.
+        /// `!reset` removes the earlier value.
         case reset
-        /// `!override`: take mine, do not merge.
+        /// `!override` replaces the earlier value instead of merging.
         case override
     }
 
@@ -48,10 +48,10 @@ struct YAMLNode: Hashable, Sendable {
         return nil
     }
 
-    /// The same content, without where it is written: what two files mean alike.
+    /// Returns a node with different content but the same location and directive.
     func with(_ content: Content) -> YAMLNode { YAMLNode(content, at: place, directive: directive) }
 
-    /// What is there, in words for an error.
+    /// A description of the value for error messages.
     var found: String {
         switch content {
         case .null: "nothing"
@@ -60,14 +60,14 @@ struct YAMLNode: Hashable, Sendable {
         case .large(let value): "the number \(value)"
         case .number(let value): "the number \(GoNumber.text(value))"
         case .date(let value): "the date \(value.written)"
-        case .text(let value): "the text \(Quoted.text(value))"
+        case .text(let value): "the string \(Quoted.text(value))"
         case .list: "a list"
         case .mapping: "a mapping"
         }
     }
 }
 
-/// Keys and values in the order in which they are written.
+/// A mapping that preserves the order of its keys.
 struct YAMLMapping: Hashable, Sendable {
     struct Entry: Hashable, Sendable {
         let key: String
@@ -77,7 +77,9 @@ struct YAMLMapping: Hashable, Sendable {
 
     private(set) var entries: [Entry] = []
     private var positions: [String: Int] = [:]
-    /// Where a key stands that is no text, such as `8080:`; docker takes no file with one.
+    /// The location of a non-string key, such as `8080:`.
+    ///
+    /// Docker rejects files with such keys.
     var otherKey: SourcePlace?
 
     init() {}
@@ -90,7 +92,7 @@ struct YAMLMapping: Hashable, Sendable {
 
     func entry(_ key: String) -> Entry? { positions[key].map { entries[$0] } }
 
-    /// Puts the entry in place of the one with its key, or at the end.
+    /// Replaces the entry with the same key, or appends the entry.
     mutating func set(_ entry: Entry) {
         if let position = positions[entry.key] {
             entries[position] = entry
@@ -107,7 +109,7 @@ struct YAMLMapping: Hashable, Sendable {
         self.otherKey = otherKey
     }
 
-    /// Each value changed by `change`; where it returns `nil` the entry goes.
+    /// Transforms each value with `change`, removing entries for which it returns `nil`.
     func compactMapValues<Failure: Error>(
         _ change: (Entry) throws(Failure) -> YAMLNode?
     ) throws(Failure) -> YAMLMapping {
@@ -121,13 +123,13 @@ struct YAMLMapping: Hashable, Sendable {
     }
 }
 
-/// Text in quotes, shortened, with nothing in it that could disturb a line.
+/// Quotes text for one-line messages, truncating it and escaping control characters.
 enum Quoted {
     private static let limit = 60
 
     static func text(_ text: String) -> String { "\"" + bare(text) + "\"" }
 
-    /// The same without quotes of its own.
+    /// Truncates and escapes text without adding quotes.
     static func bare(_ text: String) -> String {
         var shown = ""
         for scalar in text.unicodeScalars.prefix(limit) {
@@ -138,7 +140,7 @@ enum Quoted {
     }
 }
 
-/// A path into a Compose file, as `services.web.ports[0]`.
+/// A path to a value in a Compose file, such as `services.web.ports[0]`.
 struct TreePath: Hashable, Sendable, CustomStringConvertible {
     private(set) var description = ""
 

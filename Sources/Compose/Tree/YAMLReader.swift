@@ -1,11 +1,11 @@
 import Basics
 import YAMLText
 
-/// Reads one YAML document into a tree that is bounded in size and depth, with all that aliases repeat.
+/// Parses one YAML document into a tree, limiting its size and depth after alias expansion.
 struct YAMLReader {
-    /// The most values a file may mean, with all its aliases followed.
+    /// The maximum number of values in a file after aliases are expanded.
     static let maximumNodes = 50_000
-    /// The deepest nesting; Compose itself needs less than ten.
+    /// The maximum nesting depth; Compose itself needs fewer than ten levels.
     static let maximumDepth = 50
 
     private struct Anchored {
@@ -20,7 +20,9 @@ struct YAMLReader {
     private var open: Set<String> = []
     private var size = 0
 
-    /// The file's first document, the only one that counts; `nil` if there are only comments.
+    /// Parses the first document and ignores any others.
+    ///
+    /// Returns `nil` if the file has only comments.
     static func read(
         _ text: String,
         file: String,
@@ -43,15 +45,15 @@ struct YAMLReader {
         self.rules = rules
     }
 
-    /// A fault of the YAML itself, put into our own terms.
+    /// Converts a YAML parser error to a `ComposeError`.
     private func error(_ fault: YAMLFault) -> ComposeError {
         let place = place(of: fault.place)
         if fault.kind == .tooDeep { return .tooDeep(limit: Self.maximumDepth, at: place) }
-        let lead = fault.context.map { "\($0) that begins in line \(fault.contextLine ?? 1)" }
+        let lead = fault.context.map { "\($0) that starts on line \(fault.contextLine ?? 1)" }
         return .syntax([fault.problem, lead].compactMap(\.self).joined(separator: " "), at: place)
     }
 
-    /// Docker's YAML takes no file that says to be written in another version than 1.1.
+    /// Rejects a file that declares a YAML version other than 1.1, as Docker's parser does.
     private static func checkVersion(of text: String, file: String) throws(ComposeError) {
         for (index, line) in text.split(
             omittingEmptySubsequences: false,
@@ -151,7 +153,8 @@ struct YAMLReader {
         return (own, deepest)
     }
 
-    /// What stands behind a `<<`: one mapping, or a list of them of which the first wins.
+    /// Returns the value of a `<<` key: one mapping, or a list of mappings in which earlier ones
+    /// take precedence.
     private static func merged(_ node: YAMLNode) throws(ComposeError) -> [YAMLMapping] {
         if let mapping = node.mapping { return [mapping] }
         let mappings = (node.list ?? []).compactMap(\.mapping)
@@ -164,7 +167,7 @@ struct YAMLReader {
     private struct Key {
         var text: String
         var isMerge = false
-        /// Whether it is more than digits or a word that mean something else.
+        /// Whether the key is a string, as opposed to a number, boolean or other typed scalar.
         var isText = true
         let place: SourcePlace
     }
@@ -232,14 +235,14 @@ struct YAMLReader {
             return .text(String(decoding: bytes, as: UTF8.self))
         case "", "!":
             return isPlain ? ScalarResolution.content(ofPlain: text) : .text(text)
-        // Docker's YAML takes what it does not know for a text.
+        // Docker's YAML parser treats a value with an unknown tag as a string.
         default:
             return rules == .stack || !isPlain
                 ? .text(text) : ScalarResolution.content(ofPlain: text)
         }
     }
 
-    /// A scalar with a tag that says what it is: it has to be that.
+    /// Parses a scalar with an explicit type tag, and throws if the value does not match the tag.
     private func content(
         of text: String,
         as kind: String,
@@ -260,7 +263,9 @@ struct YAMLReader {
 
     private static func tag(_ word: String) -> String { "tag:yaml.org,2002:" + word }
 
-    /// What `docker compose` is told to do with a value; `docker stack deploy` passes over all tags.
+    /// Returns the `docker compose` merge directive for a tag.
+    ///
+    /// `docker stack deploy` ignores all tags.
     private func directive(
         _ tag: String,
         of content: YAMLNode.Content,

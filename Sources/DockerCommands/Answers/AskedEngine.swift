@@ -3,24 +3,25 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-/// The engine that a docker command line is answered for: one node's, at one moment.
+/// The state of the engine that a docker command runs against: one node at one point in time.
 package struct AskedEngine: Sendable {
     package var snapshot: ClusterSnapshot
-    /// Whose engine it is; `nil` while the swarm has no manager.
+    /// The engine's node; `nil` while the swarm has no manager.
     package var node: NodeID?
-    /// What the node's machine knows of its containers and images; `nil` where nobody tells.
+    /// The containers and images on the node's host; `nil` if they are not available.
     package var machine: MachineInfo?
-    /// Why the engine cannot read the swarm's state now; `nil` = it can.
+    /// The error that currently prevents the engine from reading swarm state, or `nil` if there is
+    /// none.
     package var refusal: EngineError?
-    /// The program's own version.
+    /// The version of skep.
     package var version: String
 
     /// - Parameters:
-    ///   - snapshot: the cluster.
-    ///   - node: whose engine is asked; `nil` = the leader's.
-    ///   - machine: what that node's machine knows.
-    ///   - refusal: what ``MachineSession/readingRefusal(by:)`` says.
-    ///   - version: the program's own version.
+    ///   - snapshot: The cluster state.
+    ///   - node: The node whose engine is queried; `nil` selects the leader.
+    ///   - machine: The state of that node's host.
+    ///   - refusal: The result of ``MachineSession/readingRefusal(by:)``.
+    ///   - version: The version of skep.
     package init(
         _ snapshot: ClusterSnapshot,
         node: NodeID? = nil,
@@ -38,34 +39,36 @@ package struct AskedEngine: Sendable {
     }
 
     var store: Store { snapshot.store }
-    /// The node as the swarm knows it.
+    /// The swarm's record of the node.
     var member: Node? { node.flatMap { store.node($0) } }
-    /// Whose volumes are meant: an engine that a session is attached to lists its own only.
+    /// The node whose volumes are listed.
+    ///
+    /// An attached engine lists only its own volumes.
     var volumeNode: NodeID? {
         snapshot.source.isEmbedded ? node : store.volumes.first?.node ?? node
     }
     var isManager: Bool { member?.manager != nil }
 
-    /// Lets managers pass that can read the cluster's state.
+    /// Checks that the engine is a manager that can read the cluster state.
     ///
-    /// - Throws: what a worker's engine says, or one that knows of no leader.
+    /// - Throws: The error that a worker or a manager without a leader returns.
     func requireManager() throws(EngineError) {
         guard isManager else { throw store.nodeCount == 0 ? EngineError.inNoSwarm : .notAManager }
         if let refusal { throw refusal }
         if snapshot.managers.leader == nil { throw .noLeader }
     }
 
-    /// `5 minutes ago`, as the columns about times have it.
+    /// Formats an age for time columns, such as `5 minutes ago`.
     func age(of moment: Moment) -> String {
         CommandLineWords.humanDuration(snapshot.now - moment) + " ago"
     }
 
-    /// A time as Go prints it.
+    /// Formats a time as Go does.
     func timeText(_ moment: Moment) -> String { GoTime.text(snapshot.wallTime(of: moment)) }
 }
 
 extension EngineError {
-    /// What an engine says before there is a swarm.
+    /// The error of an engine that is not part of a swarm.
     static let inNoSwarm = EngineError(
         status: 503,
         message: "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm "

@@ -1,16 +1,16 @@
 package import SwarmModel
 
-/// What docker command lines print that change nothing.
+/// Produces the output of read-only docker commands.
 ///
-/// Objects are inspected in the JSON that a cluster session has for them: ``objects(for:by:)`` says
-/// of which, and ``answer(_:by:texts:)`` takes it.
+/// Inspect commands use the JSON from a cluster session. ``objects(for:by:)`` lists the objects to
+/// load, and ``answer(_:by:texts:)`` takes their JSON.
 package enum DockerAnswers {
-    /// Whether a line only prints something.
+    /// Returns whether a command is read-only and handled here.
     package static func covers(_ line: Invocation) -> Bool {
         InspectedKind.isFor(line) || PrintingCommand(line) != nil
     }
 
-    /// The objects whose JSON the answer needs, as ``ClusterSession/json(of:)`` has it.
+    /// Returns the objects whose JSON the command needs from ``ClusterSession/json(of:)``.
     package static func objects(
         for line: Invocation,
         by engine: AskedEngine
@@ -23,13 +23,14 @@ package enum DockerAnswers {
         }
     }
 
-    /// Answers a line that only prints something.
+    /// Runs a read-only command.
     ///
     /// - Parameters:
-    ///   - line: the line; see ``covers(_:)``.
-    ///   - engine: who is asked.
-    ///   - texts: the JSON of ``objects(for:by:)``; one that is gone has none.
-    /// - Returns: what docker would print; `nil` for a line that is none of these.
+    ///   - line: The command; see ``covers(_:)``.
+    ///   - engine: The engine to query.
+    ///   - texts: The JSON of the objects from ``objects(for:by:)``, omitting any that no longer
+    ///     exist.
+    /// - Returns: The output that Docker would print, or `nil` if the command is not handled here.
     package static func answer(
         _ line: Invocation,
         by engine: AskedEngine,

@@ -1,4 +1,4 @@
-/// The docker commands that only print something, but for `inspect`.
+/// The read-only docker commands other than `inspect`.
 enum PrintingCommand: String {
     case services = "service ls"
     case serviceTasks = "service ps"
@@ -19,7 +19,7 @@ enum PrintingCommand: String {
     case joinToken = "swarm join-token"
     case unlockKey = "swarm unlock-key"
 
-    /// `nil` for any other command, and for one that rotates a key before it prints it.
+    /// Returns `nil` for other commands, including those that rotate a key before printing it.
     init?(_ line: Invocation) {
         self.init(rawValue: line.command.joined(separator: " "))
         if line.isOn("rotate") { return nil }

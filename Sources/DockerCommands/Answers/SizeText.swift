@@ -1,13 +1,13 @@
-/// Sizes as the docker command writes them.
+/// Formats sizes as the Docker CLI does.
 ///
 /// - Source: docker/go-units, `size.go`.
 enum SizeText {
-    /// `1.5GiB`, in steps of 1024.
+    /// Formats a size in powers of 1024, such as `1.5GiB`.
     static func binary(_ bytes: Int64) -> String {
         text(Double(bytes), step: 1_024, ["B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"], 4)
     }
 
-    /// `73.2MB`, in steps of a thousand.
+    /// Formats a size in powers of 1000, such as `73.2MB`.
     static func decimal(_ bytes: Int64, digits: Int = 3) -> String {
         text(Double(bytes), step: 1_000, ["B", "kB", "MB", "GB", "TB", "PB", "EB"], digits)
     }
@@ -26,7 +26,7 @@ enum SizeText {
         return number(value, digits: digits) + units[unit]
     }
 
-    /// A number with so many digits, and without zeros at its end.
+    /// Formats a number with the given number of significant digits, without trailing zeros.
     private static func number(_ value: Double, digits: Int) -> String {
         var decimals = digits - 1
         var scale = 1.0

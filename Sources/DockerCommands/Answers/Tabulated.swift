@@ -1,14 +1,14 @@
-/// Lines whose cells are parted by tabs, with the cells of a column set below one another.
+/// Aligns tab-separated cells into columns.
 ///
-/// - Source: Go's `text/tabwriter`, as docker sets it up.
+/// - Source: Go's `text/tabwriter`, with Docker's settings.
 enum Tabulated {
-    /// Lays lines out.
+    /// Aligns the cells of the given lines.
     ///
     /// - Parameters:
-    ///   - text: lines, each with its end.
-    ///   - minimum: how wide a column is at least.
-    ///   - gap: the spaces behind a column's widest cell.
-    /// - Returns: the lines with spaces for tabs.
+    ///   - text: Newline-terminated lines.
+    ///   - minimum: The minimum column width.
+    ///   - gap: The number of spaces after a column's widest cell.
+    /// - Returns: The lines with tabs replaced by spaces.
     static func text(_ text: String, minimum: Int = 10, gap: Int = 3) -> String {
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map {
             $0.split(separator: "\t", omittingEmptySubsequences: false)
@@ -18,7 +18,8 @@ enum Tabulated {
         for column in 0..<max(columns - 1, 0) {
             var line = 0
             while line < lines.count {
-                // A cell that ends a line belongs to no column, and lines without one part it.
+                // The last cell of a line is not part of a column, and a line without this column
+                // starts a new block.
                 let start = line
                 while line < lines.count, lines[line].count - 1 > column { line += 1 }
                 let widest = lines[start..<line].map { $0[column].unicodeScalars.count }.max() ?? 0

@@ -1,8 +1,8 @@
 import SwarmModel
 
-/// Why a docker command line does nothing, in docker's words, with the exit code docker has for it.
+/// A failure of a docker command, with Docker's message and exit code.
 package struct CommandFailure: Error, Hashable, Sendable {
-    /// What stands on standard error, without a line end.
+    /// The text for stderr, without a trailing newline.
     package let message: String
     package let status: Int32
 
@@ -11,22 +11,22 @@ package struct CommandFailure: Error, Hashable, Sendable {
         self.status = status
     }
 
-    /// What comes of a line whose change the user did not want.
-    package static let notDone = CommandFailure("not done", status: 130)
+    /// The failure for a command that the user declined to confirm.
+    package static let notDone = CommandFailure("canceled", status: 130)
 }
 
 extension CommandFailure {
-    /// A refusal of the engine, as the docker command passes it on.
+    /// Wraps an engine error as the Docker CLI reports it.
     init(fromDaemon error: EngineError) { self.init(error.asPrinted) }
 }
 
 extension EngineError {
-    /// As docker prints what an engine refuses.
+    /// The error as the Docker CLI prints it.
     var asPrinted: String { "Error response from daemon: \(message)" }
 }
 
 extension ShellRun.Outcome {
-    /// What is printed where a command ends early.
+    /// Creates the outcome of a command that failed, after any partial output.
     init(_ failure: CommandFailure, after output: String = "") {
         self.init(output: output, errors: failure.message + "\n", status: failure.status)
     }

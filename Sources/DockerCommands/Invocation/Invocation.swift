@@ -1,11 +1,12 @@
-/// A docker command line that the grammar has taken apart: what each word stands for.
+/// A parsed docker command line.
 package struct Invocation: Hashable, Sendable {
-    /// `["service", "create"]`: the command's own name, whatever it was called by.
+    /// The canonical command path, such as `["service", "create"]`, regardless of the alias used.
     package let command: [String]
-    /// What was typed for each flag, by its long name and in its order; `true` or `false` for a
-    /// switch.
+    /// The values of each flag in order, by long name.
+    ///
+    /// A boolean flag has `true` or `false`.
     package let flags: [String: [String]]
-    /// What is no flag, in its order.
+    /// The positional arguments, in order.
     package let arguments: [String]
 
     package init(
@@ -18,14 +19,14 @@ package struct Invocation: Hashable, Sendable {
         self.arguments = arguments
     }
 
-    /// Whether a flag was typed at all: an empty value is not the same as none.
+    /// Returns whether a flag was specified, even with an empty value.
     package func has(_ flag: String) -> Bool { flags[flag] != nil }
 
-    /// The last value counts, as with docker.
+    /// Returns the flag's last value, which takes precedence as in Docker.
     package func value(_ flag: String) -> String? { flags[flag]?.last }
 
     package func values(_ flag: String) -> [String] { flags[flag] ?? [] }
 
-    /// Whether a switch is on.
+    /// Returns whether a boolean flag is true.
     package func isOn(_ flag: String) -> Bool { value(flag) == "true" }
 }

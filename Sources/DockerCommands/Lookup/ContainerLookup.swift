@@ -2,7 +2,7 @@ import SwarmModel
 import SwarmStore
 
 extension ObjectLookup {
-    /// The container of that id, name, or beginning of an id, on whichever node it is.
+    /// Returns the container with that ID, name or ID prefix on any node.
     func container(
         _ reference: String
     ) throws(EngineError) -> (task: SwarmTask, id: ContainerID) {

@@ -1,12 +1,12 @@
 import SwarmModel
 import SwarmStore
 
-/// Finds objects by way of the engine that is asked, which may be no manager's.
+/// Looks up objects through the queried engine, which may not be a manager.
 struct ObjectFinder {
     let engine: AskedEngine
     var lookup: ObjectLookup { ObjectLookup(store: engine.store) }
 
-    /// `self` is the node that is asked.
+    /// Looks up a node; `self` refers to the queried node.
     func node(_ reference: String) throws(EngineError) -> Node {
         try engine.requireManager()
         if reference == "self", let node = engine.member { return node }

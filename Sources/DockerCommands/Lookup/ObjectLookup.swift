@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Finds what a line calls by a name, an id, or the beginning of one, as an engine does.
+/// Looks up objects by name, ID or ID prefix, as an engine does.
 ///
 /// - Source: moby: `daemon/cluster/helpers.go`.
 struct ObjectLookup {
@@ -13,7 +13,7 @@ struct ObjectLookup {
         return try only("service", reference, \.name, store.findServices)
     }
 
-    /// Nodes are called by their host name.
+    /// Looks up a node, using its hostname as its name.
     func node(_ reference: String) throws(EngineError) -> Node {
         if let id = NodeID(reference), let node = store.node(id) { return node }
         return try only("node", reference, \.description.hostname, store.findNodes)
@@ -34,7 +34,10 @@ struct ObjectLookup {
         return try only("config", reference, \.name, store.findConfigs)
     }
 
-    /// The store finds names whatever their case; an engine then compares them exactly.
+    /// Returns the single match.
+    ///
+    /// The store ignores the case of names, so the results are then compared exactly, as in an
+    /// engine.
     private func only<Object>(
         _ kind: String,
         _ reference: String,
@@ -54,7 +57,7 @@ struct ObjectLookup {
     }
 }
 
-/// Carries a lookup out as docker's client does: an empty name is never sent.
+/// Performs a lookup as the Docker client does, rejecting an empty name before any request.
 func looked<Object>(
     up kind: String,
     _ reference: String,

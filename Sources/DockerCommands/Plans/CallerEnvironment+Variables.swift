@@ -1,7 +1,7 @@
 extension CallerEnvironment {
-    /// The variables that `-e` and `--env-file` give a command: those of files, then the line's.
+    /// Returns a command's environment variables: first from `--env-file`, then from `-e`.
     ///
-    /// One without a value has that of the caller's own.
+    /// A variable without a value takes its value from the caller's environment.
     package func variables(
         files: [String],
         given: [String]

@@ -2,22 +2,23 @@ package import Basics
 import SwarmModel
 package import SwarmStore
 
-/// What docker would find where the line is typed: a cluster, an engine, files and variables.
+/// The environment that a docker command runs in: the cluster, the engine, files and variables.
 package struct CallerEnvironment: Sendable {
     package var store: Store
-    /// Whose volumes are meant; `nil` = those of ``engine``.
+    /// The node that volume commands apply to; `nil` selects ``engine``.
     package var volumeNode: NodeID?
-    /// The folder that relative paths begin at.
+    /// The base directory for relative paths.
     package var folder: String
-    /// The bytes of a file, or of standard input for `-`.
+    /// Reads a file, or stdin for `-`.
     ///
-    /// Throws the reason as Go words it: `open x: no such file or directory`.
+    /// Errors use Go's wording, such as `open x: no such file or directory`.
     package var file: @Sendable (String) throws(CommandFailure) -> [UInt8]
-    /// The value of an environment variable; `nil` if there is none.
+    /// Returns the value of an environment variable, or `nil` if it is not set.
     package var variable: @Sendable (String) -> String?
-    /// Networks that the cluster does not list but an engine knows by these names.
+    /// Networks that the engine knows but the cluster does not list, by name.
     package var unlistedNetworks: [String: NetworkID]
-    /// The machines that were in no swarm at first, by name: the lines of a new swarm are typed there.
+    /// The names of the hosts that started outside any swarm, where `swarm init` and `swarm join`
+    /// run.
     package var machines: [String] = []
 
     package init(
@@ -36,14 +37,14 @@ package struct CallerEnvironment: Sendable {
         self.variable = variable
     }
 
-    /// For a caller without files.
+    /// A file reader for callers that have no files.
     @Sendable package static func noFile(_ path: String) throws(CommandFailure) -> [UInt8] {
         throw CommandFailure("open \(path): no such file or directory")
     }
 
     var lookup: ObjectLookup { ObjectLookup(store: store) }
 
-    /// The node whose engine does what one machine does: the leader, as in ``AskedEngine``.
+    /// The node that runs node-local commands, which is the leader, as in ``AskedEngine``.
     var engine: NodeID? {
         let managers = store.nodes.filter { $0.manager != nil }
         return (managers.first { $0.manager?.isLeader == true } ?? managers.first)?.id

@@ -1,9 +1,9 @@
 package import SwarmStore
 
 extension CommandPlan {
-    /// Whether a line changes something, so that a plan can be made of it.
+    /// Returns whether a command makes changes and therefore needs a plan.
     ///
-    /// Some commands only show something unless a flag asks for more.
+    /// Some commands are read-only unless `--rotate` is set.
     package static func isFor(_ line: Invocation) -> Bool {
         switch line.command {
         case ["swarm", "join-token"], ["swarm", "unlock-key"], ["swarm", "ca"]: line.isOn("rotate")
@@ -22,10 +22,10 @@ extension CommandPlan {
         ["volume", "prune"], ["volume", "rm"],
     ]
 
-    /// The networks that a line names and a cluster does not list.
+    /// Returns the networks that a command refers to but the cluster does not list.
     ///
-    /// An engine may know them all the same, such as `host`: who asks it puts what it says into
-    /// ``CallerEnvironment/unlistedNetworks``.
+    /// The engine may still know them, such as `host`. The caller queries the engine and stores the
+    /// results in ``CallerEnvironment/unlistedNetworks``.
     package static func unlistedNetworks(of line: Invocation, in store: Store) -> [String] {
         let typed = ["network", "network-add", "network-rm"].flatMap { line.values($0) }
         return typed.compactMap { try? NetworkFlag.read($0).name }.filter { name in
@@ -33,12 +33,12 @@ extension CommandPlan {
         }
     }
 
-    /// What a line asks of the cluster.
+    /// Builds the plan for a command.
     ///
     /// - Parameters:
-    ///   - line: a command that ``isFor(_:)`` is true of.
-    ///   - caller: where it is typed.
-    /// - Throws: what docker itself refuses before it asks for anything, in its words.
+    ///   - line: A command for which ``isFor(_:)`` returns true.
+    ///   - caller: The environment that the command runs in.
+    /// - Throws: The errors that the Docker CLI reports before it sends any request.
     package init(
         _ line: Invocation,
         in caller: CallerEnvironment
@@ -104,7 +104,7 @@ extension CommandPlan {
         case "unlock-key": return try SwarmPlans.unlockKey(line, caller)
         case "ca": return try SwarmPlans.authority(line, caller)
         case "leave": return try SwarmPlans.leave(line, caller)
-        // The engine that is asked leads the swarm, and so has the key.
+        // The queried engine is the leader, so it is already unlocked.
         case "unlock": throw CommandFailure("Error: swarm is not locked")
         case "init": return try SwarmPlans.begin(line, caller)
         case "join": return try SwarmPlans.join(line, caller)
@@ -113,6 +113,8 @@ extension CommandPlan {
     }
 
     private static func unknown(_ line: Invocation) -> CommandFailure {
-        CommandFailure("docker \(line.command.joined(separator: " ")) changes nothing here")
+        CommandFailure(
+            "docker \(line.command.joined(separator: " ")) is not supported as a cluster change"
+        )
     }
 }

@@ -1,26 +1,26 @@
 package import ClusterSession
 package import SwarmModel
 
-/// What a docker command line that changes something asks of a cluster, before it is asked.
+/// The cluster requests for a docker command that makes changes, before they are sent.
 package struct CommandPlan: Hashable, Sendable {
-    /// What docker does about a refusal.
+    /// How Docker proceeds after an error.
     package enum Persistence: Hashable, Sendable {
-        /// Nothing more is asked.
+        /// No further requests are sent.
         case stops
-        /// The rest is done all the same; what was refused is told at the end.
+        /// The remaining steps still run, and errors are reported at the end.
         case goesOn
-        /// The rest is done all the same; each refusal is told where it happens.
+        /// The remaining steps still run, and each error is reported immediately.
         case goesOnAndTells
     }
 
-    /// In the order in which docker asks.
+    /// The steps, in the order that Docker performs them.
     package var steps: [CommandStep]
     package var persistence: Persistence
-    /// For somebody who is asked whether this is meant; nothing for what stays as it is.
+    /// The changes to show in a confirmation prompt, omitting unchanged objects.
     package var changes: [PlannedChange]
-    /// Whether objects or data are gone for good afterwards.
+    /// Whether the plan permanently deletes objects or data.
     package var isDestructive: Bool
-    /// Whether docker then waits until the services have become what was asked (no `--detach`).
+    /// Whether Docker then waits for the services to converge (no `--detach`).
     package var awaitsServices: Bool
 
     package init(
@@ -37,31 +37,31 @@ package struct CommandPlan: Hashable, Sendable {
         self.awaitsServices = awaitsServices
     }
 
-    /// What the cluster is asked for, in order.
+    /// The cluster commands, in order.
     package var commands: [ClusterCommand] { steps.compactMap(\.command) }
 
-    /// Leaves all commands out but those at these places.
+    /// Skips all commands except those at the given indexes.
     package mutating func keep(_ places: [Int]) {
         var place = 0
         for index in steps.indices where steps[index].command != nil {
-            if !places.contains(place) { steps[index] = .refused("left out") }
+            if !places.contains(place) { steps[index] = .refused("skipped") }
             place += 1
         }
     }
 }
 
-/// One object that a line is about.
+/// The step of a plan that applies to one object.
 package struct CommandStep: Hashable, Sendable {
-    /// `nil` for what docker finds out by itself.
+    /// `nil` for a step that Docker handles without a request.
     package var command: ClusterCommand?
     package var options = RequestOptions()
-    /// What docker prints once it is done.
+    /// The output that Docker prints on success.
     package var reply = CommandReply.nothing
-    /// Docker's words where it does not even ask, without a line end.
+    /// Docker's error if it rejects the step without a request, with no trailing newline.
     package var refusal: String?
-    /// What docker writes before a refusal, such as the service's name.
+    /// The text that Docker prints before an error, such as the service name.
     package var refusalPrefix = ""
-    /// Whether it is told, but no failure, that there is no such object.
+    /// Whether a missing object is reported without failing the command.
     package var toleratesMissing = false
 
     package init(_ command: ClusterCommand? = nil, reply: CommandReply = .nothing) {
@@ -69,7 +69,7 @@ package struct CommandStep: Hashable, Sendable {
         self.reply = reply
     }
 
-    /// Something that docker refuses, or knows to be refused.
+    /// Returns a step that Docker rejects, or that the engine is known to reject.
     static func refused(_ text: String) -> CommandStep {
         var step = CommandStep()
         step.refusal = text
@@ -77,17 +77,17 @@ package struct CommandStep: Hashable, Sendable {
     }
 }
 
-/// What becomes different in one object.
+/// A planned change to one object.
 package struct PlannedChange: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable {
         case create, update, rollback, remove, stop, signal, rotate
     }
 
     package var kind: Kind
-    /// `service`, `node`, `join token`.
+    /// The object type, such as `service`, `node` or `join token`.
     package var object: String
     package var name: String
-    /// The fields, old and new; all that is said of what is made new.
+    /// The old and new field values; for a new object, all specified fields.
     package var differences: [SpecDifference]
 
     package init(

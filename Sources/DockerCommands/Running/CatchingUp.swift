@@ -2,15 +2,15 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Waits until what a line has changed can be seen by what follows it in the line.
+/// Waits until a command's changes are visible to later commands on the same line.
 ///
-/// A real engine is read again a moment after it was changed.
+/// The state of a real engine is reloaded shortly after a change.
 struct CatchingUp: Sendable {
     let session: any ClusterSession
-    /// The versions of all objects that users change, as they were before.
+    /// The versions of all user-modifiable objects before the command ran.
     private let before: [ObjectReference: UInt64]
 
-    /// `nil` where every change is seen at once.
+    /// Returns `nil` if the session shows changes immediately.
     init?(_ session: any ClusterSession) async {
         let snapshot = await session.snapshot()
         if snapshot.source.isEmbedded { return nil }
@@ -18,7 +18,8 @@ struct CatchingUp: Sendable {
         before = Self.versions(in: snapshot.store)
     }
 
-    /// Waits for a change and then for calm; not for long, as there may be none.
+    /// Waits for a change to appear and settle, with a short timeout because there may be no
+    /// change.
     func wait() async {
         var (known, calm) = (before, 0)
         for _ in 0..<20 {

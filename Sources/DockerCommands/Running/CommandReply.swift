@@ -2,22 +2,22 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// What docker prints on its output once a cluster has done what it was asked for.
+/// The output that Docker prints after a cluster request succeeds.
 package enum CommandReply: Hashable, Sendable {
     case nothing
     case line(String)
-    /// The id, or the name, of what was made.
+    /// The ID or name of the created object.
     case created
-    /// That the swarm has new settings; with the unlock key where there is one now.
+    /// Confirms a swarm update, and includes the unlock key if autolock was just enabled.
     case swarmUpdated(showsKey: Bool)
     case swarmBegun(NodeID)
-    /// The same where its first node is made by it.
+    /// Like `swarmBegun`, when the command also creates the first node.
     case swarmMade
-    /// The new token, and how it is used with the manager that was asked.
+    /// The new token and the command for joining through the queried manager.
     case joinToken(NodeRole, via: NodeID?, isQuiet: Bool)
     case unlockKey(isQuiet: Bool)
 
-    /// Whether a token or key is told that the command has made.
+    /// Whether the output includes a token or key that the command generated.
     var tellsNewKey: Bool {
         switch self {
         case .swarmUpdated(let showsKey): showsKey
@@ -26,12 +26,12 @@ package enum CommandReply: Hashable, Sendable {
         }
     }
 
-    /// The text with its line ends.
+    /// Returns the output, including newlines.
     ///
     /// - Parameters:
-    ///   - outcome: what came of the command.
-    ///   - store: the cluster afterwards, which has new tokens and keys.
-    /// - Returns: nothing for what says nothing.
+    ///   - outcome: The result of the command.
+    ///   - store: The cluster state after the command, with any new tokens and keys.
+    /// - Returns: The text, which is empty if the command prints no output.
     package func text(of outcome: CommandOutcome, in store: Store) -> String {
         let cluster = store.cluster
         switch self {

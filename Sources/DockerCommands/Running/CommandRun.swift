@@ -2,11 +2,12 @@ import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// A plan on its way: says what to ask next, and what docker prints about what came of it.
+/// Executes a plan step by step, producing the next request and the output that Docker would print.
 ///
-/// Whoever has the cluster asks it and tells the answer, until ``next(in:)`` has nothing more.
+/// The caller sends each request to the cluster and reports the result, until ``next(in:)`` returns
+/// `nil`.
 package struct CommandRun: Sendable {
-    /// What was printed, in its order.
+    /// A piece of printed output.
     package struct Printed: Hashable, Sendable {
         package var text: String
         package var isError: Bool
@@ -14,32 +15,32 @@ package struct CommandRun: Sendable {
 
     package let plan: CommandPlan
     package private(set) var printed: [Printed] = []
-    /// docker's exit code, once there is nothing more to ask.
+    /// Docker's exit code, valid after the last step.
     package private(set) var status: Int32 = 0
 
     private var rest: ArraySlice<CommandStep>
     private var current: CommandStep?
-    /// Refusals that are told at the end.
+    /// The errors to report at the end.
     private var refusals: [String] = []
     private var changed: Set<ObjectReference> = []
     private let planned: Store
 
     /// - Parameters:
-    ///   - plan: what is to be done.
-    ///   - store: the cluster for which it was made.
+    ///   - plan: The plan to execute.
+    ///   - store: The cluster state that the plan was built from.
     package init(_ plan: CommandPlan, for store: Store) {
         self.plan = plan
         planned = store
         rest = plan.steps[...]
     }
 
-    /// Goes on to the next thing to ask the cluster for.
+    /// Advances to the next cluster request.
     ///
-    /// Docker looks at an object just before it changes it. So what somebody has thought about for a
-    /// while is still done, unless another has changed the spec meanwhile.
+    /// Docker reads an object just before updating it. A change that the user was slow to confirm
+    /// therefore still applies, unless another client changed the spec in the meantime.
     ///
-    /// - Parameter store: the cluster now.
-    /// - Returns: what to ask, with its options; `nil` at the end.
+    /// - Parameter store: The current cluster state.
+    /// - Returns: The next request with its options, or `nil` at the end.
     package mutating func next(in store: Store) -> CommandStep? {
         while var step = rest.popFirst() {
             if let refusal = step.refusal {
@@ -56,7 +57,7 @@ package struct CommandRun: Sendable {
         return nil
     }
 
-    /// Takes over that the cluster has done what it was last asked for.
+    /// Records that the last request succeeded.
     package mutating func accept(_ outcome: CommandOutcome, in store: Store) {
         guard let step = current else { return }
         current = nil
@@ -65,23 +66,23 @@ package struct CommandRun: Sendable {
         say(step.reply.text(of: outcome, in: store))
     }
 
-    /// Takes over that the cluster has refused.
+    /// Records that the cluster rejected the last request.
     package mutating func refuse(_ error: EngineError) {
         guard let step = current else { return }
         current = nil
         refuse(step.refusalPrefix + error.asPrinted, isFailure: true)
     }
 
-    /// The step that was refused, as it is to be sent now; `nil` where that is no other way.
+    /// Returns the rejected step updated for a retry, or `nil` if the request would be identical.
     ///
-    /// A change waits while there is no leader, and the next one writes what it finds anew: then the
-    /// version that was sent is too old, though nobody has changed the spec. The same is true of what
-    /// was planned with a manager that had yet to hear of the change before.
+    /// A request waits while there is no leader, and the new leader rewrites the objects that it
+    /// finds. The version that was sent is then outdated, although the spec is unchanged. The same
+    /// applies to a plan built on a manager that had not yet received the previous change.
     ///
     /// - Parameters:
-    ///   - store: the cluster now.
-    ///   - plan: what the same line comes to now.
-    /// - Returns: what to ask, with its options.
+    ///   - store: The current cluster state.
+    ///   - plan: The plan for the same command, rebuilt from the current state.
+    /// - Returns: The request to retry, with its options.
     mutating func again(in store: Store, planned plan: CommandPlan?) -> CommandStep? {
         guard let old = current?.command else { return nil }
         let place = self.plan.steps.count - rest.count - 1
@@ -116,14 +117,14 @@ package struct CommandRun: Sendable {
         if !text.isEmpty { printed.append(Printed(text: text, isError: isError)) }
     }
 
-    /// All that stands on standard output.
+    /// The complete stdout text.
     package var output: String { printed.filter { !$0.isError }.map(\.text).joined() }
-    /// All that stands on standard error.
+    /// The complete stderr text.
     package var errors: String { printed.filter(\.isError).map(\.text).joined() }
 }
 
 extension CommandRun {
-    /// The command with the version that its object has now.
+    /// Returns the command with the current version of its object.
     private func renewed(_ command: ClusterCommand, in store: Store) -> ClusterCommand {
         switch command {
         case .updateService(let id, let version, let spec):
@@ -148,7 +149,7 @@ extension CommandRun {
         }
     }
 
-    /// `nil` if somebody else has changed the service's spec.
+    /// Returns the service's current version, or `nil` if another client changed its spec.
     private func newest(_ id: ServiceID, _ store: Store) -> UInt64? {
         let service = store.service(id)
         let isSame = changed.contains(.service(id)) || service?.spec == planned.service(id)?.spec
@@ -157,7 +158,7 @@ extension CommandRun {
 }
 
 extension ClusterCommand {
-    /// The object that the command changes, and that a later one may be about, too.
+    /// The object that the command changes, which a later step may also change.
     fileprivate var changedObject: ObjectReference? {
         switch self {
         case .updateService(let id, _, _), .rollbackService(let id, _): .service(id)

@@ -1,64 +1,66 @@
 package import Basics
 
-/// Where docker command lines are typed: the machine with its files, and the person before it.
+/// The environment that runs docker command lines: the host, its files and the user.
 package protocol DockerCaller: Sendable {
-    /// The folder that relative paths begin at.
+    /// The working directory for relative paths.
     var folder: String { get }
-    /// How many columns help may take.
+    /// The width for help text, in columns.
     var width: Int { get }
-    /// The machines that are in no swarm until one begins there, or they join; by name.
+    /// The names of the hosts that are outside any swarm until they initialize or join one.
     var machines: [String] { get }
 
-    /// Changes that folder.
+    /// Changes the working directory.
     ///
-    /// - Throws: why it cannot be.
+    /// - Throws: An error if the directory cannot be entered.
     func changeFolder(to path: String) throws(CommandFailure)
 
-    /// The value of an environment variable; `nil` if there is none.
+    /// Returns the value of an environment variable, or `nil` if it is not set.
     func variable(_ name: String) -> String?
 
-    /// The bytes of a file.
+    /// Returns the contents of a file.
     ///
-    /// - Throws: the reason as Go words it: `open x: no such file or directory`.
+    /// - Throws: An error in Go's wording, such as `open x: no such file or directory`.
     func contents(of path: String) throws(CommandFailure) -> [UInt8]
 
-    /// Writes a file, or adds to it.
+    /// Writes or appends to a file.
     ///
-    /// - Throws: why it could not be written.
+    /// - Throws: An error if the file cannot be written.
     func write(_ text: String, to path: String, isAppended: Bool) throws(CommandFailure)
 
-    /// The one file that several Compose files come to.
+    /// Merges several Compose files into one.
     ///
-    /// - Throws: what is wrong with them, with file and line.
+    /// - Throws: The first error in the files, with its file and line.
     func composeConfig(of files: [String]) throws(CommandFailure) -> String
 
-    /// Asks which of a plan's commands are meant, by their place; none = it is not done.
+    /// Asks the user to confirm a plan, and returns the indexes of the confirmed commands.
+    ///
+    /// An empty result cancels the plan.
     func agreed(of plan: CommandPlan) async -> [Int]
 
-    /// Deploys a stack, once the user has agreed to its plan.
+    /// Deploys a stack after the user confirms its plan.
     ///
     /// - Parameters:
-    ///   - line: `docker stack deploy`, read.
-    ///   - input: what `-` stands for among its files; `nil` where nothing comes in.
-    /// - Returns: what docker prints of it.
-    /// - Throws: what is wrong with the files, or why it was not done.
+    ///   - line: The parsed `docker stack deploy` command.
+    ///   - input: The contents of stdin, for a file named `-`; `nil` if there is no input.
+    /// - Returns: Docker's output.
+    /// - Throws: An error if the files are invalid or the stack was not deployed.
     func deployStack(
         _ line: Invocation,
         input: String?
     ) async throws(CommandFailure) -> ShellRun.Outcome
 
-    /// Removes a stack, once the user has agreed.
+    /// Removes a stack after the user confirms.
     ///
-    /// - Returns: what docker prints of it.
-    /// - Throws: why it was not done.
+    /// - Returns: Docker's output.
+    /// - Throws: An error if the stack was not removed.
     func removeStack(_ name: String) async throws(CommandFailure) -> ShellRun.Outcome
 
-    /// Shows what comes before a command has ended.
+    /// Displays the output of a command that is still running.
     func show(_ text: String)
 
-    /// Gives the terminal to a command in a task's container.
+    /// Hands the terminal to a command in a task's container.
     ///
-    /// - Throws: why it could not be started.
+    /// - Throws: An error if the command cannot be started.
     func openTerminal(in task: TaskID, command: [String]) async throws(CommandFailure)
 }
 

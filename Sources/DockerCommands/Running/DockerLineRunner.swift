@@ -3,13 +3,13 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Carries out a line with docker commands on the cluster of a session, as a shell with docker would.
+/// Runs a shell line of docker commands against a session's cluster.
 ///
-/// Nothing is changed before the caller has agreed to it.
+/// Every change requires the caller's confirmation.
 package struct DockerLineRunner: Sendable {
     private let session: any ClusterSession
     private let caller: any DockerCaller
-    /// The program's own version, for `docker version`.
+    /// The version of skep, for `docker version`.
     private let version: String
 
     package init(session: any ClusterSession, caller: any DockerCaller, version: String) {
@@ -18,10 +18,10 @@ package struct DockerLineRunner: Sendable {
         self.version = version
     }
 
-    /// Runs a line to its end.
+    /// Runs a line to completion.
     ///
-    /// - Parameter line: as it was typed.
-    /// - Returns: what it has written and was not shown before, and the status of its last command.
+    /// - Parameter line: The line as typed.
+    /// - Returns: The output that was not already displayed, and the exit code of the last command.
     package func run(_ line: String) async -> (pieces: [ShellRun.Piece], status: Int32) {
         var shell: ShellRun
         do throws(CommandFailure) {
@@ -75,7 +75,7 @@ package struct DockerLineRunner: Sendable {
         }
     }
 
-    /// Does what `cd` and `pwd` do; `nil` for any other program.
+    /// Implements `cd` and `pwd`, and returns `nil` for any other program.
     private func folder(after words: [String]) throws(CommandFailure) -> String? {
         switch words.first {
         case "pwd": return caller.folder + "\n"
@@ -109,7 +109,7 @@ package struct DockerLineRunner: Sendable {
                     all.errors += outcome.errors
                     all.status = max(all.status, outcome.status)
                 } catch {
-                    // What became of the stacks before it is told all the same.
+                    // Keep the output for the stacks that were already removed.
                     all.errors += error.message + "\n"
                     all.status = error.status
                     break
@@ -125,11 +125,13 @@ package struct DockerLineRunner: Sendable {
             return ShellRun.Outcome()
         default:
             let name = line.command.joined(separator: " ")
-            throw CommandFailure("docker \(name) cannot be done here: it is for one node's engine")
+            throw CommandFailure(
+                "docker \(name) is not supported in skep: it applies to a single node's engine"
+            )
         }
     }
 
-    // MARK: - Reading
+    // MARK: - Read-only commands
 
     private func answer(to line: Invocation) async -> ShellRun.Outcome {
         let snapshot = await session.snapshot()
@@ -160,7 +162,7 @@ package struct DockerLineRunner: Sendable {
     ) async throws(CommandFailure) -> ShellRun.Outcome {
         let query = try DockerLogs(line, in: await session.snapshot())
         var request = query.request
-        // What is read as a whole must have an end.
+        // Piped or captured output must end, so it cannot follow the logs.
         request.follow = request.follow && isShown
         var output = ""
         for await lines in await session.logs(request) {
@@ -171,7 +173,7 @@ package struct DockerLineRunner: Sendable {
         return ShellRun.Outcome(output: output)
     }
 
-    // MARK: - Changing
+    // MARK: - Commands that make changes
 
     private func change(
         by line: Invocation,
@@ -217,7 +219,7 @@ package struct DockerLineRunner: Sendable {
         )
     }
 
-    /// Asks for a step, and takes over what comes of it; `plan` makes the line's plan anew.
+    /// Sends a step's request and records the result; `plan` rebuilds the plan for a retry.
     private func carryOut(
         _ step: CommandStep,
         of run: inout CommandRun,
@@ -237,11 +239,11 @@ package struct DockerLineRunner: Sendable {
         }
     }
 
-    /// The cluster, once it has the keys that a reply tells of.
+    /// Returns the cluster state once it contains the new keys that the reply prints.
     private func store(telling reply: CommandReply, unlike before: Cluster) async -> Store {
         var store = await session.snapshot().store
         guard reply.tellsNewKey else { return store }
-        // A real engine is read again a moment after it was changed.
+        // The state of a real engine is reloaded shortly after a change.
         for _ in 0..<100
         where store.cluster.joinTokens == before.joinTokens
             && store.cluster.unlockKey == before.unlockKey
@@ -252,14 +254,15 @@ package struct DockerLineRunner: Sendable {
         return store
     }
 
-    /// The same step for the object as it is now, if that is all there is to a refusal.
+    /// Returns the step updated for a retry, if it was rejected only because of an outdated
+    /// version.
     private func again(
         after error: EngineError,
         _ run: inout CommandRun,
         _ plan: (Store) -> CommandPlan?
     ) async -> CommandStep? {
         guard error.isOutOfSequence else { return nil }
-        // The manager that is looked at may be behind the leader for a moment.
+        // The queried manager may briefly lag behind the leader.
         for _ in 0..<10 {
             let store = await session.snapshot().store
             let now = plan(store)
@@ -270,7 +273,7 @@ package struct DockerLineRunner: Sendable {
         return nil
     }
 
-    /// What docker says to one who waits no longer for a service.
+    /// Returns the message that Docker prints when the user stops waiting for a service.
     ///
     /// - Source: docker/cli `cli/command/service/progress/progress.go`.
     private static func background(_ plan: CommandPlan) -> String {
@@ -284,6 +287,6 @@ package struct DockerLineRunner: Sendable {
 }
 
 extension EngineError {
-    /// Whether somebody has written the object since it was looked at.
+    /// Whether the object was modified after it was read.
     fileprivate var isOutOfSequence: Bool { message.contains("update out of sequence") }
 }

@@ -3,12 +3,12 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What `docker service logs` and `docker logs` ask for, and how they print a line.
+/// The request and the line format for `docker service logs` and `docker logs`.
 ///
 /// - Source: docker/cli `cli/command/service/logs.go`.
 struct DockerLogs {
     let request: LogRequest
-    /// What stands before each line of a service.
+    /// The prefix for each task's lines in a service log.
     private var prefixes: [TaskID: String] = [:]
     private let until: Moment?
     private let showsTimes: Bool
@@ -67,7 +67,7 @@ struct DockerLogs {
         throw CommandFailure("no such task or service: \(name)")
     }
 
-    /// `10m` ago, or a date, or seconds since 1970.
+    /// Parses a relative time such as `10m`, a date, or a Unix timestamp in seconds.
     private static func moment(
         _ text: String?,
         in snapshot: ClusterSnapshot
@@ -79,7 +79,7 @@ struct DockerLogs {
             ?? Double(text).flatMap { Int64(exactly: ($0 * 1_000_000_000).rounded()) }
             .map { WallTime(nanoseconds: $0) }
         guard let wall else {
-            throw CommandFailure("invalid value for a time: \(text)")
+            throw CommandFailure("invalid time value: \(text)")
         }
         return .zero + (wall - snapshot.epoch)
     }

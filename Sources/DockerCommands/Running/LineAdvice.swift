@@ -1,10 +1,10 @@
-/// What helps after a refusal whose own words lead nowhere here.
+/// Adds advice to errors whose own message is not actionable in skep.
 enum LineAdvice {
     /// - Parameters:
-    ///   - failure: the refusal.
-    ///   - line: what was refused; `nil` for what could not be read.
-    ///   - folder: the one that relative paths begin at.
-    /// - Returns: a line for the user; `nil` where the refusal says enough.
+    ///   - failure: The error.
+    ///   - line: The failed command; `nil` if it could not be parsed.
+    ///   - folder: The working directory for relative paths.
+    /// - Returns: A line of advice, or `nil` if the error is sufficient.
     static func text(
         after failure: CommandFailure,
         of line: Invocation?,
@@ -13,19 +13,19 @@ enum LineAdvice {
         let isInSwarm = failure.message.contains("already part of a swarm")
         switch line?.command {
         case ["swarm", "init"] where isInSwarm:
-            return "The cluster that is open here is a swarm: 'docker node ls' shows its nodes."
+            return "The current cluster is already a swarm. Run 'docker node ls' to list its nodes."
         case ["swarm", "join"] where isInSwarm:
-            return "All machines here are in the swarm: 'docker node ls' shows them."
-        case ["image", "pull"]: return "Nodes fetch the images of their tasks by themselves."
+            return "All machines have already joined the swarm. Run 'docker node ls' to list them."
+        case ["image", "pull"]: return "Nodes pull the images for their tasks automatically."
         case ["network", "connect"], ["network", "disconnect"]:
             let flag = line?.command.last == "connect" ? "add" : "rm"
             return
-                "Of a service, 'docker service update --network-\(flag) NETWORK SERVICE' does it."
+                "For a service, use 'docker service update --network-\(flag) NETWORK SERVICE'."
         default: break
         }
         guard let path = failure.message.firstMatch(of: /open (.+): no such file or directory/)?.1,
             !path.hasPrefix("/"), !path.hasPrefix("~")
         else { return nil }
-        return "Paths begin at \(folder): 'cd FOLDER' goes elsewhere."
+        return "Paths are relative to \(folder). Use 'cd DIRECTORY' to change the directory."
     }
 }

@@ -1,7 +1,8 @@
 import GoTemplate
 import SwarmModel
 
-/// `--format` of `info` and `version`, which print what they have before a fault.
+/// The `--format` option of `info` and `version`, which print partial output before a template
+/// error.
 struct EngineFormat {
     private let template: DockerTemplate
     private let type: String

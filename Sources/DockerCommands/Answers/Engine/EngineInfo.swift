@@ -3,10 +3,10 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `info`: what an engine says of itself.
+/// Implements `docker info`.
 ///
-/// A simulated one says the same here as when it is served; of a real one only what the swarm
-/// knows of the node is told.
+/// A simulated engine reports the same values here as through the API. For a real engine, only the
+/// swarm's information about the node is shown.
 struct EngineInfo {
     let engine: AskedEngine
     private var isSimulated: Bool { engine.snapshot.source.isSimulated }
@@ -20,10 +20,13 @@ struct EngineInfo {
     private var warning: String {
         isSimulated
             ? engine.snapshot.simulationWarning
-            : "WARNING: this is what the swarm knows of the engine, which was not asked itself"
+            : """
+            WARNING: this information comes from the swarm; the engine was not queried \
+            directly
+            """
     }
 
-    // MARK: - The facts
+    // MARK: - JSON
 
     private var json: JSONValue {
         let containers = TaskContainer.all(of: engine)
@@ -101,9 +104,9 @@ struct EngineInfo {
         return block
     }
 
-    // MARK: - For people
+    // MARK: - Text output
 
-    /// A line for each fact that is known.
+    /// Returns one line for each non-empty value.
     private func lines(_ facts: [(String, String)], indent: String = " ") -> [String] {
         facts.filter { !$0.1.isEmpty }.map { "\(indent)\($0.0): \($0.1)" }
     }
@@ -199,7 +202,7 @@ struct EngineInfo {
 }
 
 extension AskedEngine {
-    /// The engine's version, told so that nobody takes a simulated one for a real one.
+    /// The engine version, marked so that a simulated engine cannot be mistaken for a real engine.
     var serverVersion: String {
         snapshot.source.isSimulated
             ? "skep-\(version)-simulated" : member?.description.engineVersion ?? ""

@@ -1,9 +1,9 @@
 import ClusterSession
 import SwarmModel
 
-/// `version`: this program's, in the place of docker's, and the engine's.
+/// Implements `docker version`, with skep's version as the client version.
 struct EngineVersions {
-    /// The newest version of the Engine API that skep serves and speaks, and the oldest.
+    /// The newest and oldest Engine API versions that skep supports as a server and as a client.
     private static let apiVersions = (newest: "1.55", oldest: "1.24")
 
     let engine: AskedEngine

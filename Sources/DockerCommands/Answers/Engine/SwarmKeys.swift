@@ -1,7 +1,7 @@
 import SwarmModel
 import SwarmStore
 
-/// `swarm join-token` and `swarm unlock-key`, where they change nothing.
+/// Implements the read-only forms of `swarm join-token` and `swarm unlock-key`.
 struct SwarmKeys {
     let engine: AskedEngine
 
@@ -12,7 +12,7 @@ struct SwarmKeys {
         }
         try check()
         guard let tokens = engine.store.cluster.joinTokens else {
-            throw CommandFailure("Error response from daemon: the join tokens are not known here")
+            throw CommandFailure("Error response from daemon: the join tokens are not available")
         }
         let token = wanted == .worker ? tokens.worker : tokens.manager
         if line.isOn("quiet") { return ShellRun.Outcome(output: token + "\n") }

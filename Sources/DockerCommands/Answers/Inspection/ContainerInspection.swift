@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What `docker inspect` says of a container, as far as the swarm knows it.
+/// The `docker inspect` output for a container, limited to the information that the swarm has.
 struct ContainerInspection {
     let container: TaskContainer
     let engine: AskedEngine
@@ -99,7 +99,7 @@ struct ContainerInspection {
 }
 
 extension ImageInfo {
-    /// What `docker inspect` says of an image, as far as anybody tells.
+    /// The `docker inspect` output for an image, limited to the available information.
     var inspection: JSONValue {
         [
             "Id": .string(SimulatedID.text(ofImage: reference)),

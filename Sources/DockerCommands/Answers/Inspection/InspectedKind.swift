@@ -3,22 +3,22 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// A kind of object that docker inspects, in the order in which it looks for a name of any kind.
+/// The object types that Docker can inspect, in the order that it searches them for a name.
 ///
 /// - Source: docker/cli `cli/command/system/inspect.go`: `inspectAll`.
 enum InspectedKind: String, CaseIterable {
     case container, image, network, volume, service, task, node, secret, config
 
-    /// Whether a line inspects something.
+    /// Returns whether a command is an inspect command.
     static func isFor(_ line: Invocation) -> Bool {
         line.command == ["inspect"]
             || line.command.count == 2 && line.command[1] == "inspect"
                 && Self(rawValue: line.command[0]) != nil
     }
 
-    /// The kinds that `--type` leaves.
+    /// Returns the object types that `--type` selects.
     ///
-    /// - Throws: that there is no such kind.
+    /// - Throws: An error if the type is unknown.
     static func kinds(typed word: String?) throws(CommandFailure) -> [InspectedKind] {
         guard let word else { return allCases }
         if let kind = Self(rawValue: word) { return [kind] }
@@ -28,7 +28,7 @@ enum InspectedKind: String, CaseIterable {
         throw CommandFailure("\(start): must be one of \(all.joined(separator: ", "))")
     }
 
-    /// What templates see.
+    /// The Go type that templates receive.
     var type: GoType {
         switch self {
         case .service: .structure("swarm.Service")
@@ -41,9 +41,10 @@ enum InspectedKind: String, CaseIterable {
         }
     }
 
-    /// Whether docker keeps the engine's own text beside what it made of it.
+    /// Whether Docker keeps the engine's raw JSON in addition to the decoded object.
     ///
-    /// It is what is printed then, and what a template gets that fails on the other.
+    /// The raw JSON is then printed, and is the fallback for a template that fails on the decoded
+    /// object.
     var keepsText: Bool {
         switch self {
         case .config, .secret, .network, .container, .image, .task: true
@@ -51,7 +52,7 @@ enum InspectedKind: String, CaseIterable {
         }
     }
 
-    /// Whether any engine tells of it, not only a manager's.
+    /// Whether any engine can inspect this type, not only a manager.
     var isOfMachine: Bool {
         switch self {
         case .network, .volume, .container, .image: true
@@ -59,7 +60,7 @@ enum InspectedKind: String, CaseIterable {
         }
     }
 
-    /// The exit code for a template that cannot be read.
+    /// The exit code for a template that cannot be parsed.
     var templateStatus: Int32 {
         switch self {
         case .network, .volume, .container, .image, .task: 64
@@ -69,7 +70,7 @@ enum InspectedKind: String, CaseIterable {
 }
 
 extension InspectedKind {
-    /// What docker says of a name that nothing has.
+    /// Returns Docker's error for a name that matches no object.
     func failure(missing name: String) -> CommandFailure {
         switch self {
         case .service: CommandFailure("Error: no such service: \(name)")
@@ -85,11 +86,12 @@ extension InspectedKind {
     }
 }
 
-/// What became of one name that was to be inspected.
+/// The lookup result for one name passed to `inspect`.
 struct InspectedObject {
     enum Finding {
         case object(ObjectReference, name: String)
-        /// What no cluster session has: a network that an engine has by itself, or a container.
+        /// An object that is not in the cluster session, such as a container or an engine's
+        /// predefined network.
         case text(JSONValue)
         case missing(CommandFailure)
     }
@@ -101,7 +103,7 @@ struct InspectedObject {
 }
 
 extension ObjectFinder {
-    /// Looks for the first thing of that name, whatever it is.
+    /// Returns the first object with that name among the given types.
     func inspected(_ name: String, amongst kinds: [InspectedKind]) -> InspectedObject {
         if let only = kinds.first, kinds.count == 1 {
             var found = inspected(name, only)
@@ -121,7 +123,7 @@ extension ObjectFinder {
         return InspectedObject(kind: .service, finding: .missing(failure))
     }
 
-    /// Looks a name up as the engine does that is asked for it.
+    /// Looks up a name as the queried engine would.
     func inspected(_ name: String, _ kind: InspectedKind) -> InspectedObject.Finding {
         if name.allSatisfy(\.isWhitespace) {
             return .missing(CommandFailure("invalid \(kind.rawValue) name or ID: value is empty"))

@@ -4,16 +4,16 @@ import GoTemplate
 import SwarmModel
 import SwarmStore
 
-/// `inspect` of one kind of object or of any, and what was found for each name.
+/// An `inspect` command for one object type or any type, with the lookup result for each name.
 struct Inspection {
     let engine: AskedEngine
-    /// `nil` = of any.
+    /// The object type; `nil` means any type.
     let kind: InspectedKind?
     let objects: [InspectedObject]
-    /// `--format`; `pretty` for `--pretty`.
+    /// The value of `--format`, or `pretty` for `--pretty`.
     private let format: String
 
-    /// - Throws: docker's refusal of formats that contradict each other, and of kinds it has not.
+    /// - Throws: Docker's error for conflicting formats or an unknown type.
     init(_ line: Invocation, engine: AskedEngine) throws(CommandFailure) {
         self.engine = engine
         let kind = line.command.count > 1 ? InspectedKind(rawValue: line.command[0]) : nil
@@ -43,11 +43,11 @@ struct Inspection {
         }
     }
 
-    /// Makes the output.
+    /// Builds the output.
     ///
-    /// - Parameter texts: the objects' JSON; one without is as good as gone.
-    /// - Returns: what was found, then what was not.
-    /// - Throws: what keeps anything from being printed.
+    /// - Parameter texts: The JSON of the objects. An object without JSON is treated as not found.
+    /// - Returns: The output for the objects found, followed by errors for the missing objects.
+    /// - Throws: An error that prevents any output.
     func answer(_ texts: [ObjectReference: String]) throws(CommandFailure) -> ShellRun.Outcome {
         if format == "pretty", kind?.isPretty == true { return try prettyAnswer(texts) }
         let template: DockerTemplate?
@@ -119,12 +119,13 @@ struct Inspection {
         return keepsText(kind) ? text : text.escapedForHTML
     }
 
-    /// Whether docker has the engine's own text, too: always where it looks for any kind.
+    /// Returns whether Docker also has the engine's raw JSON, which it always has when it searches
+    /// all types.
     private func keepsText(_ kind: InspectedKind?) -> Bool {
         self.kind == nil || kind?.keepsText == true
     }
 
-    // MARK: - For people
+    // MARK: - Pretty output
 
     private func prettyAnswer(
         _ texts: [ObjectReference: String]
@@ -132,7 +133,7 @@ struct Inspection {
         var output = ""
         for object in objects {
             switch object.finding {
-            // Nothing at all is printed then, not even what was found before.
+            // A missing object suppresses all output, including objects that were already found.
             case .missing(let failure): throw failure
             case .text: continue
             case .object(let reference, _):
@@ -158,7 +159,7 @@ struct Inspection {
 }
 
 extension InspectedKind {
-    /// Whether docker has `--pretty` for it.
+    /// Whether Docker supports `--pretty` for this type.
     fileprivate var isPretty: Bool {
         switch self {
         case .service, .node, .config, .secret: true
@@ -168,7 +169,8 @@ extension InspectedKind {
 }
 
 extension JSONValue {
-    /// A service as `service inspect` asks for it: what its spec leaves out is filled in.
+    /// Returns the service with defaults filled in for omitted spec fields, as `service inspect`
+    /// requests it.
     ///
     /// - Source: OBJ-42, API-7.
     fileprivate func withDefaults(of service: Service, epoch: WallTime) -> JSONValue {
@@ -177,7 +179,7 @@ extension JSONValue {
         guard var filled = try? JSONValue(encoding: EngineService(shown, epoch: epoch)) else {
             return self
         }
-        // Blocks that are there even when they are empty.
+        // These sections are present even when they are empty.
         if var template = filled["Spec"]?["TaskTemplate"] {
             if template["ContainerSpec"] != nil, template["ContainerSpec"]?["DNSConfig"] == nil {
                 template["ContainerSpec"]?["DNSConfig"] = [:]
@@ -190,7 +192,7 @@ extension JSONValue {
         return filled.filled(by: self)
     }
 
-    /// The value as Go's own encoder writes it: every member in its place.
+    /// Returns the value with its members in the order that Go's encoder writes them.
     fileprivate func ordered(as type: GoType) -> JSONValue {
         switch (type, self) {
         case (.pointer(let target), _): return ordered(as: target)
@@ -214,7 +216,7 @@ extension JSONValue {
         }
     }
 
-    /// This object with another one's values where that has any.
+    /// Returns this object with its values overridden by those of another object.
     private func filled(by other: JSONValue) -> JSONValue {
         guard case .object(let members) = self, case .object(let others) = other else {
             return other

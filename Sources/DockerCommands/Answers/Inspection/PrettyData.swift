@@ -1,13 +1,13 @@
 import Basics
 import SwarmModel
 
-/// `config inspect --pretty` and `secret inspect --pretty`.
+/// Implements `config inspect --pretty` and `secret inspect --pretty`.
 struct PrettyData {
     private let engine: AskedEngine
 
     init(_ engine: AskedEngine) { self.engine = engine }
 
-    /// Labels under their title; nothing without any.
+    /// Returns the title and the labels, or no lines if there are no labels.
     static func labels(_ labels: [String: String], title: String) -> [String] {
         if labels.isEmpty { return [] }
         return [title]

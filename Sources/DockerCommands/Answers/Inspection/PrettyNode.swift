@@ -1,11 +1,11 @@
 import Basics
 import SwarmModel
 
-/// `node inspect --pretty`.
+/// Implements `node inspect --pretty`.
 struct PrettyNode {
     private let node: Node
     private let engine: AskedEngine
-    /// Whom the node trusts; only its JSON tells.
+    /// The node's TLS trust information, which is only available from its JSON.
     private let trust: JSONValue?
 
     init(_ node: Node, engine: AskedEngine, json: JSONValue?) {

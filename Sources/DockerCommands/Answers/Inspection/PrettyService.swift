@@ -2,9 +2,9 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// `service inspect --pretty`.
+/// Implements `service inspect --pretty`.
 ///
-/// Tabs, spaces and line ends are where docker has them, for those who read this with a script.
+/// Tabs, spaces and newlines match Docker's exactly, for scripts that parse the output.
 struct PrettyService {
     private let service: Service
     private let spec: ServiceSpec
@@ -26,7 +26,7 @@ struct PrettyService {
         return parts.joined() + "\n"
     }
 
-    /// A block's title and lines; nothing without lines.
+    /// Returns a section's title and lines, or an empty string if there are no lines.
     private func block(_ title: String, _ lines: [String]) -> String {
         lines.isEmpty ? "" : "\n\(title)" + lines.map { "\n\($0)" }.joined()
     }

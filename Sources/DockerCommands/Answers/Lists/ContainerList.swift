@@ -4,7 +4,7 @@ import GoTemplate
 import SwarmModel
 import SwarmStore
 
-/// `container ls`, and so `ps`: the containers of one node.
+/// Implements `container ls` and `ps`, which list the containers on one node.
 struct ContainerList {
     private static let form = ListForm(
         titles: [
@@ -46,7 +46,9 @@ struct ContainerList {
         return ShellRun.Outcome(output: try form.text(rows, wish), errors: warning)
     }
 
-    /// Docker tries a template out before it asks for containers, and has other words then.
+    /// Validates a template.
+    ///
+    /// Docker does this before it requests the containers, with different error messages.
     private func check(_ format: String) throws(CommandFailure) {
         let template: DockerTemplate
         do throws(TemplateError) { template = try DockerTemplate(format) } catch {
@@ -61,7 +63,7 @@ struct ContainerList {
         }
     }
 
-    // MARK: - Which ones
+    // MARK: - Filtering
 
     private static let known: Set<String> = [
         "id", "name", "label", "status", "ancestor", "before", "since", "exited", "health",
@@ -147,7 +149,7 @@ struct ContainerList {
             .compactMap { engine.store.network($0.network) }
     }
 
-    // MARK: - The rows
+    // MARK: - Rows
 
     private func row(_ container: TaskContainer, isCut: Bool) -> AnswerRow {
         let task = container.task
@@ -183,7 +185,7 @@ struct ContainerList {
         )
     }
 
-    /// Ports that the image names, and nobody publishes.
+    /// Returns the ports that the image exposes but that are not published.
     private func exposed(by container: TaskContainer) -> [String] {
         guard container.state == .running else { return [] }
         let image = engine.machine?.images.first {

@@ -6,13 +6,13 @@ import SwarmModel
 enum ContainerPorts {
     private struct Entry {
         var target: UInt32
-        /// Empty for a port that nobody publishes.
+        /// Empty for an unpublished port.
         var address = ""
         var published: UInt32 = 0
         var transport: String
     }
 
-    /// Ports that follow one another, and lead to those of the same numbers.
+    /// A range of consecutive ports that map to the same port numbers.
     private struct Run {
         var address: String
         var transport: String
@@ -26,8 +26,8 @@ enum ContainerPorts {
     }
 
     /// - Parameters:
-    ///   - published: what the node has bound, for both of the internet's families.
-    ///   - exposed: others, such as `80/tcp`.
+    ///   - published: The ports that the node has bound, on both IPv4 and IPv6.
+    ///   - exposed: The unpublished ports, such as `80/tcp`.
     /// - Returns: the column's text.
     static func text(_ published: [PortConfig], exposed: [String]) -> String {
         let others = exposed.compactMap { text -> Entry? in

@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// `config ls` and `secret ls`.
+/// Implements `config ls` and `secret ls`.
 struct DataList {
     private static let configs = form(["ID", "Name", "CreatedAt", "UpdatedAt"])
     private static let secrets = form(["ID", "Name", "Driver", "CreatedAt", "UpdatedAt"])

@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `image ls`: the images of one node.
+/// Implements `image ls`, which lists the images on one node.
 struct ImageList {
     private static let form = ListForm(
         titles: [
@@ -47,12 +47,12 @@ struct ImageList {
         return ShellRun.Outcome(output: try form.text(rows, wish))
     }
 
-    /// The image of that name or id on the node that is asked.
+    /// Returns the image with that name or ID on the queried node.
     func image(named name: String) -> ImageInfo? {
         images.first { Self.isImage($0.reference, name) }
     }
 
-    /// What the machine has; what its containers were made from where it does not tell.
+    /// The host's images or, if the host state is not available, the images of the node's tasks.
     private var images: [ImageInfo] {
         var images = engine.machine?.images ?? []
         if engine.machine == nil, let node = engine.node {
@@ -90,7 +90,7 @@ struct ImageList {
         )
     }
 
-    /// Whether an image is the one called so: by name, by pattern, or by id.
+    /// Returns whether an image matches a name, a pattern or an ID.
     static func isImage(_ reference: String, _ wish: String) -> Bool {
         let id = SimulatedID.text(ofImage: reference)
         if wish.count > 3, id.hasPrefix(wish) || id.dropFirst(7).hasPrefix(wish) { return true }
@@ -103,10 +103,12 @@ struct ImageList {
         return Self.fits(image[...], wish[...]) || Self.fits(image.asRepository[...], wish[...])
     }
 
-    /// A star stands for any run of characters but a slash, a question mark for one of them.
+    /// Matches a glob pattern.
+    ///
+    /// `*` matches any characters except a slash, and `?` matches one such character.
     private static func fits(_ text: Substring, _ pattern: Substring) -> Bool {
         var (text, pattern) = (text, pattern)
-        // What the newest star has left, should it have to stand for more.
+        // The backtracking point for the most recent `*`.
         var star: (text: Substring, pattern: Substring)?
         while !text.isEmpty || !pattern.isEmpty {
             if pattern.first == "*" {
@@ -128,13 +130,13 @@ struct ImageList {
 }
 
 extension String {
-    /// An image's name with its tag, as docker shows it.
+    /// The image name with its tag, as Docker displays it.
     fileprivate var asTagged: String {
         let tagged = ImageReference(self)?.tagged ?? self
         return ImageReference(tagged)?.familiar ?? tagged
     }
 
-    /// The same without the tag.
+    /// The image name without its tag.
     fileprivate var asRepository: String {
         guard let colon = lastIndex(of: ":"), !self[colon...].contains("/") else { return self }
         return String(self[..<colon])

@@ -2,9 +2,9 @@ import SwarmModel
 import SwarmStore
 
 extension Invocation {
-    /// What `--filter` asks for.
+    /// Parses the `--filter` options.
     ///
-    /// - Throws: docker's refusal of a filter that is no `NAME=VALUE`.
+    /// - Throws: Docker's error for a filter that is not in the form `NAME=VALUE`.
     func filters() throws(CommandFailure) -> EngineFilters {
         var filters = EngineFilters()
         for text in values("filter") where !text.isEmpty {
@@ -25,17 +25,17 @@ extension Invocation {
 }
 
 extension [String] {
-    /// Whether any of several wishes fits, or there are none.
+    /// Returns whether any filter value matches, or true if there are no values.
     func allow(_ fits: (String) -> Bool) -> Bool { isEmpty || contains(where: fits) }
 }
 
 extension EngineFilters {
-    /// Whether a label filter fits.
+    /// Returns whether the labels match the label filters.
     func allow(labels: [String: String]) -> Bool {
         FilterRules.has(labels, all: FilterRules.labels(self["label"]))
     }
 
-    /// Whether a yes-or-no filter fits.
+    /// Returns whether a value matches a boolean filter.
     func allow(_ key: String, _ isSo: Bool) -> Bool {
         self[key].allow { ["1", "true"].contains($0) == isSo }
     }

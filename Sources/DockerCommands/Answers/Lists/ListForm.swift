@@ -1,24 +1,24 @@
 import GoTemplate
 import SwarmModel
 
-/// How the docker command lists a kind of object.
+/// The output format that the Docker CLI uses to list one type of object.
 struct ListForm {
-    /// The titles of the fields that templates may name.
+    /// The column titles of the fields that templates can use.
     var titles: [String: String]
-    /// The table's columns: fields, or templates.
+    /// The table's columns, as field names or templates.
     var columns: [String]
-    /// What is printed of each object when only that is wanted.
+    /// The field that `--quiet` prints for each object.
     var quiet = "ID"
-    /// The lines of `--format raw`: what stands before a field, and the field.
+    /// The lines of `--format raw`, as pairs of a label and a field.
     var raw: [(String, String)] = []
 
-    /// What a list is printed as.
+    /// The output options for a list.
     struct Wish {
-        /// `--format`; empty = the table.
+        /// The value of `--format`; empty selects the table.
         var format: String
-        /// `--quiet`.
+        /// Whether `--quiet` is set.
         var isQuiet = false
-        /// Whether `--quiet` counts more than a format, as it does with containers.
+        /// Whether `--quiet` overrides the format, as it does for containers.
         var prefersQuiet = false
 
         init(_ line: Invocation, prefersQuiet: Bool = false) {
@@ -27,13 +27,15 @@ struct ListForm {
             self.prefersQuiet = prefersQuiet
         }
 
-        /// Whether a table is made, so that rows may be indented.
+        /// Whether the output is a table, in which rows may be indented.
         var isTable: Bool {
             format.isEmpty || format == "table" ? !isQuiet : format.hasPrefix("table")
         }
     }
 
-    /// The template that a wish comes to; one for a table begins with that word.
+    /// Returns the template for the options.
+    ///
+    /// A table template starts with `table`.
     private func template(for wish: Wish) -> String {
         switch wish.format {
         case "", "table":
@@ -41,7 +43,7 @@ struct ListForm {
             return "table "
                 + columns.map { $0.contains("{") ? $0 : "{{.\($0)}}" }.joined(separator: "\t")
         case "raw" where !raw.isEmpty:
-            // A field of that name stands for itself; others bring their own template.
+            // An entry is either a plain field name or a complete template.
             let lines = raw.map { $0.0 + ($0.1.contains("{") ? $0.1 : " {{.\($0.1)}}") }
             let mark = raw.firstIndex { $0.1 == quiet } ?? 0
             return wish.isQuiet ? lines[mark] : lines.joined(separator: "\n") + "\n"
@@ -51,9 +53,9 @@ struct ListForm {
         }
     }
 
-    /// The list as text, with its line ends.
+    /// Returns the list as newline-terminated text.
     ///
-    /// - Throws: what is wrong with the template.
+    /// - Throws: A template error.
     func text(_ rows: [AnswerRow], _ wish: Wish) throws(CommandFailure) -> String {
         var source = template(for: wish)
         let isTable = source.hasPrefix("table")
@@ -73,10 +75,10 @@ struct ListForm {
 }
 
 extension String {
-    /// The first letter as a capital, all others small: how docker shows the API's words.
+    /// The string with only its first letter capitalized, as Docker displays API values.
     var asDockerWord: String { prefix(1).uppercased() + dropFirst().lowercased() }
 
-    /// An image without its digest, if it has a tag, and without what goes without saying.
+    /// The image in its familiar short form, without the digest if it has a tag.
     var asShownImage: String {
         guard let image = ImageReference(ImageWords.short(self)), image.tag != nil else {
             return self
@@ -84,7 +86,7 @@ extension String {
         return image.familiar
     }
 
-    /// As much as fits into so many places, with an ellipsis where something is missing.
+    /// Truncates the string to `width` characters, ending with an ellipsis if it was shortened.
     func ellipsis(_ width: Int) -> String {
         guard unicodeScalars.count > width else { return self }
         return String(String.UnicodeScalarView(unicodeScalars.prefix(width - 1))) + "…"

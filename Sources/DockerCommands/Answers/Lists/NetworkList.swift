@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `network ls`.
+/// Implements `network ls`.
 struct NetworkList {
     private static let form = ListForm(
         titles: [
@@ -17,7 +17,7 @@ struct NetworkList {
         ]
     )
 
-    /// A network, whoever has it.
+    /// A swarm network or a node-local network.
     private struct Entry {
         var id: String
         var name: String
@@ -76,9 +76,10 @@ struct NetworkList {
             }
     }
 
-    /// A manager sees all of the swarm's networks, a worker those that its tasks are on.
+    /// The visible swarm networks: all of them on a manager, and those that its tasks use on a
+    /// worker.
     private var visible: [Network] {
-        // Those that stand for networks of each node are not shown.
+        // Hide the swarm's placeholders for predefined node-local networks.
         let all = engine.store.networks.filter {
             $0.spec.labels["com.docker.swarm.predefined"] != "true"
         }
@@ -89,7 +90,9 @@ struct NetworkList {
         return all.filter { here.contains($0.id) || $0.spec.ingress }
     }
 
-    /// Names of the swarm's networks must match whole, as they do in an engine.
+    /// Applies the filters.
+    ///
+    /// As in the engine, the name of a swarm network must match exactly.
     private func keeps(_ network: Entry, _ filters: EngineFilters) -> Bool {
         let isOwn = network.scope == "local"
         let isBuiltIn = isOwn && !network.name.hasPrefix("docker_")

@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `node ls`.
+/// Implements `node ls`.
 struct NodeList {
     private static let form = ListForm(
         titles: [

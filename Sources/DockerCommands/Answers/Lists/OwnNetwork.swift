@@ -1,22 +1,24 @@
 import Basics
 import SwarmModel
 
-/// A network that every engine has by itself.
+/// A predefined network that exists on every engine.
 struct OwnNetwork {
     let name: String
     let id: String
     let driver: String
-    /// The first two bytes of its addresses; `nil` for a network without any.
+    /// The first two bytes of the subnet; `nil` for a network without addresses.
     private let prefix: String?
 
     private static let known: [(name: String, driver: String, prefix: String?)] = [
         ("bridge", "bridge", "172.17"), ("docker_gwbridge", "bridge", "172.18"),
         ("host", "host", nil), ("none", "null", nil),
     ]
-    /// What no user makes or removes.
+    /// The names of the networks that users cannot create or remove.
     static let names = Set(known.map(\.name))
 
-    /// Those of a simulated machine; a real engine does not tell a session of its own.
+    /// Returns the predefined networks of a simulated host.
+    ///
+    /// A session does not load them from a real engine.
     static func all(on machine: String) -> [Self] {
         known.map { name, driver, prefix in
             Self(
@@ -28,7 +30,7 @@ struct OwnNetwork {
         }
     }
 
-    /// As the Engine API has it.
+    /// Returns the network in the Engine API format.
     func json(created: String) -> JSONValue {
         var subnets: [JSONValue] = []
         if let prefix {
@@ -47,8 +49,8 @@ struct OwnNetwork {
     }
 }
 
-/// Sixty-four hexadecimal digits for what a simulated machine has by itself, as its engine's API
-/// gives them.
+/// Generates 64-digit hexadecimal IDs for the local objects of a simulated host, matching its
+/// Engine API.
 enum SimulatedID {
     static func text(of name: String) -> String {
         var seed: UInt64 = 0xcbf2_9ce4_8422_2325
@@ -57,7 +59,7 @@ enum SimulatedID {
         return ContainerID(using: &generator).description
     }
 
-    /// That of an image: made of its name, as there is nothing else to it.
+    /// Returns an image ID derived from the image name, because a simulated image has no content.
     static func text(ofImage reference: String) -> String {
         let image = ImageReference(ImageReference(reference)?.tagged ?? reference)
         return "sha256:" + text(of: "image " + (image?.familiar ?? reference))

@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `service ls` and `stack services`.
+/// Implements `service ls` and `stack services`.
 struct ServiceList {
     private static let form = ListForm(
         titles: [
@@ -24,7 +24,7 @@ struct ServiceList {
         return ShellRun.Outcome(output: try text(services, line))
     }
 
-    /// The services of one stack.
+    /// Lists the services of one stack.
     func answer(_ line: Invocation, stack: String) throws(CommandFailure) -> ShellRun.Outcome {
         var filters = try line.filters()
         filters.values["label", default: []].append("\(StackLabel.namespace)=\(stack)")
@@ -65,14 +65,16 @@ struct ServiceList {
     }
 }
 
-/// The PORTS column of `service ls`: the ingress network's ports, neighbours put together.
+/// The PORTS column of `service ls`: the ingress ports, with consecutive ports merged into ranges.
 enum PublishedRanges {
     private struct Range {
         var published: ClosedRange<UInt32>
         var target: ClosedRange<UInt32>
         var transport: PortConfig.TransportProtocol
 
-        /// Whether a port goes on where the range ends; several may lead to the same one.
+        /// Returns whether a port extends the range.
+        ///
+        /// Several published ports may share one target port.
         func isContinued(by port: PortConfig) -> Bool {
             let isRange = target.lowerBound != target.upperBound
             return transport == port.transport
@@ -115,6 +117,6 @@ enum PublishedRanges {
 }
 
 extension UInt32 {
-    /// Whether a port is that one or the one behind it.
+    /// Returns whether this port equals `port` or directly follows it.
     fileprivate func isNext(to port: UInt32) -> Bool { self >= port && self - port <= 1 }
 }

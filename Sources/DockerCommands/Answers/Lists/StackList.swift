@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// `stack ls`.
+/// Implements `stack ls`.
 struct StackList {
     private static let form = ListForm(
         titles: ["Name": "NAME", "Services": "SERVICES"],

@@ -12,7 +12,9 @@ struct TaskContainer {
     let task: SwarmTask
     let id: ContainerID
     private let info: ContainerInfo?
-    /// Whether a machine was asked, which forgets containers that have ended.
+    /// Whether the state of the container's host is available.
+    ///
+    /// A host does not track containers that have exited.
     private let isKnown: Bool
     private let now: Moment
 
@@ -25,14 +27,14 @@ struct TaskContainer {
         now = engine.snapshot.now
     }
 
-    /// The containers of the node that is asked, newest first.
+    /// Returns the containers on the queried node, newest first.
     static func all(of engine: AskedEngine) -> [TaskContainer] {
         guard let node = engine.node, engine.machine?.isPoweredOn ?? true else { return [] }
         return engine.store.tasks(on: node).compactMap { TaskContainer($0, engine) }
             .sorted { ($0.createdAt, $0.task.id) > ($1.createdAt, $1.task.id) }
     }
 
-    /// The container of that id or name, on whichever node it is.
+    /// Returns the container with that ID or name on any node.
     static func named(_ name: String, by engine: AskedEngine) throws(EngineError) -> TaskContainer {
         let task = try ObjectLookup(store: engine.store).container(name).task
         guard let container = TaskContainer(task, engine) else { throw .noContainer(name) }
@@ -56,12 +58,12 @@ struct TaskContainer {
         info?.startedAt ?? task.milestones.starting ?? task.milestones.running
     }
 
-    /// `nil` for one that has not ended.
+    /// The exit time; `nil` if the container has not exited.
     var endedAt: Moment? {
         state == .exited ? task.milestones.ended ?? task.status.timestamp : nil
     }
 
-    /// `Up 3 minutes (healthy)`.
+    /// The status column, such as `Up 3 minutes (healthy)`.
     var statusText: String {
         switch state {
         case .created: return "Created"
@@ -75,14 +77,14 @@ struct TaskContainer {
         }
     }
 
-    /// The command that it was made with, in quotes where a word needs them.
+    /// The container's command, with arguments quoted where needed.
     var commandLine: String {
         (spec.command + spec.args).map { word in
             word.contains(" ") || word.isEmpty ? "'\(word)'" : word
         }.joined(separator: " ")
     }
 
-    /// Ports that the node publishes for it.
+    /// The ports that the node publishes for the container.
     var hostPorts: [PortConfig] { state == .running ? task.status.hostPorts : [] }
 
     var labels: [String: String] {

@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `service ps`, `node ps` and `stack ps`.
+/// Implements `service ps`, `node ps` and `stack ps`.
 struct TaskList {
     private static let form = ListForm(
         titles: [
@@ -24,7 +24,7 @@ struct TaskList {
     let engine: AskedEngine
     private var finder: ObjectFinder { ObjectFinder(engine: engine) }
 
-    // MARK: - Whose tasks
+    // MARK: - Task selection
 
     func answerServices(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
         let filters = try line.filters()
@@ -48,7 +48,8 @@ struct TaskList {
             ? ShellRun.Outcome(output: text) : ShellRun.Outcome(failure, after: text)
     }
 
-    /// The docker command looks a service up by itself here, in words of its own.
+    /// Looks up a service on the client side, as the Docker CLI does here, with the CLI's own error
+    /// message.
     private func service(_ name: String) throws(CommandFailure) -> Service? {
         let all = engine.store.services
         let exact = all.first { $0.id.description == name } ?? all.first { $0.name == name }
@@ -73,8 +74,8 @@ struct TaskList {
                 continue
             }
             do throws(CommandFailure) {
-                // The command asks for one node after the other, but forgets none: the tasks of
-                // the first come again with those of the second.
+                // Docker queries the nodes one at a time but accumulates the node filter, so the
+                // tasks of earlier nodes are listed again.
                 tasks += try self.tasks(filters, nodes: nodes)
             } catch {
                 failures.append(error.message)
@@ -88,10 +89,10 @@ struct TaskList {
         return ShellRun.Outcome(CommandFailure(failures.joined(separator: "\n")), after: output)
     }
 
-    /// The tasks of a stack's services.
+    /// Lists the tasks of a stack's services.
     ///
-    /// An engine goes by the labels that services had when the tasks were made; other clusters'
-    /// tasks come without them.
+    /// The engine filters by the labels that a service had when the task was created. Tasks from
+    /// other sources lack these labels, so the current service is used.
     func answer(_ line: Invocation, stack: String) throws(CommandFailure) -> ShellRun.Outcome {
         let tasks = try tasks(line.filters()).filter { task in
             let label = task.serviceLabels[StackLabel.namespace]
@@ -119,7 +120,7 @@ struct TaskList {
         }
     }
 
-    // MARK: - The rows
+    // MARK: - Rows
 
     private func text(
         _ tasks: [SwarmTask],
@@ -128,7 +129,7 @@ struct TaskList {
     ) throws(CommandFailure) -> String {
         let wish = ListForm.Wish(line)
         let resolves = !line.isOn("no-resolve")
-        // Names naturally, the newest of each first; else in the order that they came in.
+        // Sort by name in natural order, then newest first, then by original order.
         let named = tasks.enumerated().map { place, task in
             (place: place, task: task, name: name(of: task, resolves: resolves))
         }.sorted { one, other in
@@ -136,7 +137,7 @@ struct TaskList {
             let (created, before) = (one.task.meta.createdAt, other.task.meta.createdAt)
             return created == before ? one.place < other.place : created > before
         }
-        // By task: one that is listed twice stands below itself, both times.
+        // Keyed by task ID, so a task that is listed twice is indented as history in both rows.
         var names: [TaskID: String] = [:]
         var last: String?
         for entry in named {
@@ -169,7 +170,7 @@ struct TaskList {
         let node = task.nodeID.flatMap { engine.store.node($0) }
         let nodeName = node.map { $0.spec.name.isEmpty ? $0.displayName : $0.spec.name }
         let nodeID = task.nodeID?.description ?? ""
-        // Engines list a port once for each of the internet's families.
+        // The engine lists each port twice, for IPv4 and IPv6.
         let ports = task.status.hostPorts.flatMap { [$0, $0] }
         return AnswerRow(
             "*task.taskContext",

@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// `volume ls`: the volumes of one node.
+/// Implements `volume ls`, which lists the volumes on one node.
 struct VolumeList {
     private static let form = ListForm(
         titles: [
@@ -35,7 +35,7 @@ struct VolumeList {
         return ShellRun.Outcome(output: try Self.form.text(rows, ListForm.Wish(line)))
     }
 
-    /// What a container of the node has mounted, running or not.
+    /// The volumes mounted by any container on the node, running or not.
     private var mounted: Set<String> {
         let tasks = engine.volumeNode.map { engine.store.tasks(on: $0) } ?? []
         return Set(
@@ -54,7 +54,7 @@ struct VolumeList {
                 "Scope": "local",
                 "Mountpoint": .string("/var/lib/docker/volumes/\(volume.name)/_data"),
                 "Labels": AnswerRow.text(of: volume.labels),
-                // Nobody measures volumes for a list, and none is the cluster's.
+                // Listing does not compute volume sizes, and there are no cluster volumes.
                 "Availability": "N/A", "Group": "N/A", "Links": "N/A", "Size": "N/A",
                 "Status": "N/A",
             ]

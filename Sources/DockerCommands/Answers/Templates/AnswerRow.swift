@@ -1,12 +1,12 @@
 import SwarmModel
 
-/// An object of a list, in the words that its columns have.
+/// One object in a list, with its formatted column values.
 struct AnswerRow {
-    /// What faults of a template call it.
+    /// The Go type name used in template errors.
     var type: String
-    /// By name.
+    /// The fields, sorted by name.
     let fields: [JSONValue.Member]
-    /// What `.Label "KEY"` looks in; `nil` where docker has no such thing.
+    /// The labels for `.Label "KEY"`; `nil` if Docker has no `Label` method for this type.
     var labels: [String: String]?
 
     init(_ type: String, labels: [String: String]? = nil, _ fields: [String: JSONValue]) {
@@ -15,7 +15,7 @@ struct AnswerRow {
         self.fields = fields.sorted { $0.key < $1.key }.map { .init(key: $0.key, value: $0.value) }
     }
 
-    /// Labels as a column shows them.
+    /// Formats labels for a column.
     static func text(of labels: [String: String]) -> JSONValue {
         .string(labels.map { "\($0.key)=\($0.value)" }.sorted().joined(separator: ","))
     }

@@ -1,23 +1,23 @@
 package import GoTemplate
 package import SwarmModel
 
-/// A template that a user gives to `--format`, for answers that are no docker command's.
+/// A user's `--format` template for the output of commands other than docker commands.
 ///
-/// Works with whatever the JSON says, as docker's own do with `inspect`.
+/// The template operates on untyped JSON, as Docker's templates do for `inspect`.
 package struct AnswerTemplate: Sendable {
     private let source: String
 
-    /// Reads a template.
+    /// Parses a template.
     ///
-    /// - Throws: the first fault, in Go's words.
+    /// - Throws: The first error, with Go's message.
     package init(_ source: String) throws(TemplateError) {
         _ = try DockerTemplate(source)
         self.source = source
     }
 
-    /// The texts that the template gives for values, one each.
+    /// Executes the template once for each value.
     ///
-    /// - Throws: the fault that ended it, in Go's words.
+    /// - Throws: The execution error, with Go's message.
     package func texts(of values: [JSONValue]) throws(TemplateError) -> [String] {
         let template = try DockerTemplate(source)
         var texts: [String] = []

@@ -1,29 +1,31 @@
 import Basics
 import GoTemplate
 
-/// A template as `--format` takes one.
+/// A template for `--format`.
 ///
-/// GoTemplate reads it first, and words what is wrong with it; but the values that it knows hold no
-/// lists, nor structures in structures, and so docker's are walked here.
+/// GoTemplate validates the template and produces the parse errors. Execution happens here, because
+/// GoTemplate's values cannot hold lists or nested structs.
 struct DockerTemplate {
     let source: String
-    /// What faults call it.
+    /// The template name used in errors.
     let name: String
     let parts: [TemplatePart]
     let definitions: [String: [TemplatePart]]
 
-    /// Docker's own functions by name; GoTemplate calls none of them here.
+    /// Stubs for Docker's functions, so that GoTemplate accepts their names.
+    ///
+    /// They are never called.
     private static let known = Dictionary(
         uniqueKeysWithValues: TemplateCalls.arities.keys.map { ($0, idle) }
     )
     private static let idle: GoTemplate.Function = { _ in .missing }
 
-    /// Reads a template.
+    /// Parses a template.
     ///
     /// - Parameters:
-    ///   - source: its text.
-    ///   - name: what faults call it; docker's have none as a rule.
-    /// - Throws: the first fault, in Go's words.
+    ///   - source: The template text.
+    ///   - name: The template name used in errors, which Docker usually leaves empty.
+    /// - Throws: The first error, with Go's message.
     init(_ source: String, name: String = "") throws(TemplateError) {
         do throws(TemplateError) {
             _ = try GoTemplate(source, functions: Self.known)
@@ -41,16 +43,16 @@ struct DockerTemplate {
         definitions = reader.definitions
     }
 
-    /// The text that the template gives for a value.
+    /// Executes the template for a value.
     ///
-    /// - Throws: the fault that ended it, in Go's words.
+    /// - Throws: The execution error, with Go's message.
     func text(of item: TemplateItem) throws(TemplateError) -> String {
         let (text, fault) = attempt(item)
         if let fault { throw fault }
         return text
     }
 
-    /// The text up to the fault that ended it, if one did.
+    /// Executes the template, and returns any error together with the output produced before it.
     func attempt(_ item: TemplateItem) -> (text: String, fault: TemplateError?) {
         var walk = TemplateWalk(self, root: item)
         do throws(TemplateError) { try walk.run() } catch { return (walk.output, error) }

@@ -1,25 +1,26 @@
 import SwarmModel
 
-/// The Go type of a value, as far as a template can tell it from another.
+/// The Go type of a value, in as much detail as a template can observe.
 indirect enum GoType: Hashable, Sendable {
-    /// Whatever the JSON says: Go's `any`.
+    /// Go's `any`, which takes its type from the JSON.
     case any
     case text(String)
     case number(String)
     case flag
     case bytes
     case time
-    /// Nanoseconds.
+    /// A duration in nanoseconds.
     case duration
     case list(GoType)
     case map(GoType)
     case pointer(GoType)
-    /// One of ``GoTypes``.
+    /// A struct defined in ``GoTypes``.
     case structure(String)
 
-    /// Reads a type as Go writes it.
+    /// Parses a type in Go syntax.
     ///
-    /// What is no structure, and has a name of its own, is a text: the API has no others.
+    /// A named type that is not a struct is treated as a string, because the API has no other named
+    /// types.
     init(_ text: String) {
         switch text {
         case "any": self = .any
@@ -39,10 +40,10 @@ indirect enum GoType: Hashable, Sendable {
         }
     }
 
-    /// Structures by their packages: the others there are texts.
+    /// The package-qualified struct names; all other named types are strings.
     private static let structures = Set(GoTypes.names)
 
-    /// As Go names it.
+    /// The type's name in Go.
     var name: String {
         switch self {
         case .any: "interface {}"
@@ -57,7 +58,7 @@ indirect enum GoType: Hashable, Sendable {
         }
     }
 
-    /// What a field is that the JSON leaves out.
+    /// The zero value, used for a field that the JSON omits.
     var zero: JSONValue {
         switch self {
         case .text: ""

@@ -1,25 +1,25 @@
-/// The fields that Go programs see in the Engine API's objects.
+/// The Go struct fields of the Engine API's objects.
 ///
-/// Templates for `inspect` are written against these: a field that the JSON leaves out is there all
-/// the same, and a duration is more than a number.
+/// Templates for `inspect` are written against these types. A field exists even if the JSON omits
+/// it, and a duration is not a plain number.
 ///
-/// - Source: moby: `api/types`, as docker 28.2 has them.
+/// - Source: moby: `api/types`, as of Docker 28.2.
 enum GoTypes {
     struct Field {
         var name: String
-        /// The JSON's own key.
+        /// The field's key in the JSON.
         var key: String
         var type: GoType
-        /// Whether its fields count as the outer type's.
+        /// Whether the field is embedded, so that its fields are promoted to the outer type.
         var isEmbedded = false
-        /// Whether it is written even when it says nothing.
+        /// Whether the field is encoded even when it is empty.
         var isAlwaysWritten = false
     }
 
-    /// The fields of a structure, in order; `nil` for a type that is none.
+    /// Returns the fields of a struct in order, or `nil` if the type is not a struct.
     static func fields(of name: String) -> [Field]? { all[name] }
 
-    /// The field of that name, embedded ones included.
+    /// Returns the field with that name, including promoted fields.
     static func field(_ name: String, of structure: String) -> Field? {
         let fields = all[structure] ?? []
         if let own = fields.first(where: { $0.name == name }) { return own }
@@ -29,12 +29,12 @@ enum GoTypes {
         return nil
     }
 
-    /// The fields in order, with those of embedded structures in their places.
+    /// Returns the fields in order, with embedded structs expanded in place.
     static func flatFields(of name: String) -> [Field] {
         (all[name] ?? []).flatMap { $0.isEmbedded ? flatFields(of: $0.type.name) : [$0] }
     }
 
-    /// What is a structure, and no text with a name of its own.
+    /// The names of the struct types, as opposed to named string types.
     static let names: [String] = table.split(separator: "\n").filter { !$0.hasPrefix(" ") }
         .map { String($0.prefix { $0 != " " }) }
 
@@ -49,8 +49,9 @@ enum GoTypes {
         return all
     }()
 
-    /// A type, then its fields as `NAME:TYPE` or `NAME=KEY:TYPE`; `+TYPE` is embedded, and what has a
-    /// `!` before its name is always written.
+    /// Each type is followed by its fields, as `NAME:TYPE` or `NAME=KEY:TYPE`.
+    ///
+    /// `+TYPE` is an embedded struct, and a leading `!` marks a field that is always encoded.
     private static let table = """
         swarm.Service !ID:string +swarm.Meta Spec:swarm.ServiceSpec PreviousSpec:*swarm.ServiceSpec
           Endpoint:swarm.Endpoint UpdateStatus:*swarm.UpdateStatus

@@ -1,24 +1,25 @@
 import GoTemplate
 import SwarmModel
 
-/// The functions that docker's templates may call: its own, and those of Go.
+/// The functions available to Docker templates: Docker's own and Go's built-ins.
 struct TemplateCalls {
     enum Fault: Error {
-        /// It cannot be called like that at all.
+        /// The call itself is invalid.
         case use(String)
-        /// The argument of that place is of a wrong kind: what is wanted, and what it is.
+        /// The argument at this index has the wrong type.
         case argument(Int, wanted: String, found: String)
-        /// The function itself refuses.
+        /// The function returned an error.
         case call(String)
     }
 
-    /// Docker's own, and how many arguments each takes.
+    /// Docker's functions and their argument counts.
     static let arities = [
         "join": 2, "json": 1, "lower": 1, "pad": 3, "split": 2, "title": 1, "truncate": 2,
         "upper": 1,
     ]
 
-    /// Whether titles are written, which most functions leave as they are.
+    /// Whether the header row is being rendered, in which most functions return the title
+    /// unchanged.
     var isOfTitles: Bool
 
     func call(_ name: String, _ arguments: [TemplateItem]) throws(Fault) -> TemplateItem {
@@ -82,7 +83,9 @@ struct TemplateCalls {
         return json.elements.compactMap(\.text).joined(separator: try text(arguments, 1))
     }
 
-    /// Every word with a capital; only spaces and the like part words.
+    /// Capitalizes each word.
+    ///
+    /// Letters, digits and underscores do not separate words.
     private static func title(_ text: String) -> String {
         var isFirst = true
         return String(
@@ -123,13 +126,13 @@ struct TemplateCalls {
         return item
     }
 
-    /// What Go's `index` gives for a key that is not there.
+    /// Returns the result of Go's `index` for a missing key.
     private static func none(of item: TemplateItem) -> TemplateItem {
         guard case .data(_, .map(let type)) = item.target else { return .missing }
         return .data(type.zero, type)
     }
 
-    /// Has GoTemplate call one of its own functions with single values.
+    /// Calls one of GoTemplate's built-in functions with scalar arguments.
     private func goCall(_ name: String, _ arguments: [TemplateItem]) throws(Fault) -> TemplateItem {
         let names = arguments.indices.map { "a\($0)" }
         let source = "{{\(name)\(names.map { " .\($0)" }.joined())}}"

@@ -2,21 +2,21 @@ import Basics
 import GoTemplate
 import SwarmModel
 
-/// What a template of the docker command works with.
+/// A value in a Docker CLI template.
 enum TemplateItem {
-    /// No value at all.
+    /// No value.
     case missing
     case data(JSONValue, GoType)
-    /// An object of a list, in the words that its columns have.
+    /// One object in a list, with its formatted column values.
     case row(AnswerRow)
-    /// The titles of a table's columns, in the place of a row.
+    /// The column titles, which replace the row when the header is rendered.
     case titles([String: String])
 
     static func text(_ text: String) -> TemplateItem { .data(.string(text), .text("string")) }
     static func flag(_ flag: Bool) -> TemplateItem { .data(.bool(flag), .flag) }
     static func number(_ number: Int) -> TemplateItem { .data(JSONValue(number), .number("int")) }
 
-    /// A value that stands in the template itself.
+    /// Creates an item from a template literal.
     init(literal value: JSONValue) {
         switch value {
         case .null: self = .missing
@@ -42,13 +42,13 @@ enum TemplateItem {
         }
     }
 
-    /// What a pointer points to; `missing` for none.
+    /// The dereferenced value; `missing` for a nil pointer.
     var target: TemplateItem {
         guard case .data(let json, .pointer(let type)) = self else { return self }
         return json == .null ? .missing : .data(json, type)
     }
 
-    /// Whether `if` takes it for true.
+    /// Whether `if` treats the value as true.
     var isTrue: Bool {
         guard case .data(let json, let type) = self else {
             if case .missing = self { return false }
@@ -67,7 +67,7 @@ enum TemplateItem {
         }
     }
 
-    /// Keys or places with their values, as `range` goes through them; `nil` for a single value.
+    /// The keys or indexes and their values, in `range` order; `nil` for a scalar.
     var elements: [(key: TemplateItem, value: TemplateItem)]? {
         switch target {
         case .missing: return []
@@ -96,11 +96,11 @@ enum TemplateItem {
 }
 
 extension TemplateItem {
-    /// As it is printed.
+    /// The value as a template prints it.
     var text: String {
         switch target {
         case .missing:
-            // A pointer to nothing is told from nothing at all.
+            // A nil pointer prints differently from a missing value.
             if case .data = self { return "<nil>" }
             return "<no value>"
         case .data(let json, let type):
@@ -113,7 +113,7 @@ extension TemplateItem {
         }
     }
 
-    /// A value as Go prints it inside of others.
+    /// Formats a value as Go prints it when nested in another value.
     private static func text(of json: JSONValue, _ type: GoType) -> String {
         switch type {
         case .pointer(let target): return json == .null ? "<nil>" : text(of: json, target)
@@ -139,7 +139,7 @@ extension TemplateItem {
         }
     }
 
-    /// The value as GoTemplate's own functions take it.
+    /// The value converted for GoTemplate's built-in functions.
     var simple: TemplateValue {
         guard case .data(let json, let type) = target else {
             if case .missing = target { return .missing }
@@ -157,12 +157,12 @@ extension TemplateItem {
         }
     }
 
-    /// The value as `json` prints it.
+    /// The output of the `json` function for this value.
     var json: String {
         switch self {
         case .missing: return "null"
         case .data(let json, _): return json.compactText
-        // What has a method of its own for that escapes what HTML would take for its own.
+        // Rows have their own JSON marshaler, which escapes HTML characters.
         case .row(let row): return JSONValue.object(row.fields).compactText.escapedForHTML
         case .titles(let titles): return JSONValue(titles).compactText
         }
@@ -170,7 +170,7 @@ extension TemplateItem {
 }
 
 extension JSONValue {
-    /// A value without a type as Go prints it.
+    /// The untyped value as Go prints it.
     fileprivate var words: String {
         switch self {
         case .null: "<nil>"
@@ -185,12 +185,12 @@ extension JSONValue {
         }
     }
 
-    /// One line, without spaces.
+    /// The JSON on one line, without spaces.
     var compactText: String { (try? OrderedJSON.compact(self)) ?? "null" }
 }
 
 extension String {
-    /// JSON as Go's encoder writes it unless it is told not to: safe inside of HTML.
+    /// The JSON with HTML characters escaped, as Go's encoder does by default.
     var escapedForHTML: String {
         var text = ""
         for character in unicodeScalars {
@@ -205,9 +205,9 @@ extension String {
     }
 }
 
-/// Times as Go prints them.
+/// Formats times as Go does.
 enum GoTime {
-    /// `2026-12-20 14:10:38.5 +0000 UTC` for a time of the Engine API.
+    /// Converts an Engine API timestamp to the form `2026-12-20 14:10:38.5 +0000 UTC`.
     static func text(_ time: String) -> String {
         guard time.hasSuffix("Z") else { return time }
         return time.dropLast().replacing("T", with: " ") + " +0000 UTC"

@@ -1,9 +1,9 @@
 import SwarmModel
 
-/// A part of a template that was read.
+/// A node of a parsed template.
 indirect enum TemplatePart {
     case text(String)
-    /// What the pipeline gives is printed, unless it is kept in a variable.
+    /// A pipeline whose result is printed unless it is assigned to a variable.
     case action(TemplateLine)
     /// `if`, `with` or `range`.
     case choice(TemplateChoice)
@@ -21,16 +21,16 @@ struct TemplateChoice {
     var otherwise: [TemplatePart]
 }
 
-/// Commands, each of which gets what the one before it gives as its last argument.
+/// A pipeline, in which each command receives the previous result as its last argument.
 struct TemplateLine {
-    /// Variables that get the value.
+    /// The variables that receive the result.
     var variables: [String] = []
-    /// Whether the variables are new ones.
+    /// Whether the variables are declared rather than assigned.
     var declares = false
     var commands: [[TemplateWord]] = []
 }
 
-/// One word of a command.
+/// One operand of a command.
 struct TemplateWord {
     indirect enum Kind {
         case dot
@@ -41,10 +41,10 @@ struct TemplateWord {
     }
 
     var kind: Kind
-    /// Fields asked of it.
+    /// The chain of fields accessed on the operand.
     var fields: [String] = []
-    /// Bytes before it in the source.
+    /// The byte offset in the source.
     var position: Int
-    /// What faults call it.
+    /// The source text, for error messages.
     var source: String
 }

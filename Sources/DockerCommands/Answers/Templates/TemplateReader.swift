@@ -1,12 +1,12 @@
 import SwarmModel
 
-/// Puts the pieces of a template together.
+/// Parses template tokens into a tree.
 ///
-/// It is given only what GoTemplate's parser has accepted: see ``DockerTemplate``.
+/// The input has already been validated by GoTemplate's parser; see ``DockerTemplate``.
 struct TemplateReader {
     private let pieces: [TemplatePiece]
     private var next = 0
-    /// What `define` and `block` name.
+    /// The templates named by `define` and `block`.
     private(set) var definitions: [String: [TemplatePart]] = [:]
 
     init(_ source: String) { pieces = TemplateScanner.pieces(of: source) }
@@ -25,7 +25,8 @@ struct TemplateReader {
         return true
     }
 
-    /// Parts up to `end`, `else` or the source's end, and the word that stopped them.
+    /// Parses up to `end`, `else` or the end of the source, and returns the nodes and the
+    /// terminating keyword.
     mutating func parts() -> (parts: [TemplatePart], stop: String) {
         var parts: [TemplatePart] = []
         while true {
@@ -101,7 +102,7 @@ struct TemplateReader {
         return line
     }
 
-    /// `$a :=`, `$a =` or, in a range, `$a, $b :=`.
+    /// Parses `$a :=`, `$a =` or, in a range, `$a, $b :=`.
     private mutating func readVariables(into line: inout TemplateLine) {
         let start = next
         var names: [String] = []
@@ -143,7 +144,7 @@ struct TemplateReader {
         }
         var isFirst = true
         while case .field(let name) = kind {
-            // Go names the place of the second field for a chain of them.
+            // For a chain of fields, Go reports the position of the second field.
             if isFirst { word.position = pieces[next].position }
             isFirst = false
             word.fields.append(name)

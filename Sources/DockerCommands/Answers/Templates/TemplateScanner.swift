@@ -1,9 +1,9 @@
 import SwarmModel
 
-/// A piece of a template's source.
+/// A template token.
 struct TemplatePiece {
     enum Kind: Equatable {
-        /// What stands outside of `{{` and `}}`.
+        /// Text outside `{{` and `}}`.
         case text(String)
         case open, close
         case space
@@ -21,15 +21,15 @@ struct TemplatePiece {
     }
 
     var kind: Kind
-    /// Bytes before it in the source.
+    /// The byte offset in the source.
     var position: Int
-    /// As it stands there.
+    /// The token's source text.
     var source: String
 }
 
-/// Cuts a template into pieces.
+/// Splits a template into tokens.
 ///
-/// It is given only what GoTemplate's parser has accepted, and so has nothing to complain of.
+/// The scanner reports no errors, because GoTemplate's parser has already validated the input.
 struct TemplateScanner {
     private let bytes: [UInt8]
     private var position = 0
@@ -57,7 +57,7 @@ struct TemplateScanner {
         String(decoding: bytes[range], as: UTF8.self)
     }
 
-    /// What stands between the quotes of a piece that ends here.
+    /// Returns the text between the quotes of the token that ends at the current position.
     private func quoted(from start: Int) -> String {
         text(start + 1..<max(start + 1, position - 1))
     }
@@ -70,14 +70,14 @@ struct TemplateScanner {
         byte == 0x20 || (0x09...0x0D).contains(byte)
     }
 
-    /// Whether a dash with a space beside it asks for the text there to be trimmed.
+    /// Returns whether the action at `open` starts with a trim marker: a dash and a space.
     private func trimsBefore(_ open: Int) -> Bool {
         let dash = open + 2
         return dash + 1 < bytes.count && bytes[dash] == UInt8(ascii: "-")
             && Self.isSpace(bytes[dash + 1])
     }
 
-    /// Takes text up to the next action.
+    /// Scans text up to the next action.
     private mutating func scanText(trimsStart: Bool) {
         var start = position
         while position < bytes.count, !starts(with: "{{", at: position) { position += 1 }
@@ -93,7 +93,7 @@ struct TemplateScanner {
         }
     }
 
-    /// Takes an action; returns whether the text behind it is trimmed.
+    /// Scans an action, and returns whether the following text must be trimmed.
     private mutating func scanAction() -> Bool {
         let start = position
         position += trimsBefore(position) ? 3 : 2
@@ -115,7 +115,7 @@ struct TemplateScanner {
         return false
     }
 
-    /// Where a comment's action ends, if this is one.
+    /// Returns the end of the action if it is a comment.
     private func commentEnd() -> (after: Int, trims: Bool)? {
         var place = position
         while place < bytes.count, Self.isSpace(bytes[place]) { place += 1 }
@@ -204,7 +204,7 @@ struct TemplateScanner {
         add(.literal(.string(isRaw ? inner : Self.value(of: inner))), from: start)
     }
 
-    /// What a text between quotes stands for; JSON has the escapes that anybody uses.
+    /// Unescapes a quoted string with JSON's rules, which cover the commonly used escapes.
     private static func value(of inner: String) -> String {
         (try? JSONValue(bytes: Array("\"\(inner)\"".utf8)))?.text ?? inner
     }

@@ -2,9 +2,9 @@ import Basics
 import GoTemplate
 import SwarmModel
 
-/// One use of a template.
+/// One execution of a template.
 struct TemplateWalk {
-    /// No honest template comes near.
+    /// A limit far above the needs of any legitimate template.
     private static let stepMaximum = 1_000_000
     private static let outputMaximum = 64_000_000
     private static let depthMaximum = 100
@@ -42,9 +42,9 @@ struct TemplateWalk {
         )
     }
 
-    // MARK: - Parts
+    // MARK: - Nodes
 
-    /// - Returns: `break` or `continue` where a loop is to be left.
+    /// - Returns: `break` or `continue` if the current loop iteration must end.
     private mutating func walk(
         _ parts: [TemplatePart],
         _ dot: TemplateItem
@@ -52,7 +52,7 @@ struct TemplateWalk {
         for part in parts {
             steps += 1
             if steps > Self.stepMaximum || output.utf8.count > Self.outputMaximum {
-                throw TemplateError("the template does too much")
+                throw TemplateError("the template exceeds the limit on steps or output size")
             }
             switch part {
             case .text(let text): output += text
@@ -153,7 +153,7 @@ struct TemplateWalk {
         for word in command.dropFirst() {
             let argument = try value(of: word, dot)
             arguments.append(argument)
-            // `and` and `or` look no further than they must.
+            // `and` and `or` short-circuit.
             if case .function("and") = first.kind, !argument.isTrue { return argument }
             if case .function("or") = first.kind, argument.isTrue { return argument }
         }
@@ -263,7 +263,7 @@ struct TemplateWalk {
         throw fault(unknown, at: word)
     }
 
-    /// What a column is called that shows one label: its key's last part.
+    /// Returns the column title for a label, which is the last part of its key.
     private static func title(ofLabel key: String) -> String {
         let last = key.split(separator: ".", omittingEmptySubsequences: false).last ?? ""
         return String(last.map { "-_".contains($0) ? " " : $0 })

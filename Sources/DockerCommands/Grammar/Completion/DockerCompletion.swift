@@ -1,14 +1,14 @@
-/// What may stand in the place of the last word of a docker line.
+/// The completions for the last word of a docker command line.
 package struct DockerCompletion: Hashable, Sendable {
     package struct Candidate: Hashable, Sendable {
-        /// All that stands behind the last space of the line then.
+        /// The replacement for all text after the line's last space.
         package let text: String
         package let summary: String
-        /// Whether the word ends here: behind `name=` there is more to come.
+        /// Whether the word is complete; for example, `name=` still needs a value.
         package let isWhole: Bool
     }
 
-    /// A name that the cluster has, and what may be said of it.
+    /// The name of an object in the cluster, with a short description.
     package struct Name: Hashable, Sendable {
         package let text: String
         package let summary: String
@@ -19,15 +19,15 @@ package struct DockerCompletion: Hashable, Sendable {
         }
     }
 
-    /// What stands behind the last space of the line now.
+    /// The current text after the line's last space.
     package let word: String
     package private(set) var candidates: [Candidate] = []
 
-    /// Finds what may come next.
+    /// Computes the completions for a line.
     ///
     /// - Parameters:
-    ///   - line: what is typed so far, up to the cursor.
-    ///   - names: the names of a kind; what is typed of one is for files, whose folder it tells.
+    ///   - line: The text typed so far, up to the cursor.
+    ///   - names: Returns the names of one kind. For files, the typed prefix selects the directory.
     package init(of line: String, names: @escaping (NameKind, _ typed: String) -> [Name]) {
         word = String(line[(line.lastIndex(of: " ").map(line.index(after:)) ?? line.startIndex)...])
         let half = HalfLine(line)
@@ -47,7 +47,9 @@ private struct CandidateFinder {
     private let half: HalfLine
     private let names: (NameKind, String) -> [DockerCompletion.Name]
     private let table = CommandTable.docker
-    /// Each begins as the word does that is typed, or is left out later.
+    /// The candidates.
+    ///
+    /// The caller removes any that do not start with the typed word.
     private(set) var found: [Candidate] = []
 
     init(_ half: HalfLine, names: @escaping (NameKind, String) -> [DockerCompletion.Name]) {
@@ -61,7 +63,7 @@ private struct CandidateFinder {
             return
         }
         guard let program = half.words.first else {
-            add("docker", "Commands for the cluster that is open")
+            add("docker", "Run a docker command on the current cluster")
             return
         }
         guard program == "docker" else { return }
@@ -88,7 +90,8 @@ private struct CandidateFinder {
         do {
             try reader.read()
         } catch {
-            // The last word is a flag that waits for its value; anything else is wrong already.
+            // Complete the value if the last word is a flag that needs a value. Any other error has
+            // no completions.
             switch error {
             case .noValue(let word): command.flag(word.dropFirst(2)).map { add($0, typed: typed) }
             case .noValueForLetter(let letter, _):
@@ -126,7 +129,7 @@ private struct CandidateFinder {
         }
     }
 
-    /// The values of a flag; the last one, where several stand in one word.
+    /// Adds a flag's values, completing the last item of a comma-separated list.
     private mutating func add(_ flag: DockerFlag, after head: String = "", typed: String) {
         let comma = flag.kind.isParted ? typed.lastIndex(of: ",") : nil
         let last = comma.map { typed[typed.index(after: $0)...] } ?? typed[...]

@@ -1,12 +1,12 @@
-/// A line that is still being typed, as far as it can be read.
+/// A best-effort parse of a partially typed line.
 struct HalfLine {
-    /// The words before the last one, of the command that the last one belongs to.
+    /// The words of the current command, excluding the last word.
     private(set) var words: [String] = []
-    /// The last word so far; empty behind a space.
+    /// The last word so far; empty after a space.
     private(set) var typed = ""
-    /// Whether the last word names the file behind a `>`.
+    /// Whether the last word is the file name after `>`.
     private(set) var isFile = false
-    /// Whether a quote is still open, so that nothing is known of where the word ends.
+    /// Whether a quote is still open, so that the end of the word is unknown.
     private(set) var isQuoted = false
 
     init(_ line: String) {
@@ -31,7 +31,7 @@ struct HalfLine {
                 outer.append(words)
                 (words, word, isFile) = ([], nil, false)
             case ")" where !outer.isEmpty:
-                // What it stands for is not known yet, but it is a word.
+                // The substitution's value is not known yet, but it counts as a word.
                 (words, word) = (outer.removeLast(), "$()")
             case "|", ";", "&": (words, word, isFile) = ([], nil, false)
             case ">": (word, isFile) = (nil, true)

@@ -1,4 +1,4 @@
-/// The description of a command or a group, laid out as docker lays out its own.
+/// The help text for a command or a group, in Docker's layout.
 ///
 /// - Source: docker/cli `usageTemplate` in `cli/cobra.go`; pflag's `FlagUsagesWrapped`.
 struct CommandHelp {
@@ -41,7 +41,7 @@ struct CommandHelp {
         let local = [["container"], ["image"], ["network"], ["volume"], ["system"]]
         return [
             "Usage:  docker COMMAND",
-            "The commands of docker that work on the cluster that is open here",
+            "Docker commands that run against the current cluster",
             section("Swarm Commands") { $0.isGroup && !local.contains($0.path) },
             section("Management Commands") { $0.isGroup && local.contains($0.path) },
             section("Commands") { !$0.isGroup },
@@ -71,7 +71,7 @@ struct CommandHelp {
         .joined(separator: "\n")
     }
 
-    /// What a flag is for, the words that it takes, and what holds without it.
+    /// Returns a flag's description with its allowed values and its default.
     private static func described(_ flag: DockerFlag) -> String {
         var text = flag.summary
         let plain = flag.words.flatMap(\.words).compactMap { word in

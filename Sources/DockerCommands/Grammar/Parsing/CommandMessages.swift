@@ -1,16 +1,16 @@
 import Basics
 
-/// What docker says when a line does not fit a command.
+/// Docker's usage errors for a command.
 ///
 /// - Source: docker/cli `cli/required.go`, `FlagErrorFunc` in `cli/cobra.go`.
 struct CommandMessages {
-    /// As docker writes it: `docker service ls`.
+    /// The command path as Docker prints it, such as `docker service ls`.
     let path: [String]
     var table = CommandTable.docker
 
     var name: String { (["docker"] + path).joined(separator: " ") }
 
-    /// `docker service update [OPTIONS] SERVICE`.
+    /// The usage line, such as `docker service update [OPTIONS] SERVICE`.
     var useLine: String {
         guard let command = table.command(path) else { return "docker [OPTIONS] COMMAND [ARG...]" }
         return command.isGroup || command.usage.isEmpty ? name : "\(name) \(command.usage)"
@@ -30,18 +30,18 @@ struct CommandMessages {
         return CommandFailure((path.isEmpty ? plain : withUsage(message)) + Self.written(hint))
     }
 
-    /// A command that docker has and this console has not.
+    /// Returns the error for a Docker command that skep does not support.
     func elsewhere(_ word: String, hint: String?) -> CommandFailure {
         CommandFailure(
             """
-            docker: '\(name) \(word)' cannot be done here
+            docker: '\(name) \(word)' is not supported in skep
 
-            Run '\(name) --help' for the commands that can
+            Run '\(name) --help' to list the supported commands
             """ + Self.written(hint)
         )
     }
 
-    /// Says how many arguments there must be, if there are more or fewer.
+    /// Throws Docker's usage error if the number of arguments is wrong.
     func checkCount(
         _ count: Int,
         of command: DockerCommand,

@@ -1,6 +1,6 @@
 import Basics
 
-/// Finds the command that a line calls, and reads what follows it.
+/// Finds the command in a line and parses its flags and arguments.
 struct CommandWordsReader {
     private let table: CommandTable
     private var rest: ArraySlice<String>
@@ -18,7 +18,7 @@ struct CommandWordsReader {
         if rest.first == "help" { return try help(rest.dropFirst(), width: width) }
         while let word = rest.popFirst() {
             if word.hasPrefix("-"), let group = table.command(path) {
-                // Groups have no flags of their own: the command is missing.
+                // Groups have no flags of their own, so the subcommand is missing.
                 var flag = FlagWordsReader([word], of: group)
                 do {
                     try flag.read()
@@ -40,7 +40,7 @@ struct CommandWordsReader {
         .help(CommandHelp(path, table: table, width: width)?.text ?? "")
     }
 
-    /// `docker help service create`.
+    /// Handles `docker help`, such as `docker help service create`.
     private func help(
         _ topic: ArraySlice<String>,
         width: Int

@@ -1,21 +1,21 @@
-/// Reads `docker-compose … config`, which learners use to join files for a stack.
+/// Parses `docker-compose … config`, which learners use to merge files for a stack.
 ///
-/// `docker stack config` does the same, so that is what it becomes.
+/// The command is translated to the equivalent `docker stack config`.
 enum ComposeWords {
     private static let command = CommandTable([
         """
-        config : [OPTIONS] COMMAND [ARG...] : Print what Compose files come to, once put together
-          --env-file list {<file>} : Where variables come from
-          -f --file list {<file>} : The Compose file; again for each one on top of it
-          --log-level string {DEBUG|INFO|WARNING|ERROR|CRITICAL} : How much is reported
-          --profile list : Take the services of a profile in
-          --project-directory string : Where relative paths begin
-          -p --project-name string : What the project is called
-          --verbose switch : Report more
+        config : [OPTIONS] COMMAND [ARG...] : Merge Compose files and print the result
+          --env-file list {<file>} : Environment file
+          -f --file list {<file>} : Compose file; later files override earlier ones
+          --log-level string {DEBUG|INFO|WARNING|ERROR|CRITICAL} : Log level
+          --profile list : Profile to enable
+          --project-directory string : Base directory for relative paths
+          -p --project-name string : Project name
+          --verbose switch : Show more output
         """
     ]).command(["config"])
 
-    /// The docker command that does what one of Compose does.
+    /// The docker command that corresponds to each Compose command.
     private static let meant = [
         "up": "docker stack deploy -c FILE STACK", "down": "docker stack rm STACK",
         "ps": "docker stack ps STACK", "ls": "docker stack ls",
@@ -39,7 +39,7 @@ enum ComposeWords {
             let instead = typed.flatMap { meant[$0] } ?? "docker stack config -c FILE"
             throw CommandFailure(
                 """
-                \(name): of its commands, only config can be done here
+                \(name): only the config command is supported in skep
 
                 Did you mean '\(instead)'?
                 """

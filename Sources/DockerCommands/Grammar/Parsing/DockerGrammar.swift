@@ -1,19 +1,19 @@
-/// Takes docker command lines apart as docker does, and answers in its words what is wrong.
+/// Parses docker command lines as Docker does, with Docker's error messages.
 ///
 /// - Source: docker/cli `cli/cobra.go`, `cli/required.go`; spf13/pflag.
 package enum DockerGrammar {
-    /// Whether a program's name is one that `read` knows.
+    /// Returns whether `read` supports the program.
     package static func knows(_ program: String) -> Bool {
         program == "docker" || program == "docker-compose"
     }
 
-    /// Reads a line that was cut into words.
+    /// Parses a command line that has been split into words.
     ///
     /// - Parameters:
-    ///   - words: the program and what follows it.
-    ///   - width: columns that help may take.
-    /// - Returns: what is asked for.
-    /// - Throws: docker's own message; a line more where it is clear what was meant.
+    ///   - words: The program name and its arguments.
+    ///   - width: The width for help text, in columns.
+    /// - Returns: The parsed command or help text.
+    /// - Throws: Docker's error, with an added suggestion if the intended command is clear.
     package static func read(
         _ words: [String],
         width: Int = 80
@@ -29,14 +29,14 @@ package enum DockerGrammar {
         return try reader.read(width: width)
     }
 
-    /// What docker says of a value that a flag cannot take.
+    /// Returns Docker's error for an invalid flag value.
     ///
     /// - Parameters:
-    ///   - value: as it was typed.
-    ///   - flag: the flag's long name.
-    ///   - call: the line it stands in.
-    ///   - reason: what is wrong with the value.
-    /// - Returns: the failure, with the status that docker has for it.
+    ///   - value: The value as typed.
+    ///   - flag: The flag's long name.
+    ///   - call: The command that contains the flag.
+    ///   - reason: The reason that the value is invalid.
+    /// - Returns: The error, with Docker's exit code.
     package static func refusal(
         of value: String,
         for flag: String,
@@ -49,7 +49,7 @@ package enum DockerGrammar {
         )
     }
 
-    /// The whole description of a command or a group; `[]` is docker itself.
+    /// Returns the help text for a command or a group; `[]` is docker itself.
     package static func help(for path: [String], width: Int = 80) -> String? {
         CommandHelp(path, table: .docker, width: width)?.text
     }

@@ -1,6 +1,6 @@
-/// What a docker command line asks for.
+/// The result of parsing a docker command line.
 package enum DockerReading: Hashable, Sendable {
     case call(Invocation)
-    /// Text to show: help was asked for, or a group was named without a command.
+    /// Help text, shown on request or when a group is given without a command.
     case help(String)
 }

@@ -1,8 +1,8 @@
 import Basics
 
-/// The checks of values that docker makes while it still reads the line.
+/// The value checks that Docker performs while it parses the command line.
 enum FlagValues {
-    /// The value as it was typed; whole numbers and switches in their plain form.
+    /// Validates a value and returns it as typed, except that integers and booleans are normalized.
     static func checked(_ value: String, of flag: DockerFlag) throws(FlagWordsFault) -> String {
         do throws(FlagFault) {
             switch flag.kind {

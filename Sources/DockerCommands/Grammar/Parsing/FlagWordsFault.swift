@@ -1,6 +1,6 @@
 import Basics
 
-/// What is wrong with a flag, in pflag's words.
+/// A flag error, with pflag's message.
 ///
 /// - Source: spf13/pflag `flag.go`.
 enum FlagWordsFault: Error, Hashable {

@@ -1,16 +1,16 @@
-/// Parts the words behind a command into flags and arguments.
+/// Splits the words after a command into flags and arguments.
 ///
 /// - Source: spf13/pflag `parseArgs`, `parseLongArg`, `parseSingleShortArg`.
 struct FlagWordsReader {
     private let command: DockerCommand
     private var rest: ArraySlice<String>
-    /// By long name.
+    /// The flag values by long name.
     private(set) var flags: [String: [String]] = [:]
     private(set) var arguments: [String] = []
     private(set) var wantsHelp = false
-    /// Whether everything that follows is an argument, even with a dash before it.
+    /// Whether all remaining words are arguments, even if they start with a dash.
     private(set) var areFlagsOver = false
-    /// The word that is being read.
+    /// The word being parsed.
     private(set) var word = ""
 
     init(_ words: ArraySlice<String>, of command: DockerCommand) {

@@ -1,25 +1,25 @@
-/// Flags that stand before the command: docker's own, which say where the engine is.
+/// Docker's global flags, which precede the command and select the engine.
 ///
-/// The command always works on the cluster that is open, so none of them can be taken.
+/// These flags are rejected, because commands always run against the current cluster.
 enum GlobalFlags {
     private static let command = CommandTable([
         """
         docker : [OPTIONS] COMMAND [ARG...] : All commands
-          --config string : Where the client keeps its settings
-          -c --context string : Which engine to work on
-          -D --debug switch : Report more
-          -H --host list : Which engine to work on
-          -l --log-level string : How much is reported
-          --tls switch : Talk to the engine over TLS
-          --tlscacert string : Who vouches for the engine
-          --tlscert string : The client's certificate
-          --tlskey string : The key of the certificate
-          --tlsverify switch : Talk to the engine over TLS, and have it prove who it is
+          --config string : Location of client config files
+          -c --context string : Name of the context to use
+          -D --debug switch : Enable debug mode
+          -H --host list : Daemon socket to connect to
+          -l --log-level string : Log level
+          --tls switch : Use TLS
+          --tlscacert string : Path to the trusted CA certificate
+          --tlscert string : Path to the TLS certificate file
+          --tlskey string : Path to the TLS key file
+          --tlsverify switch : Use TLS and verify the engine's certificate
           -v --version switch : Show the version
         """
     ]).command(["docker"])
 
-    /// Takes the flags off the front of a line; an answer where one of them asks for it.
+    /// Consumes the leading global flags, and returns a result if they request help or the version.
     static func read(
         _ words: inout ArraySlice<String>,
         width: Int
@@ -35,7 +35,10 @@ enum GlobalFlags {
         if reader.flags["version"] == ["true"] { return .call(Invocation(command: ["version"])) }
         if let name = reader.flags.keys.min() {
             throw CommandFailure(
-                "docker: --\(name) cannot be taken here: docker works on the cluster that is open",
+                """
+                docker: --\(name) is not supported in skep: commands always run against the \
+                current cluster
+                """,
                 status: 125
             )
         }

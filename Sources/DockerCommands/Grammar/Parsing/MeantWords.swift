@@ -1,11 +1,11 @@
 import Basics
 
-/// What someone probably meant who typed something that docker does not know.
+/// Suggests corrections for unknown commands and flags.
 enum MeantWords {
-    /// The flag that a word with a fault in it was to be.
+    /// Returns the flag that a misspelled word probably refers to.
     static func flag(for word: String, of command: DockerCommand) -> String? {
         let name = word.drop { $0 == "-" }.prefix { $0 != "=" }
-        // One dash before a long name: docker reads a row of letters.
+        // Docker reads a long name with a single dash as a series of short flags.
         if !word.hasPrefix("--") {
             if name.count > 1 { return command.flag(name).map { "--\($0.name)" } }
             return otherwise[String(name)].flatMap {
@@ -15,7 +15,7 @@ enum MeantWords {
         return near(String(name), of: command)
     }
 
-    /// Flags of `docker run` and of Compose, and what a service or a stack has in their place.
+    /// Maps flags of `docker run` and Compose to their service or stack equivalents.
     private static let otherwise = [
         "cpus": "limit-cpu", "environment": "env", "f": "compose-file", "file": "compose-file",
         "m": "limit-memory", "memory": "limit-memory", "port": "publish", "ports": "publish",
@@ -25,12 +25,12 @@ enum MeantWords {
     private static func near(_ name: String, of command: DockerCommand) -> String? {
         if name.isEmpty || command.flag(name) != nil { return nil }
         let meant = otherwise[name] ?? name
-        // `update` has most flags of `create` in two halves, as `--env-add` and `--env-rm`.
+        // `update` splits most flags of `create` in two, such as `--env-add` and `--env-rm`.
         for name in [meant, "\(meant)-add"] where command.flag(name) != nil { return "--\(name)" }
         return NearestWord.nearest(to: name, among: command.flags.map(\.name)).map { "--\($0)" }
     }
 
-    /// The whole line, where a group is followed by a flag of one of its commands.
+    /// Suggests a complete line when a group is followed by a flag of one of its commands.
     static func command(
         in group: [String],
         with flag: String,
@@ -42,7 +42,7 @@ enum MeantWords {
             member.command.flag(name) != nil
                 || name.count == 1 && name.first.flatMap(member.command.flag(letter:)) != nil
         }
-        // The command may be there, but behind its flags.
+        // The command may be present but placed after its flags.
         if let late = having.first(where: { rest.contains($0.name) }) {
             return line(group + [late.name], [flag] + rest.filter { $0 != late.name }, table)
         }
@@ -50,7 +50,7 @@ enum MeantWords {
         return meant.map { line(group + [$0.name], [flag] + rest, table) }
     }
 
-    /// The command that an unknown word was to be.
+    /// Suggests a command for an unknown word.
     static func command(
         for word: String,
         in group: [String],
@@ -69,12 +69,12 @@ enum MeantWords {
         {
             return line(group + [near], rest, table)
         }
-        // `docker scale`: there is one group that has it.
+        // The word may be a command of exactly one group, as in `docker scale`.
         let groups = table.commands.filter { $0.path.count == 2 && $0.path[1] == word }
         return group.isEmpty && groups.count == 1 ? line(groups[0].path, rest, table) : nil
     }
 
-    /// The line for the first of several things, where a command takes one at a time.
+    /// Suggests the line for the first argument when a command accepts only one.
     static func single(
         _ rest: ArraySlice<String>,
         _ arguments: [String],
@@ -82,7 +82,7 @@ enum MeantWords {
         table: CommandTable
     ) -> String? {
         guard arguments.count > 1, command.arguments.count == 1 else { return nil }
-        // `docker stack deploy todo.yml todo`: the file needs its flag.
+        // In `docker stack deploy todo.yml todo`, the file is missing its flag.
         if command.flag("compose-file") != nil,
             let file = arguments.first(where: { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") })
         {
@@ -90,10 +90,11 @@ enum MeantWords {
         }
         let others = Set(arguments.dropFirst())
         let single = line(command.path, rest.filter { !others.contains($0) }, table)
-        return "\(single), and so on for each"
+        return "\(single), repeated for each argument"
     }
 
-    /// The line with the right command; how that one is used, if the rest does not fit it.
+    /// Returns the corrected line, or the command's usage if the remaining words are not valid for
+    /// it.
     private static func line(
         _ path: [String],
         _ rest: [String],

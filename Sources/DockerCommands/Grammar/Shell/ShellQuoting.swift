@@ -1,4 +1,4 @@
-/// Writes words so that a shell reads them as they are.
+/// Quotes words so that a shell reads them literally.
 package enum ShellQuoting {
     package static func quoted(_ word: String) -> String {
         let isPlain = word.unicodeScalars.allSatisfy { scalar in

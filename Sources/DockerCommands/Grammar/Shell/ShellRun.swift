@@ -1,8 +1,9 @@
-/// Carries a script out, one program after the other; who asks runs them.
+/// Steps through a shell script, leaving the execution of each program to the caller.
 ///
-/// Ask `next()`, do it, hand its outcome to `answer(_:)`, and so on until it is `.finished`.
+/// Call `next()`, perform the request, and pass the outcome to `answer(_:)`. Repeat until `next()`
+/// returns `.finished`.
 package struct ShellRun: Sendable {
-    /// What a program wrote, with its line ends, and how it ended.
+    /// A program's output, including newlines, and its exit code.
     package struct Outcome: Hashable, Sendable {
         package var output: String
         package var errors: String
@@ -16,24 +17,24 @@ package struct ShellRun: Sendable {
     }
 
     package struct Call: Hashable, Sendable {
-        /// The program and what follows it.
+        /// The program name and its arguments.
         package let words: [String]
-        /// What the command before it printed.
+        /// The output of the previous command in the pipeline.
         package let input: String?
-        /// Whether nothing else reads the output, so that it may be shown as it comes.
+        /// Whether the output is not piped or captured, so that it can be streamed to the screen.
         ///
-        /// What was shown already is not to be in the answer.
+        /// Output that was already streamed must not be included in the outcome.
         package let isShown: Bool
     }
 
     package enum Need: Hashable, Sendable {
         case run(Call)
         case write(String, toFile: String, isAppended: Bool)
-        /// Nothing more: what the line wrote, in its order, and the status of its last command.
+        /// The script has finished, with its output in order and the exit code of its last command.
         case finished([Piece], status: Int32)
     }
 
-    /// Text for the screen.
+    /// Text to display.
     package struct Piece: Hashable, Sendable {
         package let text: String
         package let isError: Bool
@@ -49,7 +50,7 @@ package struct ShellRun: Sendable {
 
     package init(_ script: ShellScript) { self.script = script }
 
-    /// The next thing to do: the same one until it is answered.
+    /// Returns the next request, which stays the same until it is answered.
     package func next() -> Need {
         var pass = ShellPass(outcomes[...])
         do {
@@ -60,19 +61,20 @@ package struct ShellRun: Sendable {
         }
     }
 
-    /// Hands in the outcome of what `next()` asked for.
+    /// Supplies the outcome of the request from `next()`.
     package mutating func answer(_ outcome: Outcome) { outcomes.append(outcome) }
 }
 
-/// One way through a script with the answers there are; it stops at the first that is missing.
+/// One pass through a script that replays the known outcomes and stops at the first missing
+/// outcome.
 ///
-/// Going through anew after each answer keeps the order of things in plain code.
+/// Replaying from the start after each outcome keeps the control flow in ordinary sequential code.
 private struct ShellPass {
     struct Missing: Error { let need: ShellRun.Need }
 
     private var outcomes: ArraySlice<ShellRun.Outcome>
     private(set) var pieces: [ShellRun.Piece] = []
-    /// What `$(…)` has printed.
+    /// The output captured for `$(…)`.
     private var captured = ""
 
     init(_ outcomes: ArraySlice<ShellRun.Outcome>) { self.outcomes = outcomes }
@@ -112,12 +114,12 @@ private struct ShellPass {
             (input, errors, status) = (outcome.output, outcome.errors, outcome.status)
         }
         let output = input ?? ""
-        // What a command has to say beside its output, it mostly says in the end.
+        // Commands usually write to stderr last, so errors follow the output.
         defer { fail(errors) }
         if let target = pipeline.target {
             let names = try expanded([target.file])
             guard names.count == 1 else {
-                fail("the name of the file after > is not one word\n")
+                fail("the file name after > must be a single word\n")
                 return 1
             }
             let isAppended = target.isAppended
@@ -142,11 +144,11 @@ private struct ShellPass {
         if !errors.isEmpty { pieces.append(ShellRun.Piece(text: errors, isError: true)) }
     }
 
-    /// The words that a command gets, once what stands in `$(…)` has run.
+    /// Returns a command's arguments after command substitution.
     private mutating func expanded(_ words: [ShellWord]) throws(Missing) -> [String] {
         var fields: [String] = []
         for word in words {
-            // None until there is something in it: an empty text in quotes is something.
+            // `nil` until the field has content; an empty quoted string counts as content.
             var field: String?
             for part in word.parts {
                 switch part {
@@ -169,7 +171,7 @@ private struct ShellPass {
         return fields
     }
 
-    /// What an inner script prints, without the line ends behind it.
+    /// Returns the output of a nested script without trailing newlines.
     private mutating func output(of script: ShellScript) throws(Missing) -> String {
         let outer = captured
         captured = ""

@@ -1,23 +1,23 @@
-/// A line as a shell reads it: what runs, in which order, and where the output goes.
+/// A parsed shell line: its commands, their order and their redirections.
 package struct ShellScript: Hashable, Sendable {
-    /// What ties a pipeline to the one before it.
+    /// The operator that connects a pipeline to the previous pipeline.
     package enum Link: String, Hashable, Sendable {
         case always = ";"
         case ifSucceeded = "&&"
         case ifFailed = "||"
     }
 
-    /// Commands that read each other's output, from left to right.
+    /// Commands connected by pipes, from left to right.
     package struct Pipeline: Hashable, Sendable {
         package var link = Link.always
         package var stages: [[ShellWord]] = []
         package var target: Target?
     }
 
-    /// The file that takes the output.
+    /// The file that output is redirected to.
     package struct Target: Hashable, Sendable {
         package let file: ShellWord
-        /// Whether the output is added to what the file holds.
+        /// Whether the output is appended to the file.
         package let isAppended: Bool
     }
 
@@ -30,7 +30,9 @@ package struct ShellScript: Hashable, Sendable {
 package struct ShellWord: Hashable, Sendable {
     package enum Part: Hashable, Sendable {
         case text(String)
-        /// `$(…)`; without quotes, its output is words of their own.
+        /// A command substitution, `$(…)`.
+        ///
+        /// Unquoted output is split into words.
         indirect case output(ShellScript, isQuoted: Bool)
     }
 

@@ -1,9 +1,9 @@
 extension ShellScript {
-    /// Reads a line as `sh` does, as far as notes about docker need it.
+    /// Parses the subset of `sh` syntax that Docker tutorials use.
     ///
-    /// - Parameter line: as it was typed.
-    /// - Returns: what is to run.
-    /// - Throws: the form of the shell that is not known here, or what the line lacks.
+    /// - Parameter line: The line as typed.
+    /// - Returns: The parsed script.
+    /// - Throws: An error for unsupported or incomplete syntax.
     package static func read(_ line: String) throws(CommandFailure) -> ShellScript {
         var reader = ShellScriptReader(line)
         return try reader.script(isInner: false)
@@ -12,25 +12,25 @@ extension ShellScript {
 
 private struct ShellScriptReader {
     private var rest: Substring
-    /// How many `$(` are open.
+    /// The nesting depth of `$(`.
     private var depth = 0
     private static let deepest = 20
 
     init(_ line: String) { rest = line[...] }
 
     private static func unknown(_ form: String, _ instead: String = "") -> CommandFailure {
-        CommandFailure("\(form) cannot be used here" + instead, status: 2)
+        CommandFailure("\(form) is not supported" + instead, status: 2)
     }
 
     private static func open(_ sign: String) -> CommandFailure {
-        CommandFailure("the line ends before the closing \(sign)", status: 2)
+        CommandFailure("missing closing \(sign)", status: 2)
     }
 
     private static func stray(_ sign: String) -> CommandFailure {
-        CommandFailure("there is no command beside \(sign)", status: 2)
+        CommandFailure("missing command before or after \(sign)", status: 2)
     }
 
-    /// Reads up to the end of the line, or to the bracket that closes a `$(`.
+    /// Parses to the end of the line, or to the parenthesis that closes a `$(`.
     mutating func script(isInner: Bool) throws(CommandFailure) -> ShellScript {
         var script = ShellScript()
         var link = ShellScript.Link.always
@@ -47,7 +47,7 @@ private struct ShellScriptReader {
             link = next
             guard sign == nil || sign == ")" else { continue }
             if isInner == (sign == ")") { return script }
-            throw isInner ? Self.open(")") : Self.unknown("a ) without its (")
+            throw isInner ? Self.open(")") : Self.unknown("an unmatched )")
         }
     }
 
@@ -56,7 +56,10 @@ private struct ShellScriptReader {
     ) throws(CommandFailure) -> ShellScript.Link {
         guard sign == "&" || sign == "|" else { return .always }
         guard rest.popFirst() == sign else {
-            throw Self.unknown("& for the background", ": every command is waited for")
+            throw Self.unknown(
+                "running in the background (&)",
+                ": commands always run in the foreground"
+            )
         }
         return sign == "&" ? .ifSucceeded : .ifFailed
     }
@@ -73,7 +76,9 @@ private struct ShellScriptReader {
                 pipeline.stages.append(words)
                 words = []
             case let sign where sign.map { $0.isNewline || ";&|)".contains($0) } ?? true:
-                if rest.hasPrefix("&>") { throw Self.unknown("&>", ": > takes the output") }
+                if rest.hasPrefix("&>") {
+                    throw Self.unknown("&>", ": use > to redirect the output")
+                }
                 if words.isEmpty, !pipeline.stages.isEmpty { throw Self.stray("|") }
                 if words.isEmpty, pipeline.target != nil { throw Self.stray(">") }
                 if !words.isEmpty { pipeline.stages.append(words) }
@@ -85,17 +90,17 @@ private struct ShellScriptReader {
                 skipBlanks()
                 let file = try word()
                 if file.parts.isEmpty {
-                    throw CommandFailure("there is no file name behind >", status: 2)
+                    throw CommandFailure("missing file name after >", status: 2)
                 }
                 pipeline.target = ShellScript.Target(file: file, isAppended: isAppended)
-            case "<": throw Self.unknown("<", ": name the file as an argument")
+            case "<": throw Self.unknown("<", ": pass the file as an argument")
             default:
                 let start = rest
                 let word = try word()
-                // `2>` is one sign, not a word and a sign.
+                // `2>` is a single operator, not a word followed by an operator.
                 let typed = start[..<rest.startIndex]
                 if "<>".contains(rest.first ?? " "), ["1", "2"].contains(typed) {
-                    throw Self.unknown("\(typed)>", ": > takes the output")
+                    throw Self.unknown("\(typed)>", ": use > to redirect the output")
                 }
                 if word.parts.isEmpty { continue }
                 if words.isEmpty { try Self.checkCommand(word) }
@@ -104,25 +109,25 @@ private struct ShellScriptReader {
         }
     }
 
-    /// Words that begin a form of the shell, where a command is expected.
+    /// Rejects shell keywords, unsupported built-ins and assignments at the start of a command.
     private static func checkCommand(_ word: ShellWord) throws(CommandFailure) {
         guard case .text(let text)? = word.parts.first else { return }
         switch text {
-        case "for", "while", "until": throw unknown("loops (\(text))")
-        case "if", "case", "[", "[[", "test": throw unknown("conditions (\(text))")
+        case "for", "while", "until": throw unknown("a loop (\(text))")
+        case "if", "case", "[", "[[", "test": throw unknown("a conditional (\(text))")
         case "{", "!", "function", "export", "alias", "set", "source", ".", "sudo":
-            throw unknown(text, text == "sudo" ? ": leave it out" : "")
+            throw unknown(text, text == "sudo" ? ": run the command without it" : "")
         default:
             let name = text.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
             if !name.isEmpty, text.dropFirst(name.count).first == "=" {
-                throw unknown("variables (\(name)=)")
+                throw unknown("variable assignment (\(name)=)")
             }
         }
     }
 
     private mutating func skipBlanks() {
         rest = rest.drop { $0 == " " || $0 == "\t" }
-        // A comment ends with its line.
+        // A comment runs to the end of the line.
         if rest.first == "#" { rest = rest.drop { !$0.isNewline } }
     }
 
@@ -137,11 +142,11 @@ private struct ShellScriptReader {
                 rest = rest[rest.index(after: end)...]
             case "\"": try quoted(&word)
             case "\\":
-                // What is nothing at the end of a line joins it with the next one.
+                // A backslash at the end of a line continues the line.
                 if let next = rest.popFirst(), !next.isNewline { word.append(String(next)) }
             case "$": try dollar(&word, isQuoted: false)
-            case "`": throw Self.unknown("` (backtick)", ": write $(…)")
-            case "(": throw Self.unknown("(", ": quote it if it belongs to the word")
+            case "`": throw Self.unknown("` (backtick)", ": use $(…) instead")
+            case "(": throw Self.unknown("(", ": quote it if it is part of an argument")
             default: word.append(String(character))
             }
         }
@@ -157,7 +162,7 @@ private struct ShellScriptReader {
                 let next = rest.removeFirst()
                 if next != "\n" { word.append(String(next)) }
             case "$": try dollar(&word, isQuoted: true)
-            case "`": throw Self.unknown("` (backtick)", ": write $(…)")
+            case "`": throw Self.unknown("` (backtick)", ": use $(…) instead")
             default: word.append(String(character))
             }
         }
@@ -171,7 +176,7 @@ private struct ShellScriptReader {
         if rest.hasPrefix("((") { throw Self.unknown("$((…))") }
         if rest.first == "(" {
             rest.removeFirst()
-            if depth == Self.deepest { throw Self.unknown("so many $(…) in each other") }
+            if depth == Self.deepest { throw Self.unknown("nesting $(…) this deeply") }
             depth += 1
             word.parts.append(.output(try script(isInner: true), isQuoted: isQuoted))
             depth -= 1
@@ -182,7 +187,7 @@ private struct ShellScriptReader {
             .prefix { $0.isLetter || $0.isNumber || $0 == "_" }
         if !name.isEmpty || isBraced || rest.first.map({ "?$!#@*".contains($0) }) == true {
             let sign = name.isEmpty ? String(rest.prefix(1)) : String(name)
-            throw Self.unknown("variables ($\(sign))", ": type the value itself")
+            throw Self.unknown("variable expansion ($\(sign))", ": type the value instead")
         }
         word.append("$")
     }

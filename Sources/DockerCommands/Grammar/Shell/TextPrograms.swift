@@ -1,6 +1,6 @@
-/// The few programs that notes put around docker, to make text or to choose from it.
+/// The few text utilities that tutorials combine with docker to produce or filter text.
 enum TextPrograms {
-    /// What a program does to its input; `nil` for a program that is none of these.
+    /// Runs a utility on its input, or returns `nil` if the program is not a supported utility.
     static func run(_ words: [String], input: String?) -> ShellRun.Outcome? {
         guard let program = words.first else { return nil }
         let rest = Array(words.dropFirst())
@@ -15,14 +15,14 @@ enum TextPrograms {
         case "grep", "head", "tail", "wc": break
         default: return nil
         }
-        guard let input else { return failure(program, "it needs a command before it, and a |") }
+        guard let input else { return failure(program, "no input; pipe a command into it with |") }
         let lines = Self.lines(of: input)
         switch program {
         case "grep": return grep(rest, lines)
         case "wc":
             return rest == ["-l"]
                 ? ShellRun.Outcome(output: "\(lines.count)\n")
-                : failure(program, "only -l can be used here")
+                : failure(program, "only -l is supported")
         default: return end(program, rest, lines)
         }
     }
@@ -44,7 +44,7 @@ enum TextPrograms {
         guard words.count == 1 || words.count == 2 && words[0] == "%s", let last = words.last,
             words.count == 2 || !last.contains("%")
         else {
-            return failure("printf", "only a text, or %s and a text, can be used here")
+            return failure("printf", "only a plain string, or %s with one argument, is supported")
         }
         if words.count == 2 { return ShellRun.Outcome(output: last) }
         var text = ""
@@ -61,7 +61,7 @@ enum TextPrograms {
         return ShellRun.Outcome(output: text)
     }
 
-    /// `head` and `tail`, with `-5`, `-n 5` or `-n5`.
+    /// Implements `head` and `tail`, with `-5`, `-n 5` or `-n5`.
     private static func end(
         _ program: String,
         _ words: [String],
@@ -70,7 +70,7 @@ enum TextPrograms {
         let typed = words.joined()
         let number = typed.trimmingPrefix(typed.hasPrefix("-n") ? "-n" : "-")
         guard let count = words.isEmpty ? 10 : Int(number), count >= 0 else {
-            return failure(program, "only a number of lines, as -n 5, can be used here")
+            return failure(program, "only a line count, such as -n 5, is supported")
         }
         return ShellRun.Outcome(
             output: text(program == "head" ? lines.prefix(count) : lines.suffix(count))
@@ -88,13 +88,13 @@ enum TextPrograms {
             }
         }
         guard let pattern = patterns.first, patterns.count == 1 else {
-            return failure("grep", "it needs one pattern, and reads what stands before the |")
+            return failure("grep", "specify exactly one pattern; input is read only from a pipe")
         }
         if let other = options.subtracting("ivEFc").min() {
-            return failure("grep", "-\(other) cannot be used here, only -i, -v, -E, -F and -c")
+            return failure("grep", "-\(other) is not supported; use -i, -v, -E, -F or -c")
         }
         guard let matcher = LineMatcher(pattern, options: options) else {
-            return failure("grep", "the pattern cannot be read: \(pattern)")
+            return failure("grep", "invalid pattern: \(pattern)")
         }
         let found = lines.filter { matcher.matches($0) != options.contains("v") }
         return ShellRun.Outcome(
@@ -104,7 +104,7 @@ enum TextPrograms {
     }
 }
 
-/// A pattern of `grep`.
+/// A `grep` pattern.
 private struct LineMatcher {
     private let expression: Regex<AnyRegexOutput>
 
@@ -125,7 +125,8 @@ private struct LineMatcher {
 
     func matches(_ line: Substring) -> Bool { line.firstMatch(of: expression) != nil }
 
-    /// In a basic pattern, `\(`, `\|`, `\+`, `\?` and `\{` are the signs, and the bare ones text.
+    /// Converts a basic regular expression, in which `\(`, `\|`, `\+`, `\?` and `\{` are operators
+    /// and the unescaped characters are literals.
     private static func extended(_ pattern: String) -> String {
         var written = ""
         var rest = pattern[...]

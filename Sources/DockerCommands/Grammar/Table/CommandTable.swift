@@ -1,11 +1,11 @@
-/// All commands of docker that are known here, read from their description.
+/// The supported docker commands, parsed from their text definitions.
 struct CommandTable: Sendable {
     static let docker = CommandTable(CommandText.all)
 
-    /// In the order of the description.
+    /// The commands in definition order.
     private(set) var commands: [DockerCommand] = []
     private var indexOfPath: [[String]: Int] = [:]
-    /// What docker has besides, by group.
+    /// The Docker commands that skep does not support, by group.
     private(set) var elsewhere: [[String]: [String]] = [:]
 
     init(_ texts: [String]) {
@@ -21,18 +21,19 @@ struct CommandTable: Sendable {
         }
     }
 
-    /// The command that a path leads to, by whichever of its names.
+    /// Returns the command for a path, accepting any of its aliases.
     func command(_ path: [String]) -> DockerCommand? { indexOfPath[path].map { commands[$0] } }
 
-    /// The path as docker's messages write it: with the command's own last word, but not moved to
-    /// another group.
+    /// Returns the path as Docker prints it in messages.
+    ///
+    /// An alias in the last word is resolved, but the group is unchanged.
     func written(_ path: [String]) -> [String] {
         guard let command = command(path), let last = path.last else { return path }
         return command.aliases.contains(last) && path.count == command.path.count
             ? command.path : path
     }
 
-    /// The commands of a group, by name: `[]` is docker itself.
+    /// Returns the commands of a group, sorted by name; `[]` is docker itself.
     func members(of group: [String]) -> [(name: String, command: DockerCommand)] {
         commands.flatMap { command in
             command.paths.filter { $0.count == group.count + 1 && $0.starts(with: group) }
@@ -42,7 +43,7 @@ struct CommandTable: Sendable {
     }
 }
 
-/// Reads the description of the commands, line by line.
+/// Parses the command definitions line by line.
 private struct CommandTextReader {
     private(set) var commands: [DockerCommand] = []
     private let shared = CommandText.shared.mapValues { $0.split(separator: "\n").map(Self.flag) }
@@ -58,7 +59,7 @@ private struct CommandTextReader {
             } else if line.hasPrefix("  @") {
                 let words = line.split(separator: " ")
                 let more = shared[String(words[0])] ?? []
-                // `without defaults`
+                // A second word means `without defaults`.
                 flags += words.count > 1 ? more.map(\.withoutStandard) : more
             } else {
                 flags.append(Self.flag(line))
@@ -111,7 +112,7 @@ private struct CommandTextReader {
         )
     }
 
-    /// Cuts a line at ` : `; the last piece keeps what is left.
+    /// Splits a line at ` : `, leaving the remainder in the last piece.
     private static func columns(
         _ line: Substring,
         _ count: Int,

@@ -1,186 +1,192 @@
 extension CommandText {
     static let objects = """
-        config : COMMAND : Files that the swarm hands to containers
-        config create : [OPTIONS] CONFIG file|- : Keep a file as a config
-          -l --label list : A label, as key=value
-          --template-driver string {golang} : Fill in the file's placeholders for each task
-        config inspect : [OPTIONS] CONFIG [CONFIG...] : Show configs and what they hold
-          -f --format string {json} : Print in this form: json, or a Go template
-          --pretty switch : Print it for people to read
-        config ls/list : [OPTIONS] : Show the configs
-          -f --filter filter {name=<config>|id=|label=} : Only configs of which this is true
-          --format string {json|table|...} : Print in this form: json, table, or a Go template
-          -q --quiet switch : Show ids and nothing else
-        config rm/remove : CONFIG [CONFIG...] : Drop configs
-        secret : COMMAND : Passwords and keys that the swarm hands to containers
-        secret create : [OPTIONS] SECRET [file|-] : Keep a file as a secret
-          -d --driver string : Who keeps the secret, if not the swarm
-          -l --label list : A label, as key=value
-          --template-driver string {golang} : Fill in the file's placeholders for each task
-        secret inspect : [OPTIONS] SECRET [SECRET...] : Show secrets, but never what they hold
-          -f --format string {json} : Print in this form: json, or a Go template
-          --pretty switch : Print it for people to read
-        secret ls/list : [OPTIONS] : Show the secrets
-          -f --filter filter {name=<secret>|id=|label=} : Only secrets of which this is true
-          --format string {json|table|...} : Print in this form: json, table, or a Go template
-          -q --quiet switch : Show ids and nothing else
-        secret rm/remove : SECRET [SECRET...] : Drop secrets
-        network : COMMAND : What containers reach each other over
-        network create : [OPTIONS] NETWORK : Make a network
-          --attachable switch : Let single containers join it, too
-          --aux-address map =map[] : Addresses that are taken already, as name=address
-          --config-from string {<network>} : Take the settings of another network
-          --config-only switch : Keep settings for other networks, and be none
+        config : COMMAND : Manage configs, which the swarm mounts into containers
+        config create : [OPTIONS] CONFIG file|- : Create a config from a file or stdin
+          -l --label list : Set a label (key=value)
+          --template-driver string {golang} : Expand the file as a template for each task
+        config inspect : [OPTIONS] CONFIG [CONFIG...] \
+        : Show details of configs, including their data
+          -f --format string {json} : Output format: json or a Go template
+          --pretty switch : Print in a human-readable format
+        config ls/list : [OPTIONS] : List configs
+          -f --filter filter {name=<config>|id=|label=} : Filter configs by a condition
+          --format string {json|table|...} : Output format: json, table or a Go template
+          -q --quiet switch : Show only IDs
+        config rm/remove : CONFIG [CONFIG...] : Remove configs
+        secret : COMMAND : Manage secrets, such as passwords and keys for containers
+        secret create : [OPTIONS] SECRET [file|-] : Create a secret from a file or stdin
+          -d --driver string : Driver for an external secret store
+          -l --label list : Set a label (key=value)
+          --template-driver string {golang} : Expand the file as a template for each task
+        secret inspect : [OPTIONS] SECRET [SECRET...] \
+        : Show details of secrets, without their values
+          -f --format string {json} : Output format: json or a Go template
+          --pretty switch : Print in a human-readable format
+        secret ls/list : [OPTIONS] : List secrets
+          -f --filter filter {name=<secret>|id=|label=} : Filter secrets by a condition
+          --format string {json|table|...} : Output format: json, table or a Go template
+          -q --quiet switch : Show only IDs
+        secret rm/remove : SECRET [SECRET...] : Remove secrets
+        network : COMMAND : Manage networks
+        network create : [OPTIONS] NETWORK : Create a network
+          --attachable switch : Allow standalone containers to attach
+          --aux-address map =map[] : Reserve an auxiliary address (name=address)
+          --config-from string {<network>} : Copy the configuration from another network
+          --config-only switch : Create a configuration-only network
           -d --driver string {overlay|bridge|host|macvlan|ipvlan|...} =bridge \
-        : The kind of network; overlay spans all nodes
-          --gateway strings : The address that leads out of the subnet
-          --ingress switch : Make it the one over which published ports are reached
-          --internal switch : Let nothing in or out
-          --ip-range strings : The part of the subnet that containers get addresses of
-          --ipam-driver string =default : Who gives addresses out
-          --ipam-opt map =map[] : A setting of the one who gives addresses out
-          --ipv4 switch =true : Whether containers get IPv4 addresses
-          --ipv6 switch : Whether containers get IPv6 addresses
-          --label list : A label, as key=value
-          -o --opt map {encrypted} =map[] : A setting of the driver
-          --scope string {swarm|local} : How far it reaches
-          --subnet strings : The addresses of the network, as 10.0.9.0/24
-        network ls/list : [OPTIONS] : Show the networks
-          -f --filter filter {name=<network>|driver=overlay/bridge/host/null|id=|label=\
-        |scope=swarm/local/global|type=custom/builtin|dangling=true/false} \
-        : Only networks of which this is true
-          --format string {json|table|...} : Print in this form: json, table, or a Go template
-          --no-trunc switch : Show long texts in full
-          -q --quiet switch : Show ids and nothing else
-        network inspect : [OPTIONS] NETWORK [NETWORK...] : Show everything that is known of networks
-          -f --format string {json} : Print in this form: json, or a Go template
-          -v --verbose switch : Add the services and tasks on all nodes
-        network rm/remove : NETWORK [NETWORK...] : Drop networks
-          -f --force switch : Say nothing of networks that are not there
-        network connect : [OPTIONS] NETWORK CONTAINER : Join a container to a network
-          --alias strings : One more name for the container on this network
-          --driver-opt strings : A setting of the network's driver
-          --gw-priority int : The network with the highest number leads out
-          --ip string : The IPv4 address that the container is to have
-          --ip6 string : The IPv6 address that the container is to have
-          --link list {<container>} : Reach another container by a name of your own
-          --link-local-ip strings : One more address, for this link only
-        network disconnect : [OPTIONS] NETWORK CONTAINER : Take a container off a network
-          -f --force switch : Whatever state the container is in
-        network prune : [OPTIONS] : Drop the networks that nothing uses
-          --filter filter {until=|label=|label!=} : Only networks of which this is true
-          -f --force switch : Do not ask first
-        volume : COMMAND : Where containers keep what must outlive them
-        volume create : [OPTIONS] [VOLUME] : Make a volume on this node
-          --availability string {active|pause|drain} =active : Of a cluster volume: may it be used
-          -d --driver string =local : Who keeps the files
-          --group string : Of a cluster volume: the group that it can stand in for
-          --label list : A label, as key=value
-          --limit-bytes bytes : Of a cluster volume: how large it may be
+        : Network driver; overlay spans all nodes
+          --gateway strings : Gateway address of the subnet
+          --ingress switch : Create the ingress network for the routing mesh
+          --internal switch : Block external access to and from the network
+          --ip-range strings : Range of the subnet to allocate container addresses from
+          --ipam-driver string =default : IP address management (IPAM) driver
+          --ipam-opt map =map[] : Set an IPAM driver option
+          --ipv4 switch =true : Assign IPv4 addresses to containers
+          --ipv6 switch : Assign IPv6 addresses to containers
+          --label list : Set a label (key=value)
+          -o --opt map {encrypted} =map[] : Set a driver option
+          --scope string {swarm|local} : Scope of the network
+          --subnet strings : Subnet in CIDR notation, such as 10.0.9.0/24
+        network ls/list : [OPTIONS] : List networks
+          -f --filter filter {name=<network>|driver=overlay/bridge/host/null|id=|label=|\
+        scope=swarm/local/global|type=custom/builtin|dangling=true/false} \
+        : Filter networks by a condition
+          --format string {json|table|...} : Output format: json, table or a Go template
+          --no-trunc switch : Do not truncate the output
+          -q --quiet switch : Show only IDs
+        network inspect : [OPTIONS] NETWORK [NETWORK...] : Show details of networks
+          -f --format string {json} : Output format: json or a Go template
+          -v --verbose switch : Include the services and tasks on all nodes
+        network rm/remove : NETWORK [NETWORK...] : Remove networks
+          -f --force switch : Ignore networks that do not exist
+        network connect : [OPTIONS] NETWORK CONTAINER : Connect a container to a network
+          --alias strings : Add an alias for the container on this network
+          --driver-opt strings : Set a network driver option
+          --gw-priority int : Gateway priority; the highest provides the default gateway
+          --ip string : IPv4 address for the container
+          --ip6 string : IPv6 address for the container
+          --link list {<container>} : Add a link to another container
+          --link-local-ip strings : Add a link-local address for the container
+        network disconnect : [OPTIONS] NETWORK CONTAINER : Disconnect a container from a network
+          -f --force switch : Disconnect regardless of the container's state
+        network prune : [OPTIONS] : Remove unused networks
+          --filter filter {until=|label=|label!=} : Filter networks by a condition
+          -f --force switch : Do not prompt for confirmation
+        volume : COMMAND : Manage volumes for persistent data
+        volume create : [OPTIONS] [VOLUME] : Create a volume on this node
+          --availability string {active|pause|drain} =active : Availability of a cluster volume
+          -d --driver string =local : Volume driver
+          --group string : Group of interchangeable cluster volumes
+          --label list : Set a label (key=value)
+          --limit-bytes bytes : Maximum size of a cluster volume
           --name string
-          -o --opt map {type=|device=|o=} =map[] : A setting of the driver
-          --required-bytes bytes : Of a cluster volume: how large it must be
-          --scope string {single|multi} =single : Of a cluster volume: one node or several
-          --secret map {<secret>} =map[] : Of a cluster volume: a secret for the driver
-          --sharing string {none|readonly|onewriter|all} =none : Of a cluster volume: who may write
-          --topology-preferred list : Of a cluster volume: where it would best be
-          --topology-required list : Of a cluster volume: from where it must be reached
-          --type string {mount|block} =block : Of a cluster volume: folder or block device
-        volume ls/list : [OPTIONS] : Show the volumes of this node
-          --cluster switch : Show the cluster volumes instead
+          -o --opt map {type=|device=|o=} =map[] : Set a driver option
+          --required-bytes bytes : Minimum size of a cluster volume
+          --scope string {single|multi} =single \
+        : Whether one node or several can use a cluster volume
+          --secret map {<secret>} =map[] : Secret for the driver of a cluster volume
+          --sharing string {none|readonly|onewriter|all} =none : Sharing mode of a cluster volume
+          --topology-preferred list : Preferred topology for a cluster volume
+          --topology-required list : Topology that a cluster volume must be accessible from
+          --type string {mount|block} =block : Access type of a cluster volume
+        volume ls/list : [OPTIONS] : List the volumes on this node
+          --cluster switch : List cluster volumes instead
           -f --filter filter {name=<volume>|driver=|label=|dangling=true/false} \
-        : Only volumes of which this is true
-          --format string {json|table|...} : Print in this form: json, table, or a Go template
-          -q --quiet switch : Show names and nothing else
-        volume inspect : [OPTIONS] VOLUME [VOLUME...] : Show everything that is known of volumes
-          -f --format string {json} : Print in this form: json, or a Go template
-        volume rm/remove : [OPTIONS] VOLUME [VOLUME...] : Drop volumes that no container has
-          -f --force switch : Say nothing of volumes that are not there
-        volume prune : [OPTIONS] : Drop the volumes that no container has
-          -a --all switch : Also those that were given a name
-          --filter filter {label=|label!=|all=true/false} : Only volumes of which this is true
-          -f --force switch : Do not ask first
+        : Filter volumes by a condition
+          --format string {json|table|...} : Output format: json, table or a Go template
+          -q --quiet switch : Show only names
+        volume inspect : [OPTIONS] VOLUME [VOLUME...] : Show details of volumes
+          -f --format string {json} : Output format: json or a Go template
+        volume rm/remove : [OPTIONS] VOLUME [VOLUME...] : Remove volumes that are not in use
+          -f --force switch : Ignore volumes that do not exist
+        volume prune : [OPTIONS] : Remove unused volumes
+          -a --all switch : Also remove named volumes
+          --filter filter {label=|label!=|all=true/false} : Filter volumes by a condition
+          -f --force switch : Do not prompt for confirmation
         """
 
     static let containers = """
-        container : COMMAND : What runs on this node
-        container ls/list/ps, ps : [OPTIONS] : Show the containers of this node
-          -a --all switch : Also those that have ended
-          -f --filter filter {name=<container>|id=|label=|status=created/running/paused/exited/dead\
-        |health=healthy/unhealthy/starting/none|exited=|ancestor=<image>|network=<network>\
-        |volume=<volume>|publish=|expose=|before=<container>|since=<container>|is-task=true/false} \
-        : Only containers of which this is true
-          --format string {json|table|...} : Print in this form: json, table, or a Go template
-          -n --last int =-1 : The newest ones, this many, ended or not
-          -l --latest switch : The newest one, ended or not
-          --no-trunc switch : Show long texts in full
-          -q --quiet switch : Show ids and nothing else
-          -s --size switch : Show how much room they take
-        container logs, logs : [OPTIONS] CONTAINER : Show what a container has printed
+        container : COMMAND : Manage the containers on this node
+        container ls/list/ps, ps : [OPTIONS] : List the containers on this node
+          -a --all switch : Include stopped containers
+          -f --filter filter {name=<container>|id=|label=|\
+        status=created/running/paused/exited/dead|health=healthy/unhealthy/starting/none|exited=|\
+        ancestor=<image>|network=<network>|volume=<volume>|publish=|expose=|before=<container>|\
+        since=<container>|is-task=true/false} : Filter containers by a condition
+          --format string {json|table|...} : Output format: json, table or a Go template
+          -n --last int =-1 : Show the newest n containers, in any state
+          -l --latest switch : Show the newest container, in any state
+          --no-trunc switch : Do not truncate the output
+          -q --quiet switch : Show only IDs
+          -s --size switch : Show disk usage
+        container logs, logs : [OPTIONS] CONTAINER : Show the logs of a container
           --details switch : Show the extra attributes of the log driver
-          -f --follow switch : Stay, and show new lines as they come
-          --since string : Only lines after a time, or of the last while, such as 10m
-          -n --tail string =all : How many of the last lines to show
-          -t --timestamps switch : Put the time before each line
-          --until string : Only lines before a time
+          -f --follow switch : Follow the log output
+          --since string : Show logs since a timestamp or for a duration, such as 10m
+          -n --tail string =all : Number of lines to show from the end of the logs
+          -t --timestamps switch : Show timestamps
+          --until string : Show logs before a timestamp
         container exec, exec : [OPTIONS] CONTAINER COMMAND [ARG...] : Run a command in a container
-          -d --detach switch : Leave it running, and come back at once
-          --detach-keys string : The keys that leave it running, if not ctrl-p ctrl-q
-          -e --env list : An environment variable, as NAME=value
-          --env-file list {<file>} : Take environment variables from a file
-          -i --interactive switch : Pass on what is typed
-          --privileged switch : Let the command do everything on the node
-          -t --tty switch : Give the command a terminal
-          -u --user string : Who runs the command: a name or number, and a group after a colon
-          -w --workdir string : The folder that the command starts in
-        container inspect : [OPTIONS] CONTAINER [CONTAINER...] : Show everything known of containers
-          -f --format string {json} : Print in this form: json, or a Go template
-          -s --size switch : Add how much room they take
-        container rm/remove, rm : [OPTIONS] CONTAINER [CONTAINER...] : Drop containers
-          -f --force switch : Kill those that still run
-          -l --link switch : Drop a link between containers, not a container
-          -v --volumes switch : Drop the volumes without a name, too
-        container stop, stop : [OPTIONS] CONTAINER [CONTAINER...] : Ask containers to end
-          -s --signal string {SIGTERM|SIGINT|SIGQUIT|SIGKILL|...} : What asks them to end
-          -t --timeout int : Seconds to wait until they are killed
+          -d --detach switch : Run the command in the background
+          --detach-keys string : Key sequence for detaching, instead of ctrl-p ctrl-q
+          -e --env list : Set an environment variable (NAME=value)
+          --env-file list {<file>} : Read environment variables from a file
+          -i --interactive switch : Keep stdin open
+          --privileged switch : Run the command with full privileges on the node
+          -t --tty switch : Allocate a pseudo-TTY
+          -u --user string : User name or UID, with an optional group (user:group)
+          -w --workdir string : Working directory in the container
+        container inspect : [OPTIONS] CONTAINER [CONTAINER...] : Show details of containers
+          -f --format string {json} : Output format: json or a Go template
+          -s --size switch : Include disk usage
+        container rm/remove, rm : [OPTIONS] CONTAINER [CONTAINER...] : Remove containers
+          -f --force switch : Kill and remove running containers
+          -l --link switch : Remove a link instead of a container
+          -v --volumes switch : Also remove anonymous volumes
+        container stop, stop : [OPTIONS] CONTAINER [CONTAINER...] : Stop containers gracefully
+          -s --signal string {SIGTERM|SIGINT|SIGQUIT|SIGKILL|...} : Signal to stop the containers
+          -t --timeout int : Seconds to wait before killing the containers
           --time int
-        container kill, kill : [OPTIONS] CONTAINER [CONTAINER...] : End containers at once
-          -s --signal string {SIGKILL|SIGTERM|SIGINT|SIGQUIT|SIGHUP|SIGUSR1|...} : Send this instead
-        image : COMMAND : What containers are made of
-        image ls/list, images : [OPTIONS] [REPOSITORY[:TAG]] : Show the images of this node
-          -a --all switch : Also the layers in between
-          --digests switch : Show the digests
-          -f --filter filter {reference=<image>|label=|dangling=true/false|before=<image>\
-        |since=<image>|until=} : Only images of which this is true
-          --format string {json|table|...} : Print in this form: json, table, or a Go template
-          --no-trunc switch : Show long texts in full
-          -q --quiet switch : Show ids and nothing else
-          --tree switch : Show the platforms of each image below it
-        image inspect : [OPTIONS] IMAGE [IMAGE...] : Show everything that is known of images
-          -f --format string {json} : Print in this form: json, or a Go template
-          --platform string {linux/amd64|linux/arm64|...} : Which one, if there are several
-        image pull, pull : [OPTIONS] NAME[:TAG|@DIGEST] : Fetch an image to this node
-          -a --all-tags switch : All tags of the repository
-          --disable-content-trust switch =true : Do not ask who signed it
-          --platform string {linux/amd64|linux/arm64|...} : Which one, if there are several
-          -q --quiet switch : Say nothing of the progress
-        image rm/remove, rmi : [OPTIONS] IMAGE [IMAGE...] : Drop images
-          -f --force switch : Even if containers are made of them
-          --no-prune switch : Keep the layers below that have no tag
-          --platform strings {linux/amd64|linux/arm64|...} : Drop this platform of the image alone
-        inspect : [OPTIONS] NAME|ID [NAME|ID...] : Show everything known of things of any kind
-          -f --format string {json} : Print in this form: json, or a Go template
-          -s --size switch : Of containers: add how much room they take
+        container kill, kill : [OPTIONS] CONTAINER [CONTAINER...] : Kill containers
+          -s --signal string {SIGKILL|SIGTERM|SIGINT|SIGQUIT|SIGHUP|SIGUSR1|...} \
+        : Signal to send instead of SIGKILL
+        image : COMMAND : Manage images
+        image ls/list, images : [OPTIONS] [REPOSITORY[:TAG]] : List the images on this node
+          -a --all switch : Include intermediate images
+          --digests switch : Show digests
+          -f --filter filter {reference=<image>|label=|dangling=true/false|before=<image>|\
+        since=<image>|until=} : Filter images by a condition
+          --format string {json|table|...} : Output format: json, table or a Go template
+          --no-trunc switch : Do not truncate the output
+          -q --quiet switch : Show only IDs
+          --tree switch : List the platforms of each image as a tree
+        image inspect : [OPTIONS] IMAGE [IMAGE...] : Show details of images
+          -f --format string {json} : Output format: json or a Go template
+          --platform string {linux/amd64|linux/arm64|...} \
+        : Platform to select from a multi-platform image
+        image pull, pull : [OPTIONS] NAME[:TAG|@DIGEST] : Pull an image to this node
+          -a --all-tags switch : Pull all tags of the repository
+          --disable-content-trust switch =true : Skip signature verification
+          --platform string {linux/amd64|linux/arm64|...} \
+        : Platform to select from a multi-platform image
+          -q --quiet switch : Suppress progress output
+        image rm/remove, rmi : [OPTIONS] IMAGE [IMAGE...] : Remove images
+          -f --force switch : Remove images even if containers use them
+          --no-prune switch : Keep untagged parent images
+          --platform strings {linux/amd64|linux/arm64|...} : Remove only this platform of the image
+        inspect : [OPTIONS] NAME|ID [NAME|ID...] : Show details of objects of any type
+          -f --format string {json} : Output format: json or a Go template
+          -s --size switch : Include disk usage for containers
           --type string {config|container|image|network|node|plugin|secret|service|task|volume} \
-        : Look for things of this kind alone
-        system : COMMAND : The engine of this node
-        info, system info : [OPTIONS] : Show what this node is, and its part in the swarm
-          -f --format string {json} : Print in this form: json, or a Go template
-        version : [OPTIONS] : Show the versions of client and engine
-          -f --format string {json} : Print in this form: json, or a Go template
+        : Inspect only objects of this type
+        system : COMMAND : Manage the engine on this node
+        info, system info : [OPTIONS] : Show information about this node and its swarm role
+          -f --format string {json} : Output format: json or a Go template
+        version : [OPTIONS] : Show the client and engine versions
+          -f --format string {json} : Output format: json or a Go template
         """
 
-    /// What docker has and this grammar has not, by group; `docker` stands for none.
+    /// The Docker commands that this grammar does not support, by group; `docker` is the top level.
     static let elsewhere = """
         docker : run create start restart pause unpause attach commit cp diff events export \
         history load import login logout port push rename save search stats tag top update wait \

@@ -1,105 +1,107 @@
 extension CommandText {
-    /// What `swarm init` and `swarm update` have in common.
+    /// The flags shared by `swarm init` and `swarm update`.
     static let swarmSettings = """
-          --cert-expiry duration =2160h0m0s : How long the certificates of nodes are good
-          --dispatcher-heartbeat duration =5s : How often nodes say that they are there
+          --cert-expiry duration =2160h0m0s : Validity period of node certificates
+          --dispatcher-heartbeat duration =5s : Interval between node heartbeats
           --external-ca external-ca {protocol=cfssl|url=|cacert=<file>} \
-        : Have certificates signed somewhere else
-          --max-snapshots uint : Old snapshots of the raft log to keep besides the newest
-          --snapshot-interval uint =10000 : Entries of the raft log from one snapshot to the next
-          --task-history-limit int =5 : Ended tasks to keep for each place
+        : Use an external CA to sign certificates
+          --max-snapshots uint : Number of old Raft snapshots to keep in addition to the newest
+          --snapshot-interval uint =10000 : Number of Raft log entries between snapshots
+          --task-history-limit int =5 : Task history to keep for each slot
         """
 
     static let swarm = """
-        swarm : COMMAND : The swarm itself: begin one, join it, leave it
-        swarm init : [OPTIONS] : Begin a swarm with this node as its first manager
+        swarm : COMMAND : Manage the swarm
+        swarm init : [OPTIONS] : Initialize a swarm with this node as its first manager
           @swarm
-          --advertise-addr string : Address, or interface, at which the others reach this node
-          --autolock switch : Ask for a key whenever a manager starts again
-          --availability string {active|pause|drain} =active : Whether this node takes tasks
-          --data-path-addr string : Address, or interface, for the traffic between containers
-          --data-path-port uint32 : Port for the traffic between containers; 4789 if not given
-          --default-addr-pool ipNetSlice =[] : Where the subnets of new networks come from, as CIDR
-          --default-addr-pool-mask-length uint32 =24 : How long the mask of those subnets is
-          --force-new-cluster switch : Go on alone from the state this manager has
-          --listen-addr node-addr =0.0.0.0:2377 : Where this manager listens
-        swarm join : [OPTIONS] HOST:PORT : Make this node a part of a swarm
-          --advertise-addr string : Address, or interface, at which the others reach this node
-          --availability string {active|pause|drain} =active : Whether this node takes tasks
-          --data-path-addr string : Address, or interface, for the traffic between containers
-          --listen-addr node-addr =0.0.0.0:2377 : Where the node listens once it is a manager
-          --token string : What the swarm lets nodes in with: see docker swarm join-token
-        swarm join-token : [OPTIONS] (worker|manager) : Show how more nodes get into the swarm
-          -q --quiet switch : Show the token and nothing else
-          --rotate switch : Make a new token, so that the old one lets nobody in
-        swarm leave : [OPTIONS] : Take this node out of its swarm
-          -f --force switch : Leave although it is a manager
-        swarm update : [OPTIONS] : Change settings of the swarm
-          --autolock switch : Whether to ask for a key whenever a manager starts again
+          --advertise-addr string : Address or interface that other nodes use to reach this node
+          --autolock switch : Require an unlock key when a manager restarts
+          --availability string {active|pause|drain} =active : Availability of this node for tasks
+          --data-path-addr string : Address or interface for traffic between containers
+          --data-path-port uint32 : Port for traffic between containers; defaults to 4789
+          --default-addr-pool ipNetSlice =[] : Address pool for new networks, in CIDR notation
+          --default-addr-pool-mask-length uint32 =24 \
+        : Mask length of the subnets from the address pool
+          --force-new-cluster switch : Create a new single-manager cluster from this manager's state
+          --listen-addr node-addr =0.0.0.0:2377 : Listen address of this manager
+        swarm join : [OPTIONS] HOST:PORT : Join this node to a swarm
+          --advertise-addr string : Address or interface that other nodes use to reach this node
+          --availability string {active|pause|drain} =active : Availability of this node for tasks
+          --data-path-addr string : Address or interface for traffic between containers
+          --listen-addr node-addr =0.0.0.0:2377 : Listen address to use when the node is a manager
+          --token string : Join token from docker swarm join-token
+        swarm join-token : [OPTIONS] (worker|manager) \
+        : Show or rotate the token for joining the swarm
+          -q --quiet switch : Show only the token
+          --rotate switch : Generate a new token and invalidate the old token
+        swarm leave : [OPTIONS] : Leave the swarm
+          -f --force switch : Leave even if this node is a manager
+        swarm update : [OPTIONS] : Update the swarm's settings
+          --autolock switch : Enable or disable the unlock key for manager restarts
           @swarm
-        swarm ca : [OPTIONS] : Show the certificate that the swarm trusts, or put a new one in place
-          --ca-cert pem-file {<file>} : Take this root certificate
-          --ca-key pem-file {<file>} : The key of the new root certificate
-          --cert-expiry duration =2160h0m0s : How long the certificates of nodes are good
-          -d --detach switch : Come back at once, while the nodes still get new certificates
+        swarm ca : [OPTIONS] : Show or rotate the swarm's root CA certificate
+          --ca-cert pem-file {<file>} : Path to the new root CA certificate
+          --ca-key pem-file {<file>} : Path to the key of the new root CA certificate
+          --cert-expiry duration =2160h0m0s : Validity period of node certificates
+          -d --detach switch : Exit immediately instead of waiting for the rotation
           --external-ca external-ca {protocol=cfssl|url=|cacert=<file>} \
-        : Have certificates signed somewhere else
-          -q --quiet switch : Say nothing of the progress
-          --rotate switch : Change to a new root; one is made if none is given
-        swarm unlock :  : Hand the key to a manager that waits for it
-        swarm unlock-key : [OPTIONS] : Show the key that managers ask for when they start
-          -q --quiet switch : Show the key and nothing else
-          --rotate switch : Make a new key
-        node : COMMAND : The machines of the swarm
-        node ls/list : [OPTIONS] : Show the nodes
-          -f --filter filter {name=<node>|id=|label=|node.label=|membership=accepted/pending\
-        |role=manager/worker} : Only nodes of which this is true
-          --format string {json|table|...} : Print in this form: json, table, or a Go template
-          -q --quiet switch : Show ids and nothing else
-        node ps : [OPTIONS] [NODE...] : Show the tasks of nodes; of this one if none is given
+        : Use an external CA to sign certificates
+          -q --quiet switch : Suppress progress output
+          --rotate switch : Rotate the root CA, generating a new one if none is given
+        swarm unlock :  : Unlock a locked manager
+        swarm unlock-key : [OPTIONS] : Show or rotate the unlock key
+          -q --quiet switch : Show only the key
+          --rotate switch : Generate a new unlock key
+        node : COMMAND : Manage swarm nodes
+        node ls/list : [OPTIONS] : List nodes
+          -f --filter filter {name=<node>|id=|label=|node.label=|membership=accepted/pending|\
+        role=manager/worker} : Filter nodes by a condition
+          --format string {json|table|...} : Output format: json, table or a Go template
+          -q --quiet switch : Show only IDs
+        node ps : [OPTIONS] [NODE...] : List the tasks on nodes; defaults to this node
           -f --filter filter {desired-state=running/shutdown/accepted|name=|id=|label=} \
-        : Only tasks of which this is true
+        : Filter tasks by a condition
           @tasks
-        node inspect : [OPTIONS] self|NODE [NODE...] : Show everything that is known of nodes
-          -f --format string {json} : Print in this form: json, or a Go template
-          --pretty switch : Print it for people to read
-        node update : [OPTIONS] NODE : Change a node: its role, its labels, whether it takes tasks
+        node inspect : [OPTIONS] self|NODE [NODE...] : Show details of nodes
+          -f --format string {json} : Output format: json or a Go template
+          --pretty switch : Print in a human-readable format
+        node update : [OPTIONS] NODE : Update a node's role, labels or availability
           --availability string {active|pause|drain} \
-        : Take tasks (active), no new ones (pause), or none at all (drain)
-          --label-add list : Set a label, as key=value
-          --label-rm list : Drop the label of this key
-          --role string {worker|manager} : What the node is in the swarm
-        node promote : NODE [NODE...] : Make workers managers
-        node demote : NODE [NODE...] : Make managers workers
-        node rm/remove : [OPTIONS] NODE [NODE...] : Take nodes that are gone off the list
-          -f --force switch : Even a node that still answers
+        : Accept tasks (active), accept no new tasks (pause), or run no tasks (drain)
+          --label-add list : Set a node label (key=value)
+          --label-rm list : Remove a node label by its key
+          --role string {worker|manager} : Role of the node
+        node promote : NODE [NODE...] : Promote workers to managers
+        node demote : NODE [NODE...] : Demote managers to workers
+        node rm/remove : [OPTIONS] NODE [NODE...] : Remove nodes that are down from the swarm
+          -f --force switch : Remove a node even if it is not down
         """
 
     static let stacks = """
-        stack : COMMAND : Whole applications, described in Compose files
-        stack deploy/up : [OPTIONS] STACK : Put a stack in place, or bring it up to date
-          -c --compose-file strings {<file>} : The Compose file; again for each one on top of it
-          -d --detach switch =true : Come back at once, while the tasks still settle
-          --prune switch : End services of the stack that the file has no more
-          -q --quiet switch : Say nothing of the progress
+        stack : COMMAND : Manage stacks defined in Compose files
+        stack deploy/up : [OPTIONS] STACK : Deploy a new stack or update an existing stack
+          -c --compose-file strings {<file>} : Compose file; later files override earlier ones
+          -d --detach switch =true : Exit immediately instead of waiting for convergence
+          --prune switch : Remove services that are no longer in the file
+          -q --quiet switch : Suppress progress output
           --resolve-image string {always|changed|never} =always \
-        : When to ask a registry what a tag stands for
-          --with-registry-auth switch : Hand the registry's login on to the nodes
-        stack ls/list : [OPTIONS] : Show the stacks
-          --format string {json|table|...} : Print in this form: json, table, or a Go template
-        stack ps : [OPTIONS] STACK : Show the tasks of a stack
+        : When to query the registry to resolve image digests
+          --with-registry-auth switch : Send the registry credentials to the nodes
+        stack ls/list : [OPTIONS] : List stacks
+          --format string {json|table|...} : Output format: json, table or a Go template
+        stack ps : [OPTIONS] STACK : List the tasks of a stack
           -f --filter filter {desired-state=running/shutdown/accepted|name=|id=|node=<node>} \
-        : Only tasks of which this is true
+        : Filter tasks by a condition
           @tasks
-        stack services : [OPTIONS] STACK : Show the services of a stack
+        stack services : [OPTIONS] STACK : List the services of a stack
           -f --filter filter {name=<service>|id=|label=|mode=replicated/global} \
-        : Only services of which this is true
-          --format string {json|table|...} : Print in this form: json, table, or a Go template
-          -q --quiet switch : Show ids and nothing else
-        stack rm/remove/down : [OPTIONS] STACK [STACK...] : End whole stacks
-          -d --detach switch =true : Come back at once, while the tasks still end
-        stack config : [OPTIONS] : Print what Compose files come to, once put together
-          -c --compose-file strings {<file>} : The Compose file; again for each one on top of it
-          --skip-interpolation switch : Leave ${VARIABLES} as they are
+        : Filter services by a condition
+          --format string {json|table|...} : Output format: json, table or a Go template
+          -q --quiet switch : Show only IDs
+        stack rm/remove/down : [OPTIONS] STACK [STACK...] : Remove stacks
+          -d --detach switch =true : Exit immediately instead of waiting for the tasks to stop
+        stack config : [OPTIONS] : Merge Compose files and print the result
+          -c --compose-file strings {<file>} : Compose file; later files override earlier ones
+          --skip-interpolation switch : Do not expand ${VARIABLES}
         """
 }

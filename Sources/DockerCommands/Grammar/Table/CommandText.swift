@@ -1,27 +1,28 @@
-/// The commands of docker as text, which compiles at once and is read when it is first needed.
+/// The docker command definitions, stored as text so that they compile quickly, and parsed on first
+/// use.
 ///
-/// A command is a line `names : usage : summary`: its path, other last words of it after a slash,
-/// further paths after a comma. The indented lines below are its flags, each
-/// `-l --name kind {words} =default : summary`. A word that ends in `=` has what stands behind it
-/// after it, parted by slashes; `<service>` stands for the names of all services, and `...` for
-/// words that nobody listed. A flag without a summary is one that docker takes and does not show.
-/// `@tasks` puts the flags in that are described in ``shared``.
+/// A command is a line `names : usage : summary`. The names are its path, with aliases of the last
+/// word after slashes and additional paths after commas. The indented lines below it are its flags,
+/// each in the form `-l --name kind {words} =default : summary`. A word with `=` is followed by its
+/// possible values, separated by slashes. `<service>` stands for all service names, and `...` means
+/// that other values are allowed. A flag without a summary is hidden, as in Docker. `@tasks`
+/// inserts the flags defined in ``shared``.
 ///
-/// Names, kinds and defaults are docker's; the summaries are not.
+/// Names, types and defaults match Docker's, but the summaries are skep's own.
 ///
 /// - Source: docker 28.2.
 enum CommandText {
-    /// Flags that several commands have, by what stands for them there.
+    /// Flags shared by several commands, keyed by their placeholder.
     static let shared = [
         "@service": serviceSettings, "@swarm": swarmSettings, "@tasks": taskSettings,
     ]
 
-    /// What the lists of tasks have in common.
+    /// The flags shared by the commands that list tasks.
     static let taskSettings = """
-          --format string {json|table|...} : Print in this form: json, table, or a Go template
-          --no-resolve switch : Show ids where there are names
-          --no-trunc switch : Show long texts in full
-          -q --quiet switch : Show ids of tasks and nothing else
+          --format string {json|table|...} : Output format: json, table or a Go template
+          --no-resolve switch : Show IDs instead of names
+          --no-trunc switch : Do not truncate the output
+          -q --quiet switch : Show only task IDs
         """
 
     static let all = [services, swarm, stacks, objects, containers]

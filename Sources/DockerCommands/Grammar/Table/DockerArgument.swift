@@ -1,14 +1,15 @@
-/// A place for a word that is no flag, as the usage line has it: `SERVICE`, `[ARG...]`.
+/// A positional argument from a usage line, such as `SERVICE` or `[ARG...]`.
 struct DockerArgument: Hashable, Sendable {
     let isOptional: Bool
     let isRepeated: Bool
     let choices: [WordChoice]
 
-    /// Reads one word of a usage line.
+    /// Parses one word of a usage line.
     ///
     /// - Parameters:
-    ///   - text: the word.
-    ///   - isNew: whether the command makes what is named, so that there is no name for it yet.
+    ///   - text: The word.
+    ///   - isNew: Whether the command creates the named object, so that existing names must not be
+    ///     suggested.
     init(_ text: Substring, isNew: Bool) {
         isOptional = text.hasPrefix("[")
         isRepeated = text.hasSuffix("...]")

@@ -1,12 +1,12 @@
-/// A command of docker, or a group of them.
+/// A docker command or a group of commands.
 struct DockerCommand: Hashable, Sendable {
-    /// The words that call it; the first path is the command's own name.
+    /// The paths that invoke the command; the first is its canonical name.
     ///
-    /// Other last words that mean the same stand in `aliases`.
+    /// Alternatives for the last word are in `aliases`.
     let paths: [[String]]
-    /// Other last words of the first path.
+    /// Alternatives for the last word of the first path.
     let aliases: [String]
-    /// What stands behind the path in the usage line.
+    /// The text after the path in the usage line.
     let usage: String
     let summary: String
     let flags: [DockerFlag]
@@ -15,7 +15,8 @@ struct DockerCommand: Hashable, Sendable {
     var path: [String] { paths[0] }
     var isGroup: Bool { usage == "COMMAND" }
 
-    /// Whether everything from the first argument on belongs to the program that is to run.
+    /// Whether flag parsing stops at the first argument, because the rest belongs to the program to
+    /// run.
     var endsFlagsAtArgument: Bool { usage.hasSuffix("[ARG...]") }
 
     func flag(_ name: some StringProtocol) -> DockerFlag? {
@@ -25,7 +26,7 @@ struct DockerCommand: Hashable, Sendable {
 
     func flag(letter: Character) -> DockerFlag? { flags.first { $0.letter == letter } }
 
-    /// Every way to call the command, the short ones last, as help lists them.
+    /// All names of the command in the order that help lists them, with top-level shortcuts last.
     var names: [[String]] {
         let all = [path] + aliases.map { path.dropLast() + [$0] } + paths.dropFirst()
         return all.filter { $0.count > 1 } + all.filter { $0.count < 2 }

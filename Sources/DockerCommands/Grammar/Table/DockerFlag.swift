@@ -1,11 +1,11 @@
 /// A flag of a docker command.
 struct DockerFlag: Hashable, Sendable {
-    /// Which values a flag takes, in docker's words for them.
+    /// The type of a flag's value, named as in Docker.
     enum Kind: String, Hashable, Sendable {
         case toggle = "switch"
         case string, strings, list, map, filter, command
         case int, uint, uint32, float, decimal, bytes, duration
-        /// A duration that is not below zero.
+        /// A non-negative duration.
         case length = "duration+"
         case config, secret, network, mount, port, ulimit
         case preference = "pref"
@@ -15,7 +15,7 @@ struct DockerFlag: Hashable, Sendable {
         case certificate = "pem-file"
         case subnets = "ipNetSlice"
 
-        /// What help shows behind the name of the flag.
+        /// The type name that help shows after the flag.
         var word: String {
             switch self {
             case .toggle: ""
@@ -24,7 +24,7 @@ struct DockerFlag: Hashable, Sendable {
             }
         }
 
-        /// Whether several values may stand in one, with commas in between.
+        /// Whether one argument can hold several comma-separated values.
         var isParted: Bool {
             switch self {
             case .strings, .config, .secret, .network, .mount, .port, .authority, .subnets: true
@@ -32,7 +32,7 @@ struct DockerFlag: Hashable, Sendable {
             }
         }
 
-        /// Whether each value is one more, instead of another one.
+        /// Whether repeating the flag adds a value instead of replacing the previous value.
         var isRepeated: Bool {
             switch self {
             case .list, .map, .filter, .ulimit, .preference: true
@@ -45,17 +45,17 @@ struct DockerFlag: Hashable, Sendable {
     let letter: Character?
     let kind: Kind
     let words: [WordChoice]
-    /// Whether docker takes other words, too.
+    /// Whether Docker also accepts values that are not listed.
     let isOpen: Bool
-    /// As docker's help shows it.
+    /// The default value, as Docker's help shows it.
     let standard: String?
-    /// Empty for a flag that docker takes, but does not show.
+    /// Empty for a hidden flag.
     let summary: String
 
-    /// Where docker's messages name a flag, they name the letter, too.
+    /// The name as it appears in Docker's errors, including the short form.
     var fullName: String { (letter.map { "-\($0), " } ?? "") + "--\(name)" }
 
-    /// The same flag of a command that leaves alone what is not typed.
+    /// The same flag without a default, for commands that change only the specified settings.
     var withoutStandard: DockerFlag {
         DockerFlag(
             name: name,
@@ -71,10 +71,10 @@ struct DockerFlag: Hashable, Sendable {
     var isHidden: Bool { summary.isEmpty }
 }
 
-/// Words that may stand in one place: one word, or the names of a kind, or what begins with `key=`
-/// and goes on with one of several.
+/// The possible values at one position: a word, the names of one object type, or `key=` followed by
+/// one of several values.
 struct WordChoice: Hashable, Sendable {
-    /// What stands for itself, or for all names of a kind.
+    /// A literal word, or a placeholder for all names of one object type.
     enum Word: Hashable, Sendable {
         case word(String)
         case name(NameKind)
@@ -85,10 +85,10 @@ struct WordChoice: Hashable, Sendable {
         }
     }
 
-    /// `name=`; empty for a word that stands alone.
+    /// A prefix such as `name=`; empty for a plain word.
     let key: String
     let words: [Word]
-    /// What has to be typed behind each word.
+    /// The suffix that must follow each word.
     let ending: String
 
     init(key: String = "", words: [Word], ending: String = "") {
@@ -110,9 +110,9 @@ struct WordChoice: Hashable, Sendable {
     }
 }
 
-/// What a word of a docker line may name.
+/// The types of object that an argument can name.
 package enum NameKind: String, Hashable, Sendable, CaseIterable {
     case node, service, task, stack, config, secret, network, volume, container, image
-    /// A file where the console runs.
+    /// A file on the host that runs the console.
     case file
 }

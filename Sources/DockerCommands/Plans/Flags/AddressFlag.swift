@@ -1,17 +1,17 @@
 import Basics
 import SwarmModel
 
-/// Addresses, domains and extra hosts.
+/// Parses addresses, domains and extra hosts.
 ///
 /// - Source: docker/cli `opts/opts.go` and `opts/hosts.go`.
 enum AddressFlag {
-    /// An address in its usual form.
+    /// Returns an IP address in canonical form.
     static func address(_ text: String) throws(FlagFault) -> String {
         if let address = InternetAddress(text.withoutOuterSpaces) { return address.description }
         throw FlagFault("IP address is not correctly formatted: \(text)")
     }
 
-    /// A domain to search in, or `.` for none.
+    /// Parses a search domain, or `.` for no domain.
     static func domain(_ text: String) throws(FlagFault) -> String {
         let domain = text.withoutOuterSpaces
         if domain == "." { return domain }
@@ -32,7 +32,7 @@ enum AddressFlag {
         return character == "-" || character.isASCII && (character.isLetter || character.isNumber)
     }
 
-    /// `db:10.0.0.5` or `db=[::1]`, as the spec has it: the address, then the name.
+    /// Converts `db:10.0.0.5` or `db=[::1]` to the spec's format, with the address before the name.
     static func host(_ text: String) throws(FlagFault) -> String {
         let sign: Character = text.contains("=") ? "=" : ":"
         let parts = text.split(separator: sign, maxSplits: 1, omittingEmptySubsequences: false)

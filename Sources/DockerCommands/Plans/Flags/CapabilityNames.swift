@@ -1,4 +1,4 @@
-/// Linux capabilities, which may be typed in small letters and without `CAP_`.
+/// Linux capabilities, which may be given in lowercase and without `CAP_`.
 ///
 /// - Source: docker/cli `opts/capabilities.go` and `cli/command/service/update.go`:
 ///   `updateCapabilities`.
@@ -9,7 +9,9 @@ struct CapabilityNames: Hashable, Sendable {
     private(set) var added: Set<String>
     private(set) var dropped: Set<String>
 
-    /// What a new service gets: what is both added and dropped is added.
+    /// Creates the capabilities of a new service.
+    ///
+    /// A capability that is both added and dropped is added.
     init(adding: [String], dropping: [String]) {
         added = Self.names(adding).subtracting([Self.reset])
         dropped = Self.names(dropping).subtracting([Self.reset])
@@ -18,7 +20,9 @@ struct CapabilityNames: Hashable, Sendable {
         dropped.subtract(added)
     }
 
-    /// What a service has that was dropped or added is first brought back to the usual.
+    /// Applies an update.
+    ///
+    /// Adding a dropped capability, or dropping an added one, only restores its default.
     mutating func change(adding: [String], dropping: [String]) {
         var adding = Self.names(adding)
         var dropping = Self.names(dropping)

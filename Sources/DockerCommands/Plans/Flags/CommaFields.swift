@@ -1,4 +1,4 @@
-/// One record of comma-separated fields, as docker takes long values apart.
+/// Parses one CSV record, as Docker does for long-form flag values.
 ///
 /// - Source: Go's `encoding/csv`.
 enum CommaFields {
@@ -30,7 +30,7 @@ enum CommaFields {
         return Array(field)
     }
 
-    /// A field in quotes; two of them stand for one.
+    /// Parses a quoted field, in which a doubled quote is a literal quote.
     private static func quoted(
         _ bytes: [UInt8],
         _ position: inout Int
@@ -54,13 +54,14 @@ enum CommaFields {
         FlagFault("parse error on line 1, column \(position + 1): \(reason)")
     }
 
-    /// A field's key and value; the value is `nil` where there is no `=`.
+    /// Splits a field into key and value; the value is `nil` if there is no `=`.
     static func pair(_ field: String) -> (key: String, value: String?) {
         guard let sign = field.firstIndex(of: "=") else { return (field, nil) }
         return (String(field[..<sign]), String(field[field.index(after: sign)...]))
     }
 
-    /// Whether docker takes a port or network for the long form: `word=word` is in it somewhere.
+    /// Returns whether Docker treats a port or network as long form, meaning that it contains
+    /// `word=word`.
     static func isLongForm(_ text: String) -> Bool {
         func isWord(_ byte: UInt8) -> Bool {
             byte == UInt8(ascii: "_") || Character(Unicode.Scalar(byte)).isASCIIWord

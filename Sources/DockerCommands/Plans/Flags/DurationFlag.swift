@@ -1,6 +1,6 @@
 import Basics
 
-/// Durations as Go reads them, with its complaints.
+/// Parses durations as Go does, with Go's error messages.
 ///
 /// - Source: Go's `time.ParseDuration`.
 enum DurationFlag {
@@ -9,14 +9,14 @@ enum DurationFlag {
         throw FlagFault(complaint(text))
     }
 
-    /// For what cannot take a negative time.
+    /// Parses a duration that must not be negative.
     static func positive(_ text: String) throws(FlagFault) -> Duration {
         let duration = try read(text)
         if duration < .zero { throw FlagFault("duration cannot be negative") }
         return duration
     }
 
-    /// Walks along the numbers and units to the first thing that is none.
+    /// Returns Go's error message for the first invalid number or unit.
     private static func complaint(_ text: String) -> String {
         func isDigit(_ character: Character) -> Bool { ("0"..."9").contains(character) }
         var rest = text[...]

@@ -1,12 +1,12 @@
 import SwarmModel
 
-/// A secret or config that a service is to get, called by its name.
+/// A secret or config to attach to a service, referenced by name.
 struct TypedFile: Hashable, Sendable {
     var name = ""
     var target = FileTarget(name: "")
 }
 
-/// `app`, or `source=app,target=/etc/app.json,uid=33,gid=33,mode=0440`.
+/// Parses `app` or `source=app,target=/etc/app.json,uid=33,gid=33,mode=0440`.
 ///
 /// - Source: docker/cli `opts/swarmopts/config.go` and `secret.go`.
 enum FileFlag {

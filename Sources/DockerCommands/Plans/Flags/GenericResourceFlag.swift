@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// `gpu=2`: resources that only a node's configuration knows.
+/// Parses generic resources such as `gpu=2`, which are defined in a node's configuration.
 ///
 /// - Source: docker/cli `cli/command/service/generic_resource_opts.go`; swarmkit
 ///   `api/genericresource/parse.go`.
@@ -10,7 +10,9 @@ enum GenericResourceFlag {
         throw FlagFault("invalid generic-resource format `\(text)` expected `name=value`")
     }
 
-    /// What all of them come to; a service can ask for numbers only.
+    /// Combines all values into resource requests.
+    ///
+    /// A service can only request numeric amounts.
     static func counts(_ texts: [String]) throws(CommandFailure) -> [GenericResource] {
         var order: [String] = []
         var values: [String: [String]] = [:]

@@ -1,4 +1,4 @@
-/// Labels, variables and their like: `KEY=VALUE`, where the value may be missing.
+/// Parses `KEY=VALUE` flags such as labels and variables, where the value is optional.
 enum KeyValueFlag {
     /// - Source: docker/cli `opts/opts.go`: `ValidateLabel`.
     static func label(_ text: String) throws(FlagFault) -> String {
@@ -10,7 +10,9 @@ enum KeyValueFlag {
         return text
     }
 
-    /// A variable; one without a value has that of the caller's own.
+    /// Parses a variable.
+    ///
+    /// A variable without a value takes its value from the caller's environment.
     ///
     /// - Source: docker/cli `opts/env.go`: `ValidateEnv`.
     static func variable(
@@ -23,7 +25,7 @@ enum KeyValueFlag {
         return text
     }
 
-    /// The pairs as a map; the last one of a key counts.
+    /// Returns the pairs as a map, in which the last value for a key takes precedence.
     static func map(_ texts: [String]) -> [String: String] {
         var map: [String: String] = [:]
         for text in texts {
@@ -34,7 +36,7 @@ enum KeyValueFlag {
     }
 }
 
-/// A file of variables, one a line.
+/// Parses an environment file with one variable per line.
 ///
 /// - Source: docker/cli `pkg/kvfile/kvfile.go`.
 enum VariablesFile {

@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// `nofile=1024:2048`: what a process may use at most.
+/// Parses a ulimit such as `nofile=1024:2048`.
 ///
 /// - Source: docker/go-units `ulimit.go`.
 enum LimitFlag {
@@ -30,7 +30,7 @@ enum LimitFlag {
         return Ulimit(name: name, soft: soft, hard: hard)
     }
 
-    /// One for each name, the last one that was given, in order of the names.
+    /// Returns the last limit for each name, sorted by name.
     static func merged(_ limits: [Ulimit]) -> [Ulimit] {
         Dictionary(limits.map { ($0.name, $0) }) { $1 }.values.sorted { $0.name < $1.name }
     }

@@ -1,12 +1,12 @@
 import Basics
 
-/// Why docker cannot read a flag's value, in its words.
+/// An invalid flag value, with Docker's message.
 struct FlagFault: Error, Hashable {
     let reason: String
     init(_ reason: String) { self.reason = reason }
 }
 
-/// The flags of a line, each read as docker's command reads it.
+/// Parses the flag values of a command as the Docker CLI does.
 struct LineFlags: Sendable {
     let line: Invocation
 
@@ -18,7 +18,7 @@ struct LineFlags: Sendable {
     func text(_ flag: String) -> String? { line.value(flag) }
     func texts(_ flag: String) -> [String] { line.values(flag) }
 
-    /// Every value of a flag.
+    /// Parses every value of a flag.
     func all<Value>(
         _ flag: String,
         _ read: (String) throws(FlagFault) -> Value
@@ -39,7 +39,7 @@ struct LineFlags: Sendable {
         return found
     }
 
-    /// The value that counts; `nil` where the flag was not typed.
+    /// Returns the flag's last value, or `nil` if the flag was not specified.
     func last<Value>(
         _ flag: String,
         _ read: (String) throws(FlagFault) -> Value

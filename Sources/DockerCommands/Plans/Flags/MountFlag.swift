@@ -1,14 +1,14 @@
 import Basics
 import SwarmModel
 
-/// A mount as it was typed.
+/// A mount as specified on the command line.
 struct TypedMount: Hashable, Sendable {
     var mount: Mount
-    /// A type that docker passes on and no engine takes for a service.
+    /// A mount type that the CLI passes through but that the engine rejects for a service.
     var unknownType: String?
 }
 
-/// `type=volume,source=data,target=/data`.
+/// Parses a mount such as `type=volume,source=data,target=/data`.
 ///
 /// - Source: docker/cli `opts/mount.go`.
 enum MountFlag {
@@ -16,11 +16,11 @@ enum MountFlag {
         var type = "volume"
         var mount = Mount(target: "")
         var given: Set<String> = []
-        /// What else a bind's `bind-recursive` says; no engine hands that on to a swarm.
+        /// Any other value of `bind-recursive`, which the engine does not pass to the swarm.
         var recursion = ""
     }
 
-    /// Reads one; relative sources begin at `folder`.
+    /// Parses one mount, resolving a relative source against `folder`.
     static func read(_ text: String, in folder: String) throws(FlagFault) -> TypedMount {
         var reading = Reading()
         for field in try CommaFields.read(text) {
@@ -69,7 +69,7 @@ enum MountFlag {
             reading.mount.source = value.hasPrefix(".") ? absolute(value, in: folder) : value
         case "target", "dst", "destination": reading.mount.target = value
         case "readonly", "ro": reading.mount.readOnly = try flag(key, value)
-        // No engine hands it on to a swarm.
+        // The engine does not pass this option to the swarm.
         case "consistency": break
         case let key where key.hasPrefix("bind-"): try takeBind(key, value, field, into: &reading)
         case let key where key.hasPrefix("volume-"):
@@ -137,7 +137,7 @@ enum MountFlag {
         }
     }
 
-    /// Docker sends the whole block, with an empty driver, as soon as one option is given.
+    /// Docker sends the entire options block, with an empty driver, if any option is set.
     private static func noteVolume(_ reading: inout Reading) {
         reading.given.insert("volume")
         reading.mount.emptyBlocks.shown.insert(.volumeOptions)

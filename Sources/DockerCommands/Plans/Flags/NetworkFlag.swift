@@ -1,11 +1,11 @@
-/// A network that a service is to be on, called as it was typed.
+/// A network attachment as specified on the command line.
 struct TypedNetwork: Hashable, Sendable {
     var name = ""
     var aliases: [String] = []
     var driverOptions: [String: String] = [:]
 }
 
-/// `front`, or `name=front,alias=api,driver-opt=KEY=VALUE`.
+/// Parses `front` or `name=front,alias=api,driver-opt=KEY=VALUE`.
 ///
 /// - Source: docker/cli `opts/network.go`.
 enum NetworkFlag {
@@ -20,7 +20,7 @@ enum NetworkFlag {
             switch key {
             case "name": network.name = value
             case "alias": network.aliases.append(value)
-            // What only a container of its own can have is read and not sent for a service.
+            // Options for standalone containers are accepted but not sent for a service.
             case "ip", "ip6", "mac-address", "link-local-ip": break
             case "driver-opt":
                 let (name, option) = CommaFields.pair(value)

@@ -1,6 +1,6 @@
 import Basics
 
-/// Numbers as Go's `strconv` reads them, with its complaints.
+/// Parses numbers as Go's `strconv` does, with Go's error messages.
 enum NumberFlag {
     private enum Trouble: Error {
         case syntax, range
@@ -13,7 +13,7 @@ enum NumberFlag {
         }
     }
 
-    /// A count, also as `0x10`, `0b11`, `017` or `1_000`.
+    /// Parses an unsigned integer, including forms such as `0x10`, `0b11`, `017` and `1_000`.
     static func unsigned(_ text: String) throws(FlagFault) -> UInt64 {
         do throws(Trouble) {
             return try magnitude(text[...])
@@ -27,7 +27,7 @@ enum NumberFlag {
         throw fault("ParseUint", text, .range)
     }
 
-    /// The same with a sign.
+    /// Parses a signed integer in the same forms.
     static func signed(_ text: String) throws(FlagFault) -> Int64 {
         do throws(Trouble) {
             return try withSign(text, magnitude)
@@ -47,7 +47,7 @@ enum NumberFlag {
         return isNegative ? -value : value
     }
 
-    /// Decimal digits alone, as docker reads the number of replicas in `scale`.
+    /// Parses decimal digits only, as Docker does for the replica count in `scale`.
     static func decimal(_ text: String) throws(FlagFault) -> UInt64 {
         do throws(Trouble) {
             return try digits(text[...], radix: 10)
@@ -56,7 +56,7 @@ enum NumberFlag {
         }
     }
 
-    /// Decimal digits alone, with a sign.
+    /// Parses decimal digits with an optional sign.
     static func signedDecimal(_ text: String) throws(FlagFault) -> Int64 {
         do throws(Trouble) {
             return try withSign(text) { digits throws(Trouble) in
@@ -67,7 +67,7 @@ enum NumberFlag {
         }
     }
 
-    /// Digits of a given base, as permission bits are written.
+    /// Parses digits in the given base, as needed for permission bits.
     static func unsigned(_ text: String, radix: Int) throws(FlagFault) -> UInt64 {
         do throws(Trouble) {
             return try digits(text[...], radix: radix)

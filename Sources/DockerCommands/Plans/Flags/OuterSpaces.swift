@@ -1,8 +1,8 @@
 extension StringProtocol {
-    /// Without white space at its ends.
+    /// The string without leading and trailing whitespace.
     var withoutOuterSpaces: String { withoutEnds(\.isWhitespace) }
 
-    /// Without the characters of a kind at both ends.
+    /// Returns the string without leading and trailing characters that match the predicate.
     func withoutEnds(_ isLeftOut: (Character) -> Bool) -> String {
         let start = drop(while: isLeftOut)
         guard let last = start.lastIndex(where: { !isLeftOut($0) }) else { return "" }

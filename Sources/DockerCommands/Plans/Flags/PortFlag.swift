@@ -1,7 +1,8 @@
 import Basics
 import SwarmModel
 
-/// Published ports, short as `8080:80/udp` or long as `published=8080,target=80,mode=host`.
+/// Parses published ports in short syntax (`8080:80/udp`) or long syntax
+/// (`published=8080,target=80,mode=host`).
 ///
 /// - Source: docker/cli `opts/swarmopts/port.go`; docker/go-connections `nat`.
 enum PortFlag {
@@ -72,7 +73,7 @@ enum PortFlag {
             throw FlagFault("invalid proto: \(word)")
         }
         if !address.isEmpty { throw FlagFault("hostip is not supported") }
-        // A range outside that leads to one port inside publishes that port many times.
+        // A published range with a single target publishes that target on every port in the range.
         let isMany = targets.count == 1 && sources.count > 1
         return (isMany ? sources : targets).enumerated().map { offset, number in
             PortConfig(

@@ -1,6 +1,6 @@
 import Basics
 
-/// `spread=node.labels.zone`: what tasks are spread over.
+/// Parses a placement preference such as `spread=node.labels.zone`.
 enum PreferenceFlag {
     static func read(_ text: String) throws(FlagFault) -> String {
         let (strategy, descriptor) = CommaFields.pair(text)
@@ -16,16 +16,18 @@ enum PreferenceFlag {
     }
 }
 
-/// Where the credentials of a Windows container come from, as it was typed.
+/// The source of a Windows container's credential spec, as specified on the command line.
 enum TypedCredentials: Hashable, Sendable {
     case none
-    /// By the config's name.
+    /// A config, referenced by name.
     case config(String)
     case file(String)
     case registry(String)
 }
 
-/// `config://NAME`, `file://NAME`, `registry://NAME`; nothing to have none.
+/// Parses `config://NAME`, `file://NAME` or `registry://NAME`.
+///
+/// An empty value means no credential spec.
 enum CredentialFlag {
     static func read(_ text: String) throws(FlagFault) -> TypedCredentials {
         if text.isEmpty { return .none }

@@ -1,10 +1,10 @@
-/// Amounts of memory and of processors.
+/// Parses amounts of memory and CPU.
 enum QuantityFlag {
     private static let powers: [Character: Double] = [
         "k": 0x1p10, "m": 0x1p20, "g": 0x1p30, "t": 0x1p40, "p": 0x1p50,
     ]
 
-    /// `100M`, `1.5g`, `64 kib`, `4096`; powers of 1024.
+    /// Parses a size in powers of 1024, such as `100M`, `1.5g`, `64 kib` or `4096`.
     ///
     /// - Source: docker/go-units `size.go`: `RAMInBytes`.
     static func bytes(_ text: String) throws(FlagFault) -> Int64 {
@@ -17,7 +17,7 @@ enum QuantityFlag {
         let suffix = text[text.index(after: last)...]
         if number < 0 { throw FlagFault("invalid size: '\(text)'") }
         guard let letter = suffix.lowercased().first else { return whole(number) }
-        // What is too long is told as it was typed.
+        // An overlong suffix is reported in its original case.
         guard suffix.utf8.count <= 3 else { throw FlagFault("invalid suffix: '\(suffix)'") }
         let unit = suffix.lowercased()
         if unit == "b" { return whole(number) }
@@ -27,12 +27,14 @@ enum QuantityFlag {
         return whole(number * power)
     }
 
-    /// What does not fit is the least there is, as on the machines that docker runs on.
+    /// Truncates to an integer.
+    ///
+    /// An overflow gives the minimum value, as on the CPUs that Docker runs on.
     private static func whole(_ number: Double) -> Int64 {
         Int64(exactly: number.rounded(.towardZero)) ?? .min
     }
 
-    /// Cores in billionths: `0.5`, `1/4`, `1e-1`.
+    /// Parses a number of cores, such as `0.5`, `1/4` or `1e-1`, into nano CPUs.
     ///
     /// - Source: docker/cli `opts/opts.go`: `ParseCPUs`.
     static func nanoCPUs(_ text: String) throws(FlagFault) -> Int64 {
@@ -44,7 +46,8 @@ enum QuantityFlag {
         return Int64(truncatingIfNeeded: billions / under)
     }
 
-    /// A number as a fraction of whole ones; `nil` if it is none, or has more digits than fit.
+    /// Parses a number as a fraction of integers, or returns `nil` if it is invalid or has too many
+    /// digits.
     private static func ratio(_ text: String) -> (over: Int128, under: Int128)? {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false)
         if parts.count == 2 {
@@ -78,7 +81,7 @@ enum QuantityFlag {
     }
 }
 
-/// The same for who has no flag to blame; `nil` for what is no amount.
+/// Parses the same amounts outside of flags, returning `nil` for invalid input.
 package enum DockerQuantity {
     package static func bytes(_ text: String) -> Int64? { try? QuantityFlag.bytes(text) }
     package static func nanoCPUs(_ text: String) -> Int64? { try? QuantityFlag.nanoCPUs(text) }

@@ -1,4 +1,4 @@
-/// A command line inside a flag, taken apart as docker does: quotes, backslashes and comments.
+/// Splits a command line in a flag value as Docker does, handling quotes, backslashes and comments.
 ///
 /// - Source: google/shlex.
 enum QuotedWords {

@@ -3,8 +3,8 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `docker container rm`, `stop` and `kill`: what is done to a task's container behind the swarm's
-/// back.
+/// Plans `docker container rm`, `stop` and `kill`, which act on a task's container without going
+/// through the swarm.
 ///
 /// - Source: docker/cli `cli/command/container`.
 enum ContainerPlans {
@@ -13,7 +13,7 @@ enum ContainerPlans {
         _ caller: CallerEnvironment
     ) throws(CommandFailure) -> CommandPlan {
         for flag in ["link", "volumes"] where line.isOn(flag) {
-            throw CommandFailure("skep removes containers without --\(flag)")
+            throw CommandFailure("skep does not support --\(flag) when removing containers")
         }
         let isForced = line.isOn("force")
         var plan = CommandPlan(persistence: .goesOn)
@@ -25,7 +25,7 @@ enum ContainerPlans {
             }
             do throws(EngineError) {
                 let found = try caller.lookup.container(name)
-                // One that has ended is no longer the swarm's business.
+                // An exited container needs no request to the swarm.
                 guard found.task.isLive else {
                     plan.steps.append(CommandStep(reply: .line(typed)))
                     continue
@@ -64,11 +64,11 @@ enum ContainerPlans {
         }
         if let signal = line.value("signal"), !signal.isEmpty {
             throw CommandFailure(
-                "skep stops containers with their own signal, not with --signal: "
-                    + "docker container kill --signal \(signal) sends one"
+                "skep does not support --signal when stopping containers: use docker "
+                    + "container kill --signal \(signal)"
             )
         }
-        // Less than nothing means for ever.
+        // A negative timeout means waiting indefinitely.
         let grace = (timeout ?? time).map { seconds in
             Duration.seconds((0...1_000_000_000).contains(seconds) ? seconds : 1_000_000_000)
         }
@@ -77,7 +77,7 @@ enum ContainerPlans {
             do throws(EngineError) {
                 let found = try caller.lookup.container(name)
                 var step = CommandStep(reply: .line(name))
-                // Stopping what has stopped is fine with an engine.
+                // The engine allows stopping a container that has already stopped.
                 if found.task.isLive {
                     step.command = .stopContainer(found.task.id, grace: grace)
                     plan.changes.append(PlannedChange(.stop, "container", found.task.name))

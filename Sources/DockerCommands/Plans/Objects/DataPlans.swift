@@ -1,7 +1,7 @@
 import ClusterSession
 import SwarmModel
 
-/// `docker config create` and `docker secret create`.
+/// Plans `docker config create` and `docker secret create`.
 ///
 /// - Source: docker/cli `cli/command/config/create.go` and `cli/command/secret/create.go`.
 enum DataPlans {
@@ -92,7 +92,7 @@ enum DataPlans {
 }
 
 extension SpecDifference {
-    /// Labels of something new.
+    /// Returns the differences for the labels of a new object.
     static func labels(_ labels: [String: String]) -> [SpecDifference] {
         labels.sorted { $0.key < $1.key }.map { SpecDifference("label \($0.key)", "", $0.value) }
     }

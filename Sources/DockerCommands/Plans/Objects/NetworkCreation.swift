@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `docker network create`.
+/// Plans `docker network create`.
 ///
 /// - Source: docker/cli `cli/command/network/create.go`.
 struct NetworkCreation {
@@ -41,7 +41,7 @@ struct NetworkCreation {
         )
     }
 
-    /// Who hands out addresses, unless it is the swarm itself.
+    /// The IPAM driver, or `nil` for the default driver.
     private var addressDriver: DriverSpec? {
         let driver = flags.text("ipam-driver") ?? "default"
         let options = KeyValueFlag.map(flags.texts("ipam-opt"))
@@ -49,23 +49,25 @@ struct NetworkCreation {
         return isUsual ? nil : DriverSpec(name: driver, options: options)
     }
 
-    /// What an engine refuses by itself, and what a swarm's network cannot be told here.
+    /// Checks for options that the engine rejects or that skep does not support for swarm networks.
     private func check(_ subnets: [Subnet]) throws(CommandFailure) {
         for flag in ["aux-address", "config-only", "config-from"] where flags.has(flag) {
-            throw CommandFailure("skep cannot tell a cluster --\(flag)")
+            throw CommandFailure("skep does not support --\(flag)")
         }
         if flags.has("ipv4"), !flags.isOn("ipv4") {
-            throw CommandFailure("skep cannot tell a cluster --ipv4=false")
+            throw CommandFailure("skep does not support --ipv4=false")
         }
         let driver = flags.text("driver") ?? "bridge"
         let scope = flags.text("scope") ?? ""
         if !["", "swarm"].contains(scope) {
-            throw CommandFailure("skep makes networks of the swarm only, not with --scope \(scope)")
+            throw CommandFailure(
+                "skep only creates swarm networks and does not support --scope \(scope)"
+            )
         }
         if scope.isEmpty {
             if ["", "bridge", "macvlan", "ipvlan"].contains(driver) {
                 throw CommandFailure(
-                    "skep makes networks of the swarm only: docker network create --driver overlay "
+                    "skep only creates swarm networks: use docker network create --driver overlay "
                         + name
                 )
             }
@@ -94,7 +96,7 @@ struct NetworkCreation {
         }.flatMap { $0 }
     }
 
-    /// Ranges and gateways each go to the subnet that they are in.
+    /// Builds the subnets, assigning each range and gateway to the subnet that contains it.
     private func subnets() throws(CommandFailure) -> [Subnet] {
         let typed = try list("subnet")
         let ranges = try list("ip-range")
@@ -149,7 +151,7 @@ struct NetworkCreation {
         throw CommandFailure("no matching subnet for \(kind) \(text)")
     }
 
-    /// Whether an address, or the one that a subnet was typed with, is in a subnet.
+    /// Returns whether a subnet contains an address, or the address part of a CIDR.
     private static func contains(
         _ subnet: String,
         _ text: String

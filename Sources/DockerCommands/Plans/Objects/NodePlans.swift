@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `docker node update`, `promote` and `demote`.
+/// Plans `docker node update`, `promote` and `demote`.
 ///
 /// - Source: docker/cli `cli/command/node`.
 enum NodePlans {
@@ -28,7 +28,7 @@ enum NodePlans {
         )
     }
 
-    /// An engine's own refusal of a word that it does not know.
+    /// Parses an enum value, throwing the engine's error if it is unknown.
     private static func word<Word: RawRepresentable<String>>(
         _ text: String,
         _ kind: String
@@ -47,7 +47,7 @@ enum NodePlans {
         turn(line, caller, to: .worker) { "Manager \($0) demoted in the swarm." }
     }
 
-    /// One node after the other, up to the first that there is not.
+    /// Changes the role of each node in turn, stopping at the first node that is not found.
     private static func turn(
         _ line: Invocation,
         _ caller: CallerEnvironment,

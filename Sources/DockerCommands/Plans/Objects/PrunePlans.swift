@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `docker network prune` and `docker volume prune`: what nothing uses.
+/// Plans `docker network prune` and `docker volume prune`, which remove unused objects.
 ///
 /// - Source: docker/cli `cli/command/network/prune.go` and `cli/command/volume/prune.go`.
 enum PrunePlans {
@@ -13,7 +13,7 @@ enum PrunePlans {
     ) throws(CommandFailure) -> CommandPlan {
         let filters = try filters(line, accepted: ["label", "label!", "until"])
         if !filters["until"].isEmpty {
-            throw CommandFailure("skep does not prune networks by --filter until")
+            throw CommandFailure("skep does not support --filter until when pruning networks")
         }
         let store = caller.store
         let used = Set(store.services.flatMap { $0.spec.task.networks.map(\.target) })
@@ -53,7 +53,7 @@ enum PrunePlans {
             "volume",
             unused.map { (.removeVolume(name: $0.name, node: node, force: false), $0.name) }
         )
-        // How much room there was in a volume is not known.
+        // The size of a removed volume is unknown, so the total is printed only if it is zero.
         if unused.isEmpty {
             plan.steps.append(CommandStep(reply: .line("Total reclaimed space: 0B")))
         }
@@ -90,7 +90,7 @@ enum PrunePlans {
 }
 
 extension EngineFilters {
-    /// Whether an object has all labels that it is to have, and none that it is not.
+    /// Returns whether an object has all required labels and no excluded labels.
     fileprivate func fit(_ labels: [String: String]) -> Bool {
         allow(labels: labels)
             && !self["label!"].contains { text in

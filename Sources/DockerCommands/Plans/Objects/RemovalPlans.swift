@@ -3,7 +3,9 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `rm` of objects of the swarm: each name by itself, and the others all the same.
+/// Plans `rm` for swarm objects.
+///
+/// Each name is handled separately, so one failure does not stop the others.
 enum RemovalPlans {
     static func services(_ line: Invocation, _ caller: CallerEnvironment) -> CommandPlan {
         plan(line, "service") { name throws(EngineError) in
@@ -34,10 +36,10 @@ enum RemovalPlans {
         }
     }
 
-    /// Networks are told at once what became of them.
+    /// Plans `network rm`, which reports each result immediately.
     ///
-    /// The ingress network is removed only by somebody who says so again: ``CommandPlan/changes`` is
-    /// where that is asked.
+    /// Removing the ingress network needs confirmation, which is requested through
+    /// ``CommandPlan/changes``.
     ///
     /// - Source: docker/cli `cli/command/network/remove.go`.
     static func networks(_ line: Invocation, _ caller: CallerEnvironment) -> CommandPlan {
@@ -53,7 +55,7 @@ enum RemovalPlans {
         }
         plan.persistence = .goesOnAndTells
         if line.isOn("force") {
-            // Forced, a network that there is not is passed over in silence.
+            // With `--force`, a missing network is silently ignored.
             plan.steps.removeAll { $0.refusal?.hasSuffix(" not found") ?? false }
         }
         return plan

@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `docker swarm …`: what concerns the swarm as a whole.
+/// Plans the `docker swarm` commands, which affect the whole swarm.
 ///
 /// - Source: docker/cli `cli/command/swarm`.
 enum SwarmPlans {
@@ -14,7 +14,7 @@ enum SwarmPlans {
         let cluster = caller.store.cluster
         let spec = try settings(LineFlags(line), from: cluster.spec)
         if line.has("external-ca") {
-            throw CommandFailure("skep cannot tell a cluster --external-ca")
+            throw CommandFailure("skep does not support --external-ca")
         }
         let locksNow = spec.locksManagers && !cluster.spec.locksManagers
         return CommandPlan(
@@ -59,7 +59,7 @@ enum SwarmPlans {
         return spec
     }
 
-    /// By the flags' names.
+    /// Returns the changed settings, named after their flags.
     private static func differences(_ old: ClusterSpec, _ new: ClusterSpec) -> [SpecDifference] {
         func time(_ moment: Moment) -> String { GoDuration.format(moment - .zero) }
         let fields: [(String, (ClusterSpec) -> String)] = [
@@ -75,7 +75,9 @@ enum SwarmPlans {
             .filter { $0.old != $0.new }
     }
 
-    /// `docker swarm join-token --rotate`; without the flag nothing is changed.
+    /// Plans `docker swarm join-token --rotate`.
+    ///
+    /// Without the flag, the command is read-only.
     static func joinToken(
         _ line: Invocation,
         _ caller: CallerEnvironment
@@ -95,7 +97,7 @@ enum SwarmPlans {
         )
     }
 
-    /// `docker swarm unlock-key --rotate`.
+    /// Plans `docker swarm unlock-key --rotate`.
     static func unlockKey(
         _ line: Invocation,
         _ caller: CallerEnvironment
@@ -109,13 +111,13 @@ enum SwarmPlans {
         )
     }
 
-    /// `docker swarm ca --rotate`: nodes trust a new root.
+    /// Plans `docker swarm ca --rotate`, which replaces the root CA.
     static func authority(
         _ line: Invocation,
         _ caller: CallerEnvironment
     ) throws(CommandFailure) -> CommandPlan {
         for flag in ["ca-cert", "ca-key", "external-ca"] where line.has(flag) {
-            throw CommandFailure("skep cannot tell a cluster --\(flag)")
+            throw CommandFailure("skep does not support --\(flag)")
         }
         let cluster = caller.store.cluster
         var spec = try settings(LineFlags(line), from: cluster.spec)
@@ -133,7 +135,7 @@ enum SwarmPlans {
         )
     }
 
-    /// `docker swarm leave`, on the machine whose engine is asked.
+    /// Plans `docker swarm leave` on the queried engine's node.
     static func leave(
         _ line: Invocation,
         _ caller: CallerEnvironment
@@ -148,7 +150,7 @@ enum SwarmPlans {
         )
     }
 
-    /// `docker swarm init`, on the first machine where there is no swarm yet.
+    /// Plans `docker swarm init`, which runs on the first host if there is no swarm yet.
     static func begin(
         _ line: Invocation,
         _ caller: CallerEnvironment
@@ -169,12 +171,12 @@ enum SwarmPlans {
             )
         }
         guard line.isOn("force-new-cluster"), let node = caller.engine else { throw alreadyIn }
-        // The machine's own addresses stay as they are.
+        // The address flags are accepted, but the host keeps its addresses.
         let known = [
             "force-new-cluster", "advertise-addr", "listen-addr", "data-path-addr",
         ]
         if let flag = line.flags.keys.sorted().first(where: { !known.contains($0) }) {
-            throw CommandFailure("skep cannot tell a cluster --\(flag) with --force-new-cluster")
+            throw CommandFailure("skep does not support --\(flag) with --force-new-cluster")
         }
         let name = caller.store.node(node)?.displayName ?? node.short
         return CommandPlan(
@@ -184,7 +186,8 @@ enum SwarmPlans {
         )
     }
 
-    /// `docker swarm join`, on the first machine that is in no swarm; a node that is in one cannot.
+    /// Plans `docker swarm join` on the first host outside the swarm, or fails if every host is
+    /// already a member.
     static func join(
         _ line: Invocation,
         _ caller: CallerEnvironment
@@ -202,7 +205,7 @@ enum SwarmPlans {
         }
         let address = line.arguments.first ?? ""
         let host = address.prefix { $0 != ":" }
-        // Machines of one network know each other by name, too.
+        // Hosts on the same network can also reach each other by name.
         let manager = caller.store.nodes.first {
             $0.manager != nil
                 && ($0.status.address == host || $0.description.hostname == host)

@@ -3,14 +3,14 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `docker volume create` and `rm`, which one machine's engine does.
+/// Plans `docker volume create` and `rm`, which run on a single engine.
 ///
 /// - Source: docker/cli `cli/command/volume`.
 enum VolumePlans {
-    /// An engine's mark of volumes that were given no name.
+    /// The label that an engine sets on anonymous volumes.
     static let anonymousLabel = "com.docker.volume.anonymous"
 
-    /// What only a volume of the cluster has.
+    /// The flags that apply only to cluster volumes.
     private static let clusterFlags = [
         "group", "scope", "sharing", "availability", "type", "secret", "limit-bytes",
         "required-bytes", "topology-required", "topology-preferred",
@@ -32,7 +32,9 @@ enum VolumePlans {
             name = typed
         }
         for flag in clusterFlags where line.has(flag) {
-            throw CommandFailure("skep has no volumes of the cluster, which --\(flag) is for")
+            throw CommandFailure(
+                "--\(flag) applies to cluster volumes, which skep does not support"
+            )
         }
         let driver = line.value("driver") ?? "local"
         if !["", "local"].contains(driver) {
@@ -88,7 +90,7 @@ enum VolumePlans {
         return plan
     }
 
-    /// The engine's own volume, else the only one of that name on another machine.
+    /// Returns the engine's own volume, or else the only volume with that name on another node.
     private static func volume(_ name: String, _ caller: CallerEnvironment) -> Volume? {
         let own = (caller.volumeNode ?? caller.engine).flatMap {
             caller.store.volume(named: name, on: $0)
@@ -102,7 +104,7 @@ enum VolumePlans {
         CommandFailure(fromDaemon: EngineError(status: status, message: message))
     }
 
-    /// Sixty-four hexadecimal digits that no volume has.
+    /// Returns an unused volume name of 64 hexadecimal digits.
     private static func freeName(in store: Store) -> String {
         var random = SeededGenerator(seed: store.version)
         let taken = Set(store.volumes.map(\.name))
@@ -112,7 +114,7 @@ enum VolumePlans {
         }
     }
 
-    /// An engine's rule for names of folders.
+    /// Validates a name with the engine's rule for local volumes, whose names become directories.
     private static func check(_ name: String) throws(CommandFailure) {
         if name.utf8.count < 2 {
             throw refused(

@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// `docker service create`.
+/// Plans `docker service create`.
 ///
 /// - Source: docker/cli `cli/command/service/create.go` and `opts.go`: `ToService`.
 struct ServiceCreation {
@@ -35,7 +35,7 @@ struct ServiceCreation {
         )
     }
 
-    /// What the new service has beyond what goes without saying.
+    /// Returns the fields of the new service that differ from the defaults.
     private func fields(of spec: ServiceSpec) -> [SpecDifference] {
         SpecDifference.between(spec.withoutContents, spec) {
             editor.caller.store.network($0)?.name ?? $0.short
@@ -60,7 +60,7 @@ struct ServiceCreation {
         )
         try fillLists()
         try fillFiles()
-        // Docker sends these blocks whether anything is in them or not.
+        // Docker sends these blocks even when they are empty.
         editor.spec.task.emptyBlocks = EmptyBlocks([
             .resources, .limits, .reservations, .placement,
         ])
@@ -88,7 +88,7 @@ struct ServiceCreation {
         )
         container.capabilitiesAdded = capabilities.addedList
         container.capabilitiesDropped = capabilities.droppedList
-        // The engine fills this in, and clients get to see it.
+        // The engine fills in this default and returns it to clients.
         let isolation = flags.text("isolation") ?? ""
         container.isolation = isolation.isEmpty ? "default" : isolation
         editor.spec.task.container = container
@@ -103,7 +103,7 @@ struct ServiceCreation {
         editor.spec.endpoint = endpoint
     }
 
-    /// Secrets, configs, and credentials that may be in a config.
+    /// Fills in secrets, configs and the credential spec, which may refer to a config.
     private mutating func fillFiles() throws(CommandFailure) {
         editor.spec.task.container.secrets = try editor.secrets("secret")
         var configs = try editor.configs("config")
@@ -122,7 +122,9 @@ struct ServiceCreation {
         editor.spec.task.container.configs = configs
     }
 
-    /// Variables of files, then those of the line; the last one of a name counts.
+    /// Returns the variables from files followed by those from flags.
+    ///
+    /// The last value for a name takes precedence.
     private func environment() throws(CommandFailure) -> [String] {
         var variables: [String] = []
         for path in flags.texts("env-file") {
@@ -172,7 +174,7 @@ struct ServiceCreation {
         let perNode = try flags.last("replicas-max-per-node", NumberFlag.unsigned) ?? 0
         let mode = flags.text("mode") ?? "replicated"
         let needsReplicas = "can only be used with replicated or replicated-job mode"
-        // The two modes look at the flags in another order.
+        // The two global modes check the flags in different orders.
         let complaints = [
             (replicas != nil, "replicas \(needsReplicas)"),
             (perNode > 0, "replicas-max-per-node \(needsReplicas)"),
@@ -198,7 +200,7 @@ struct ServiceCreation {
 }
 
 extension ServiceSpec {
-    /// The same empty blocks with nothing in them: what a new service is compared with.
+    /// A blank spec with the same empty blocks, used as the baseline for a new service.
     fileprivate var withoutContents: ServiceSpec {
         var bare = ServiceSpec(
             name: "",

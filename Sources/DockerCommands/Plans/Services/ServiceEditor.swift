@@ -2,17 +2,19 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// A service's spec on its way to what a line wants; `service create` begins with an empty one.
+/// Applies a command's flags to a service spec; `service create` starts with an empty spec.
 ///
 /// - Source: docker/cli `cli/command/service/opts.go` and `update.go`.
 struct ServiceEditor {
     let flags: LineFlags
     let caller: CallerEnvironment
     var spec: ServiceSpec
-    /// What the engine itself would say of a word it does not know.
+    /// The error that the engine would return for an unknown enum value.
     var refusal: EngineError?
 
-    /// A word as one of those that the managers know; an empty one stands for `fallback`.
+    /// Parses a flag as an enum value that managers accept.
+    ///
+    /// An empty value selects `fallback`.
     mutating func word<Word: RawRepresentable<String>>(
         _ flag: String,
         or fallback: Word,
@@ -25,7 +27,7 @@ struct ServiceEditor {
         return fallback
     }
 
-    /// What has the same flags for a new service as for one that there is.
+    /// Applies the flags that are the same for `service create` and `service update`.
     mutating func applyCommon() throws(CommandFailure) {
         try applyPace()
         try applyRestart()
@@ -83,7 +85,7 @@ struct ServiceEditor {
         spec.rollback = try pace("rollback", spec.rollback)
     }
 
-    /// Docker writes all defaults down as soon as one of the flags is there.
+    /// Docker fills in all defaults if any of these flags is set.
     private mutating func pace(
         _ kind: String,
         _ present: UpdateConfig?
@@ -146,9 +148,9 @@ struct ServiceEditor {
         spec.endpoint = endpoint
     }
 
-    // MARK: - What is called by name
+    // MARK: - References by name
 
-    /// The network's id; docker asks the engine for it.
+    /// Returns the network's ID, which Docker requests from the engine.
     func network(_ name: String) throws(CommandFailure) -> NetworkID {
         if let id = caller.unlistedNetworks[name] { return id }
         return try looked(up: "network", name, caller.lookup.network).id
@@ -164,7 +166,9 @@ struct ServiceEditor {
         )
     }
 
-    /// Secrets by their whole names; two cannot become the same file.
+    /// Resolves secrets by exact name.
+    ///
+    /// Two secrets cannot have the same target file.
     func secrets(_ flag: String) throws(CommandFailure) -> [SecretReference] {
         let typed = try flags.all(flag, FileFlag.secret)
         try Self.check(typed, "secret")
@@ -197,7 +201,7 @@ struct ServiceEditor {
         }
     }
 
-    // MARK: - Mounts and the end
+    // MARK: - Mounts and the final spec
 
     mutating func take(_ typed: [TypedMount]) -> [Mount] {
         for mount in typed {
@@ -208,9 +212,9 @@ struct ServiceEditor {
         return typed.map(\.mount)
     }
 
-    /// The spec as docker's client sends it: its image has a tag.
+    /// Returns the spec as the Docker client sends it, with a tagged image.
     ///
-    /// - Throws: what the engine says of a word it does not know.
+    /// - Throws: The engine's error for an unknown enum value.
     func finished() throws(CommandFailure) -> ServiceSpec {
         if let refusal { throw CommandFailure(fromDaemon: refusal) }
         var spec = spec

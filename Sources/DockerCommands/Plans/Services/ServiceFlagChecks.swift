@@ -1,7 +1,7 @@
-/// Reads every flag that has a form of its own, before anything else is looked at.
+/// Validates the syntax of every structured flag before any other processing.
 ///
-/// Docker complains about a value it cannot read before it asks a cluster for anything. Numbers and
-/// durations are no matter of a service: the grammar has checked them.
+/// Docker reports an invalid value before it contacts the cluster. The grammar has already checked
+/// numbers and durations.
 struct ServiceFlagChecks {
     let flags: LineFlags
     let caller: CallerEnvironment

@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The commands about services that need no spec of the line's own.
+/// Plans the service commands that do not build a spec from flags.
 enum ServicePlans {
     static func change(
         of service: Service,
@@ -40,7 +40,7 @@ enum ServicePlans {
         )
     }
 
-    /// `docker service rollback`.
+    /// Plans `docker service rollback`.
     static func rollback(
         _ line: Invocation,
         _ caller: CallerEnvironment
@@ -50,7 +50,7 @@ enum ServicePlans {
         return rollback(service, called: name, line.isOn("detach"), in: caller)
     }
 
-    /// `docker service scale A=3 B=5`.
+    /// Plans `docker service scale A=3 B=5`.
     ///
     /// - Source: docker/cli `cli/command/service/scale.go`.
     static func scale(

@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// `docker service update`: the flags applied to the spec that the service has.
+/// Plans `docker service update` by applying the flags to the service's current spec.
 ///
 /// - Source: docker/cli `cli/command/service/update.go`.
 struct ServiceUpdate {
@@ -11,7 +11,7 @@ struct ServiceUpdate {
     private var editor: ServiceEditor
     private var flags: LineFlags { editor.flags }
 
-    /// - Throws: that a value cannot be read, or that there is no such service.
+    /// - Throws: An error if a flag value is invalid or the service does not exist.
     init(_ line: Invocation, _ caller: CallerEnvironment) throws(CommandFailure) {
         let flags = LineFlags(line)
         try ServiceFlagChecks(flags: flags, caller: caller).run()
@@ -54,7 +54,7 @@ struct ServiceUpdate {
         }
         changeMaps()
         try changeEnvironment()
-        // An engine keeps the isolation that there is where none is given.
+        // The engine keeps the current isolation if the value is empty.
         if let isolation = flags.text("isolation"), !isolation.isEmpty {
             editor.spec.task.container.isolation = isolation
         }
@@ -78,7 +78,7 @@ struct ServiceUpdate {
         return try editor.finished()
     }
 
-    /// Blocks that docker sends once a flag of theirs was typed.
+    /// Marks the blocks that Docker sends when any of their flags is set.
     private mutating func noteBlocks() {
         if flags.hasAny(
             "limit-cpu",
@@ -113,13 +113,16 @@ struct ServiceUpdate {
 
     private func changed(_ map: inout [String: String], _ flag: String) {
         for text in flags.texts("\(flag)-rm") {
-            // Only a sysctl may be given with its value.
+            // Only `--sysctl-rm` accepts a key together with its value.
             map[flag == "sysctl" ? CommaFields.pair(text).key : text] = nil
         }
         map.merge(KeyValueFlag.map(flags.texts("\(flag)-add"))) { $1 }
     }
 
-    /// Docker gives new variables in any order; here they come last, and changed ones stay in place.
+    /// Updates the environment.
+    ///
+    /// Docker's order is unspecified; here, new variables are appended and changed variables keep
+    /// their position.
     private mutating func changeEnvironment() throws(CommandFailure) {
         let removed = Set(flags.texts("env-rm"))
         var variables = editor.spec.task.container.environment
@@ -180,7 +183,7 @@ struct ServiceUpdate {
         editor.spec.task.placement = placement
     }
 
-    /// What there is and what is added, without what is removed.
+    /// Returns the current values plus the added values, minus the removed values.
     private func merged(_ present: [String], _ flag: String, adding: [String]? = nil) -> [String] {
         let removed = Set(flags.texts("\(flag)-rm"))
         return (present + (adding ?? flags.texts("\(flag)-add"))).filter { !removed.contains($0) }
@@ -253,7 +256,7 @@ struct ServiceUpdate {
         var endpoint = editor.spec.endpoint ?? EndpointSpec()
         let removed = try flags.all("publish-rm", PortFlag.read).flatMap { $0 }
         let added = try flags.all("publish-add", PortFlag.read).flatMap { $0 }
-        // A port is known by all of its numbers and words; its name does not count.
+        // A port is identified by its port numbers, protocol and mode, but not by its name.
         var seen: Set<String> = []
         let present = endpoint.ports.filter { seen.insert($0.key).inserted }
         let kept = present.filter { port in
@@ -267,7 +270,7 @@ struct ServiceUpdate {
         editor.spec.endpoint = endpoint
     }
 
-    // MARK: - Health and files
+    // MARK: - Health checks, secrets and configs
 
     private mutating func changeHealthCheck() throws(CommandFailure) {
         let hasSettings = flags.hasAny(
@@ -333,7 +336,9 @@ struct ServiceUpdate {
         editor.spec.task.container = container
     }
 
-    /// A config that is no file is there for the credentials: it stays as long as they want it.
+    /// Returns the configs to keep.
+    ///
+    /// A config without a target file is kept only while the credential spec uses it.
     private func keptConfigs(
         of container: ContainerSpec,
         _ credentials: TypedCredentials?
@@ -351,7 +356,7 @@ struct ServiceUpdate {
 }
 
 extension PortConfig {
-    /// What docker tells ports apart by, and orders them by.
+    /// The key that Docker uses to identify and sort ports.
     fileprivate var key: String {
         "\(publishedPort):\(targetPort)/\(transport.rawValue)/\(publishMode.rawValue)"
     }
@@ -365,9 +370,11 @@ extension Privileges? {
     }
 }
 
-/// Extra hosts as a spec has them: `ADDRESS NAME [NAME…]`.
+/// Extra hosts in the spec's format: `ADDRESS NAME [NAME…]`.
 enum ExtraHosts {
-    /// The others once names are taken out, each everywhere or (`NAME:ADDRESS`) at one address.
+    /// Returns the hosts without the given names.
+    ///
+    /// `NAME` is removed from every address, and `NAME:ADDRESS` from one address.
     static func without(_ typed: [String], in hosts: [String]) -> [String] {
         let removed = typed.map { text in
             let parts = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
