@@ -1,9 +1,9 @@
-# A whole application from one file, its next version from the next file, and gone without a trace.
+# Deploy an application from a stack file, update it from a second file, and remove it.
 title:
-  en: Stacks, first and second version
+  en: Deploy and update stacks
   ko: 스택, 첫 버전과 다음 버전
 about:
-  en: An application as a file; you change the file, and Swarm works out what that means.
+  en: Define an application in a file, and let Swarm apply your changes.
   ko: 애플리케이션을 파일 하나에 적습니다. 파일을 고치면 무엇을 바꿀지는 스웜이 알아냅니다.
 minutes: 14
 
@@ -20,18 +20,19 @@ steps:
   - name: first
     text:
       en: |
-        So far you have typed every service. At work it stands in a file, the same kind that Compose reads, and
-        Swarm gets the file. What comes of it is a stack: services and networks under one name.
+        So far, you have created each service by hand. In production, you define services in a Compose file and deploy
+        that file. The result is a stack: a named group of services and networks.
 
-        In your folder lies `todo-list/v1.yml`: a to-do list at port 8080. Deploy it as the stack `todo`, with
-        `docker stack deploy -c FILE NAME`. You see a plan first; enter agrees, and once more to the box.
+        The file `todo-list/v1.yml` defines a to-do app on port 8080. Deploy it as the stack `todo` with
+        `docker stack deploy -c FILE NAME`. The console shows a plan first. Press Enter to accept it, and Enter again
+        to confirm.
       ko: |
         지금까지는 서비스를 일일이 쳤습니다. 실무에서는 파일에 적어 두고, 그 파일을 스웜에 건넵니다. 컴포즈가 읽는
-        바로 그 파일이에요. 그러면 서비스와 네트워크가 한 이름으로 묶인 스택이 생깁니다.
+        바로 그 파일입니다. 그러면 서비스와 네트워크가 한 이름으로 묶인 스택이 생깁니다.
 
-        수업 폴더에 `todo-list/v1.yml`이 있습니다. 8080에서 열리는 할 일 목록이에요.
-        `docker stack deploy -c 파일 이름`으로 `todo`라는 스택을 만드세요. 먼저 계획이 나오고, 엔터로 동의하면
-        확인 창에서 한 번 더 묻습니다.
+        수업 폴더에 `todo-list/v1.yml`이 있습니다. 8080에서 열리는 할 일 목록입니다.
+        `docker stack deploy -c 파일 이름`으로 `todo`라는 스택을 만드세요. 먼저 계획이 나오고, 엔터로 동의하면 확인
+        창에서 한 번 더 묻습니다.
     goal:
       - service: todo_todo-web
         stack: todo
@@ -45,19 +46,19 @@ steps:
           - not: [{stack: todo}]
         say:
           en: |
-            The to-do list runs, but the stack has another name, and holds port 8080. Take it away with
+            The to-do app is running, but its stack has the wrong name and now uses port 8080. Remove it with
             `docker stack rm NAME`, and deploy the file again as `todo`.
           ko: |
-            할 일 목록은 도는데 스택 이름이 다릅니다. 8080도 그쪽이 쥐고 있고요. `docker stack rm 이름`으로 치우고,
+            할 일 목록은 도는데 스택 이름이 다릅니다. 8080도 그쪽이 쥐고 있습니다. `docker stack rm 이름`으로 치우고,
             같은 파일을 `todo`로 다시 배포하세요.
         try:
           - docker stack deploy -c todo-list/v1.yml list
     hints:
-      - en: The file stands behind `-c`, and the name that you give to it all comes last.
+      - en: Put the file after `-c`. The stack name is the last argument.
         ko: 파일은 `-c` 뒤에, 전체에 붙일 이름은 맨 끝에 씁니다.
-      - en: "The file is `todo-list/v1.yml`, the name `todo`. Tab completes both commands and files."
+      - en: The file is `todo-list/v1.yml`, and the name is `todo`. Press Tab to complete commands and file names.
         ko: "파일은 `todo-list/v1.yml`, 이름은 `todo`입니다. 탭 키가 명령과 파일 이름을 채워 줍니다."
-      - en: "Type `:docker stack deploy -c todo-list/v1.yml todo`, then enter three times."
+      - en: Type `:docker stack deploy -c todo-list/v1.yml todo`, then press Enter three times.
         ko: "`:docker stack deploy -c todo-list/v1.yml todo`를 쓰고 엔터를 세 번 누르세요."
     solution:
       docker:
@@ -68,35 +69,35 @@ steps:
         - <enter>
     explanation:
       en: |
-        The file names one service, `todo-web`. Swarm made `todo_todo-web` of it, and a network that you did not ask
-        for: every stack gets `todo_default` or its like, so that its services find each other. `docker stack ls`
-        lists stacks. The file may be gone tomorrow: the cluster remembers what it said.
+        The file defines one service, `todo-web`, which was created as `todo_todo-web`. The stack also got a default
+        network, `todo_default`, so that its services can reach each other. `docker stack ls` lists stacks. The swarm
+        stores the service specs, so it does not need the file to keep running.
       ko: |
-        파일에는 `todo-web` 서비스 하나뿐인데, 스웜은 `todo_todo-web`을 만들고 시키지 않은 네트워크까지
-        만들었습니다. 스택마다 `todo_default` 같은 네트워크가 생겨서 그 안의 서비스끼리 통합니다. 스택 목록은
-        `docker stack ls`로 봅니다. 이제 파일이 없어져도 괜찮아요. 내용은 클러스터가 기억합니다.
+        파일에는 `todo-web` 서비스 하나뿐인데, 스웜은 `todo_todo-web`을 만들고 시키지 않은 네트워크까지 만들었습니다.
+        스택마다 `todo_default` 같은 네트워크가 생겨서 그 안의 서비스끼리 통합니다. 스택 목록은 `docker stack ls`로
+        봅니다. 이제 파일이 없어져도 괜찮습니다. 내용은 클러스터가 기억합니다.
 
   - name: second
     text:
       en: |
-        `todo-list/v2.yml` is the next version: 2 replicas, and no more than half a processor and 100 MB for each,
-        so that a runaway list cannot starve its neighbours. `docker stack config -c FILE` prints a file; all that
-        stands in it below `deploy:`.
+        `todo-list/v2.yml` is the next version. It has 2 replicas, each limited to half a CPU and 100 MB of memory so
+        that they cannot starve other containers. Print a file with `docker stack config -c FILE`, and look under
+        `deploy:`.
 
-        Bring the running stack `todo` to this version. No command says "update": you deploy again, under the same
-        name, and the plan shows what is different.
+        Update the stack `todo` to this version. There is no separate update command. Deploy again with the same name,
+        and the plan shows the changes.
       ko: |
         `todo-list/v2.yml`은 다음 버전입니다. 레플리카가 2개이고, 하나가 프로세서 반 개와 메모리 100MB까지만 쓸 수
-        있어요. 하나가 폭주해도 이웃이 굶지 않도록요. `docker stack config -c 파일`로 파일을 보면 모두 `deploy:` 아래에
-        적혀 있습니다.
+        있습니다. 하나가 폭주해도 이웃이 굶지 않게 하려는 것입니다. `docker stack config -c 파일`로 파일을 보면 모두
+        `deploy:` 아래에 적혀 있습니다.
 
-        돌고 있는 `todo` 스택을 이 버전으로 올려 보세요. "업데이트" 명령은 따로 없습니다. 같은 이름으로 다시
-        배포하면, 계획이 무엇이 달라지는지 보여 줍니다.
+        돌고 있는 `todo` 스택을 이 버전으로 올려 보세요. "업데이트" 명령은 따로 없습니다. 같은 이름으로 다시 배포하면,
+        계획이 무엇이 달라지는지 보여 줍니다.
     goal:
       - service: todo_todo-web
         limit-cpu: 0.5
         limit-memory: 100M
-        say: {en: limits of 0.5 CPU and 100 MB, ko: "한도 CPU 0.5, 메모리 100MB"}
+        say: {en: the limits are 0.5 CPU and 100 MB, ko: "한도 CPU 0.5, 메모리 100MB"}
       - service: todo_todo-web
         replicas: 2
         running: all
@@ -106,13 +107,13 @@ steps:
             since-begin: new
         say:
           en: |
-            Another name makes another stack, and the new one cannot have port 8080: `todo` holds it. Deploy
-            `v2.yml` as `todo`. What was left over goes with `docker stack rm NAME`.
+            A different name creates a second stack, which cannot publish port 8080 because `todo` uses it. Deploy
+            `v2.yml` as `todo`, and remove the leftover stack with `docker stack rm NAME`.
           ko: |
-            이름이 다르면 다른 스택입니다. 게다가 8080은 `todo`가 쓰고 있어서 새 스택은 받지 못해요. `v2.yml`을
+            이름이 다르면 다른 스택입니다. 게다가 8080은 `todo`가 쓰고 있어서 새 스택은 받지 못합니다. `v2.yml`을
             `todo`라는 이름으로 배포하세요. 남은 찌꺼기는 `docker stack rm 이름`으로 치웁니다.
         try:
-          # It fails at the port, and leaves this network behind.
+          # A second stack fails on the port conflict and leaves this network behind.
           - docker network create --driver overlay todo2_default
       - when:
           - service: todo_todo-web
@@ -120,19 +121,19 @@ steps:
           - not: [{service: todo_todo-web, limit-memory: 100M}]
         say:
           en: |
-            There are more replicas, but without limits, and no file knows of them: whoever deploys next sets them
-            back. Deploy `todo-list/v2.yml`, which says it all.
+            You added replicas, but no limits. The change is also not in a file, so the next deployment will revert
+            it. Deploy `todo-list/v2.yml`, which sets both.
           ko: |
-            레플리카는 늘었지만 한도가 없습니다. 게다가 어느 파일에도 없는 변경이라, 다음에 누가 배포하면 사라져요.
+            레플리카는 늘었지만 한도가 없습니다. 게다가 어느 파일에도 없는 변경이라, 다음에 누가 배포하면 사라집니다.
             모두 적혀 있는 `todo-list/v2.yml`을 배포하세요.
         try:
           - docker service scale --detach todo_todo-web=2
     hints:
-      - en: It is the line from before, with another file.
+      - en: Use the same command as before, with a different file.
         ko: 아까 그 줄에서 파일만 바뀝니다.
-      - en: The stack's name must be `todo` again. That is how Swarm knows what to compare the file with.
+      - en: The stack name must be `todo` again, so that Swarm updates the existing stack.
         ko: 스택 이름은 이번에도 `todo`여야 합니다. 그래야 스웜이 무엇과 비교할지 압니다.
-      - en: "Type `:docker stack deploy -c todo-list/v2.yml todo`, then enter three times."
+      - en: Type `:docker stack deploy -c todo-list/v2.yml todo`, then press Enter three times.
         ko: "`:docker stack deploy -c todo-list/v2.yml todo`를 쓰고 엔터를 세 번 누르세요."
     solution:
       docker:
@@ -143,27 +144,27 @@ steps:
         - <enter>
     explanation:
       en: |
-        Swarm compared the file with what runs, and changed only the difference. Limits belong to a container's
-        making, so the old one was replaced: look at `docker service ps todo_todo-web`. Deploy the same file again,
-        and nothing is replaced, unless there is a newer image by then.
+        Swarm compared the file with the running stack and applied only the differences. Limits are set when a
+        container is created, so the old one was replaced, as `docker service ps todo_todo-web` shows. Deploying the
+        same file again replaces nothing, unless a newer image is available.
       ko: |
         스웜은 파일을 지금 상태와 비교해서 다른 것만 바꿨습니다. 한도는 컨테이너를 만들 때 정해지므로 옛 컨테이너는
-        새것으로 바뀌었지요. `docker service ps todo_todo-web`에서 볼 수 있습니다. 같은 파일을 또 배포해도, 그사이
+        새것으로 바뀌었습니다. `docker service ps todo_todo-web`에서 볼 수 있습니다. 같은 파일을 또 배포해도, 그사이
         새 이미지가 나오지 않았다면 바뀌는 것은 없습니다.
 
   - name: gallery
     text:
       en: |
-        One service hardly needs a file. The gallery does: `image-gallery/docker-compose.yml` describes its three
-        services, ten containers in all, with limits, ports and the network between them. You typed all that in the
-        last two lessons.
+        Stack files are most useful for larger applications. `image-gallery/docker-compose.yml` defines three services
+        with ten containers in total, plus their limits, ports and network. You set these up by hand in the last two
+        lessons.
 
-        Deploy it as a stack of its own, called `gallery`. `docker stack services gallery` then shows its services,
-        and `docker stack ps gallery` their containers.
+        Deploy it as a new stack named `gallery`. Then list its services with `docker stack services gallery`, and its
+        tasks with `docker stack ps gallery`.
       ko: |
-        서비스 하나라면 파일이 없어도 그만입니다. 갤러리는 다르지요. `image-gallery/docker-compose.yml`에는 서비스
-        셋, 컨테이너로는 열 개가 한도와 포트, 사이를 잇는 네트워크까지 적혀 있습니다. 지난 두 수업에서 손으로 친
-        것들이에요.
+        서비스 하나라면 파일이 없어도 그만입니다. 갤러리는 다릅니다. `image-gallery/docker-compose.yml`에는 서비스 셋,
+        컨테이너로는 열 개가 한도와 포트, 사이를 잇는 네트워크까지 적혀 있습니다. 지난 두 수업에서 손으로 친
+        것들입니다.
 
         `gallery`라는 별도의 스택으로 배포하세요. `docker stack services gallery`로 서비스를,
         `docker stack ps gallery`로 컨테이너를 볼 수 있습니다.
@@ -177,19 +178,19 @@ steps:
             services: ">= 2"
         say:
           en: |
-            Now the gallery belongs to `todo`: the name decides which stack a file goes to. What runs there under
-            wrong colours goes with `docker stack rm todo`. Then deploy each file under its own name.
+            You deployed the gallery into the `todo` stack, because the name determines which stack is updated. Remove
+            it with `docker stack rm todo`, then deploy each file under its own name.
           ko: |
-            갤러리가 `todo`에 들어가 버렸네요. 파일이 어느 스택으로 갈지는 이름이 정합니다. `docker stack rm todo`로
+            갤러리가 `todo`에 들어가 버렸습니다. 파일이 어느 스택으로 갈지는 이름이 정합니다. `docker stack rm todo`로
             한꺼번에 치우고, 파일마다 제 이름으로 배포하세요.
         try:
           - docker stack deploy -c image-gallery/docker-compose.yml todo
     hints:
-      - en: Again the same line, with another file, and this time with another name, too.
+      - en: Use the same command again, with a different file and a different name.
         ko: 이번에도 같은 줄인데, 파일도 이름도 바뀝니다.
-      - en: "The file is `image-gallery/docker-compose.yml`, the name `gallery`."
+      - en: The file is `image-gallery/docker-compose.yml`, and the name is `gallery`.
         ko: "파일은 `image-gallery/docker-compose.yml`, 이름은 `gallery`입니다."
-      - en: "Type `:docker stack deploy -c image-gallery/docker-compose.yml gallery`, then enter three times."
+      - en: Type `:docker stack deploy -c image-gallery/docker-compose.yml gallery`, then press Enter three times.
         ko: "`:docker stack deploy -c image-gallery/docker-compose.yml gallery`를 쓰고 엔터를 세 번 누르세요."
     solution:
       docker:
@@ -200,8 +201,8 @@ steps:
         - <enter>
     explanation:
       en: |
-        Ten containers on three machines, from one line. And from a file that can be read, compared and kept with
-        the program's source: whoever asks what runs in production opens it.
+        One command started ten containers on three nodes. You can review the file, compare its versions and keep it
+        with your source code, so it also documents what runs in production.
       ko: |
         한 줄로 컨테이너 열 개가 컴퓨터 세 대에 떴습니다. 무엇보다 파일이라서 읽고, 비교하고, 소스와 함께 보관할 수
         있습니다. 운영에서 뭐가 돌고 있는지 궁금하면 파일을 열면 됩니다.
@@ -209,18 +210,18 @@ steps:
   - name: remove
     text:
       en: |
-        The to-do list moves to another cluster. Remove the stack `todo`, with all that belongs to it, and leave the
-        gallery alone. `docker stack rm NAME` does it in one go.
+        The to-do app is moving to another cluster. Remove the stack `todo` and all its resources, but keep the
+        gallery running. Use `docker stack rm NAME`.
       ko: |
         할 일 목록은 다른 클러스터로 이사합니다. `todo` 스택을 딸린 것까지 모두 지우고, 갤러리는 그대로 두세요.
         `docker stack rm 이름`이면 한 번에 됩니다.
     goal:
       - services: 0
         stack: todo
-        say: {en: no service of todo, ko: todo의 서비스 없음}
+        say: {en: todo has no services, ko: todo의 서비스 없음}
       - networks: 0
         stack: todo
-        say: {en: no network of todo, ko: todo의 네트워크 없음}
+        say: {en: todo has no networks, ko: todo의 네트워크 없음}
       - stack: gallery
         running: all
     wrong:
@@ -232,10 +233,10 @@ steps:
           - passed: 5s
         say:
           en: |
-            The service is gone, but its network stayed behind. That is how clusters fill with things that nobody
-            knows. `docker stack rm todo` clears up the rest.
+            You removed the service, but its network still exists. Unused resources like this pile up over time. Run
+            `docker stack rm todo` to remove the rest.
           ko: |
-            서비스는 없어졌는데 네트워크가 남았습니다. 클러스터에 정체 모를 것들이 쌓이는 게 이런 식이에요.
+            서비스는 없어졌는데 네트워크가 남았습니다. 클러스터에 정체 모를 것들이 쌓이는 게 이런 식입니다.
             `docker stack rm todo`가 나머지를 치워 줍니다.
         try:
           - docker service rm todo_todo-web
@@ -245,19 +246,19 @@ steps:
             stack: gallery
         say:
           en: |
-            That was the gallery. With its file that is no misfortune: deploy `image-gallery/docker-compose.yml` as
-            `gallery` again, or undo.
+            You removed the gallery instead. Its file makes it easy to restore: deploy
+            `image-gallery/docker-compose.yml` as `gallery` again, or undo.
           ko: |
-            갤러리를 지웠네요. 파일이 있으니 큰일은 아닙니다. `image-gallery/docker-compose.yml`을 `gallery`로 다시
+            갤러리를 지웠습니다. 파일이 있으니 큰일은 아닙니다. `image-gallery/docker-compose.yml`을 `gallery`로 다시
             배포하거나, 되돌리기를 누르세요.
         try:
           - docker stack rm gallery
     hints:
-      - en: Not service by service. The stack knows what belongs to it.
+      - en: You do not need to remove each service. One command removes the whole stack.
         ko: 서비스를 하나씩 지우지 마세요. 무엇이 딸려 있는지는 스택이 압니다.
-      - en: "`docker stack ls` lists the names. The one to remove is `todo`."
+      - en: "`docker stack ls` lists the stack names. Remove `todo`."
         ko: "`docker stack ls`에 이름이 나옵니다. 지울 것은 `todo`입니다."
-      - en: "Type `:docker stack rm todo`, enter, then `todo` once more, and enter."
+      - en: Type `:docker stack rm todo` and press Enter. Then type `todo` to confirm and press Enter.
         ko: "`:docker stack rm todo`를 쓰고 엔터, `todo`를 한 번 더 치고 엔터를 누르세요."
     solution:
       docker:
@@ -267,33 +268,33 @@ steps:
         - todo<enter>
     explanation:
       en: |
-        Service, containers and network are gone. Only volumes would have stayed, for there may be data in them that
-        nobody can deploy again.
+        The service, its containers and the network were removed. Removing a stack does not remove volumes, because
+        they may contain data that you cannot recreate.
       ko: |
-        서비스도, 컨테이너도, 네트워크도 사라졌습니다. 볼륨이 있었다면 그것만은 남습니다. 데이터는 다시 배포할 수
-        없으니까요.
+        서비스도, 컨테이너도, 네트워크도 사라졌습니다. 볼륨이 있었다면 그것만은 남습니다. 데이터는 다시 배포할 수 없기
+        때문입니다.
 
 question:
   text:
     en: |
-      The gallery's file says 3 replicas of `accesslog`. On a busy evening somebody scales it to 6 by hand. The next
-      morning the file is deployed again, unchanged. How many run then?
+      The gallery's file specifies 3 replicas of `accesslog`. On a busy evening, someone manually scales it to 6. The
+      next morning, the unchanged file is deployed again. How many replicas run afterward?
     ko: |
-      갤러리 파일에는 `accesslog` 레플리카가 3개입니다. 바쁜 저녁에 누가 손으로 6개까지 늘렸어요. 다음 날 아침,
+      갤러리 파일에는 `accesslog` 레플리카가 3개입니다. 바쁜 저녁에 누가 손으로 6개까지 늘렸습니다. 다음 날 아침,
       그대로인 파일을 다시 배포합니다. 이제 몇 개가 돌까요?
   answers:
-    - text: {en: "Six: the file has not changed", ko: "여섯 개. 파일이 바뀌지 않았으니까"}
+    - text: {en: "Six, because the file has not changed", ko: "여섯 개. 파일이 바뀌지 않았으니까"}
       reply:
-        en: Swarm compares the file with what runs, not with the file of yesterday.
+        en: Swarm compares the file with the running services, not with the previous file.
         ko: 스웜은 어제 파일이 아니라 지금 돌고 있는 것과 비교합니다.
     - text: {en: Three, ko: 세 개}
       right: true
       reply:
-        en: Yes. The file says what should be, and what was done by hand is a difference to be removed.
+        en: Correct. The file defines the desired state, so deploying it reverts the manual change.
         ko: 맞습니다. 파일에 적힌 대로 되어야 하니, 손으로 바꾼 것은 바로잡을 차이일 뿐입니다.
-    - text: {en: "Nine: three more", ko: "아홉 개. 세 개가 더 뜨니까"}
+    - text: {en: "Nine, because three are added", ko: "아홉 개. 세 개가 더 뜨니까"}
       reply:
-        en: A file says how many there should be, never how many more.
+        en: The file sets the total number of replicas, not a number to add.
         ko: 파일은 몇 개여야 하는지를 말하지, 몇 개 더 띄우라고 하지 않습니다.
   then:
     - docker service scale --detach gallery_accesslog=6
@@ -305,8 +306,8 @@ question:
       running: all
   explanation:
     en: |
-      So what is done by hand in a hurry belongs into the file afterwards, or the next deployment takes it back, on
-      the next busy evening perhaps.
+      After an urgent manual change, update the stack file too. Otherwise, the next deployment reverts the change,
+      possibly at a busy time.
     ko: |
       급해서 손으로 바꾼 것은 나중에 꼭 파일에도 적으세요. 안 그러면 다음 배포가 되돌려 놓습니다. 하필 다음번 바쁜
-      저녁에요.
+      저녁일 수도 있습니다.

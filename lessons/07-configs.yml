@@ -1,9 +1,9 @@
-# Settings that the swarm keeps, and how they are replaced.
+# Store a configuration file in the swarm, mount it, and replace it.
 title:
   en: Configs
   ko: 컨피그
 about:
-  en: The swarm keeps a settings file for you, and hands it to every container that needs it.
+  en: Store a configuration file in the swarm and mount it in containers.
   ko: 설정 파일을 스웜에 맡기면, 필요한 컨테이너마다 알아서 넣어 줍니다.
 minutes: 10
 knows:
@@ -37,7 +37,7 @@ start:
         }
       }
     todo-list/v3-quiet.yml: |
-      # As v3.yml, with the config that keeps the log quiet.
+      # Same as v3.yml, but with the config that logs only warnings.
       version: "3.7"
 
       services:
@@ -68,15 +68,14 @@ steps:
   - name: store
     text:
       en: |
-        The to-do list reads its settings from a file. On one machine you would simply mount it. In a swarm the
-        container may start on any machine, and your file lies on one. So you give the file to the swarm: that
-        is a config.
+        The to-do app reads its settings from a file. On a single machine, you would mount that file. In a swarm, the
+        container can start on any node, including nodes that do not have the file. Instead, store the file in the
+        swarm as a config.
 
-        Store `todo-list/configs/config.json` under the name `todo-list-config`. The command is
-        `docker config create NAME FILE`.
+        Store `todo-list/configs/config.json` as `todo-list-config`. The command is `docker config create NAME FILE`.
       ko: |
-        할 일 목록 앱은 설정을 파일에서 읽습니다. 한 대뿐이라면 그 파일을 마운트하면 그만이지요. 스웜에서는 컨테이너가
-        어느 노드에서 뜰지 모르는데 파일은 한 곳에만 있습니다. 그래서 파일을 스웜에 맡깁니다. 이게 컨피그예요.
+        할 일 목록 앱은 설정을 파일에서 읽습니다. 한 대뿐이라면 그 파일을 마운트하면 그만입니다. 스웜에서는 컨테이너가
+        어느 노드에서 뜰지 모르는데 파일은 한 곳에만 있습니다. 그래서 파일을 스웜에 맡깁니다. 이게 컨피그입니다.
 
         `todo-list/configs/config.json`을 `todo-list-config`라는 이름으로 맡겨 보세요. 명령은
         `docker config create 이름 파일`입니다.
@@ -89,10 +88,10 @@ steps:
             contains: "*services:*"
         say:
           en: |
-            The name is right, but what lies in it is a stack file, not the settings. A config cannot be
-            overwritten: remove it with `docker config rm todo-list-config`, and store `config.json`.
+            The name is correct, but you stored a stack file instead of the settings. A config cannot be overwritten.
+            Remove it with `docker config rm todo-list-config`, then store `config.json`.
           ko: |
-            이름은 맞는데 내용이 설정이 아니라 스택 파일이네요. 컨피그는 덮어쓸 수 없습니다.
+            이름은 맞는데 내용이 설정이 아니라 스택 파일입니다. 컨피그는 덮어쓸 수 없습니다.
             `docker config rm todo-list-config`로 지우고 `config.json`을 맡기세요.
         try:
           - docker config create todo-list-config todo-list/v3.yml
@@ -102,20 +101,20 @@ steps:
             contains: "*AppSettings*"
         say:
           en: |
-            The settings are stored, but under another name. The stack file will ask for `todo-list-config`, and
-            names must match to the letter. Store them once more; the other one may stay.
+            You stored the settings under a different name. The stack file refers to `todo-list-config`, and the name
+            must match exactly. Store the file again. You can keep the other config.
           ko: |
-            설정은 잘 맡겼는데 이름이 다르네요. 스택 파일은 `todo-list-config`를 찾으니 한 글자도 달라서는 안 됩니다. 맞는
-            이름으로 한 번 더 맡기세요. 지금 것은 그냥 두어도 됩니다.
+            설정은 잘 맡겼는데 이름이 다릅니다. 스택 파일은 `todo-list-config`를 찾으니 한 글자도 달라서는 안 됩니다.
+            맞는 이름으로 한 번 더 맡기세요. 지금 것은 그냥 두어도 됩니다.
         try:
           - docker config create config.json todo-list/configs/config.json
     hints:
-      - en: First comes the name that the swarm will know it by, then the path of your file.
+      - en: The config name comes first, then the path of the file.
         ko: 스웜에서 부를 이름을 먼저 쓰고, 그다음에 파일 경로를 씁니다.
-      - en: "Press `:` and begin with `docker config create todo-list-config`. Tab completes the path."
+      - en: Press `:` and start with `docker config create todo-list-config`. Press Tab to complete the path.
         ko: "`:`를 누르고 `docker config create todo-list-config`로 시작하세요. 경로는 탭 키가 채워 줍니다."
-      - en: "What is missing then is the file: `todo-list/configs/config.json`."
-        ko: 이제 파일만 붙이면 됩니다. `todo-list/configs/config.json`이에요.
+      - en: "End the command with the file: `todo-list/configs/config.json`."
+        ko: 이제 파일만 붙이면 됩니다. `todo-list/configs/config.json`입니다.
     solution:
       docker:
         - docker config create todo-list-config todo-list/configs/config.json
@@ -124,46 +123,46 @@ steps:
         - <enter>
     explanation:
       en: |
-        The managers keep the text now, and your file is not needed any more. `docker config ls` lists what they
-        keep. `docker config inspect --pretty todo-list-config` prints the content, to everybody who may ask the
-        swarm. So no passwords in here: they get a lesson of their own.
+        The managers now store the content, so the swarm no longer needs your file. `docker config ls` lists configs.
+        Anyone with access to the swarm can read the content with `docker config inspect --pretty todo-list-config`,
+        so never put passwords in a config. The next lesson covers secrets.
       ko: |
         이제 내용은 매니저들이 보관하니 원래 파일은 없어도 됩니다. 목록은 `docker config ls`로 봅니다.
-        `docker config inspect --pretty todo-list-config`를 치면 내용이 그대로 나오는데, 스웜에 접근할 수 있는 사람이면 누구나 볼 수
-        있어요. 그러니 비밀번호는 넣지 마세요. 그건 다음 수업에서 다룹니다.
+        `docker config inspect --pretty todo-list-config`를 치면 내용이 그대로 나오는데, 스웜에 접근할 수 있는
+        사람이면 누구나 볼 수 있습니다. 그러니 비밀번호는 넣지 마세요. 그건 다음 수업에서 다룹니다.
 
   - name: mount
     text:
       en: |
-        So far no container has seen the config. `todo-list/v3.yml` asks for it, and says where it goes:
-        `/app/config/config.json`. Its line `external: true` means that the config is there already. The file
-        also puts the service on a network of the stack's, `todo-net`.
+        No container uses the config yet. `todo-list/v3.yml` mounts it at `/app/config/config.json`. In that file,
+        `external: true` means that the config already exists. The file also attaches the service to the stack's
+        `todo-net` network.
 
-        Deploy it over the running stack: `docker stack deploy -c FILE todo`.
+        Update the running stack with `docker stack deploy -c FILE todo`.
       ko: |
         아직 컨피그를 받은 컨테이너는 없습니다. `todo-list/v3.yml`에 이 컨피그를 `/app/config/config.json`에 넣어
-        달라고 적혀 있어요. `external: true`는 컨피그가 이미 스웜에 있다는 뜻입니다. 서비스를 `todo-net`이라는 스택
-        네트워크에 붙이는 내용도 들어 있고요.
+        달라고 적혀 있습니다. `external: true`는 컨피그가 이미 스웜에 있다는 뜻입니다. 서비스를 `todo-net`이라는 스택
+        네트워크에 붙이는 내용도 들어 있습니다.
 
         돌고 있는 스택 위에 그대로 배포하세요. `docker stack deploy -c 파일 todo`입니다.
     goal:
       - service: todo_todo-web
         configs: [todo-list-config]
         updated: all
-        say: {en: the page runs with todo-list-config, ko: todo-list-config를 받아 실행 중}
+        say: {en: the app runs with todo-list-config, ko: todo-list-config를 받아 실행 중}
       - service: todo_todo-web
         networks: [todo_todo-net]
-        say: {en: it is on todo-net, ko: todo-net에 연결됨}
+        say: {en: the app is on todo-net, ko: todo-net에 연결됨}
     wrong:
       - when:
           - not: [{service: todo_todo-web}]
         say:
           en: |
-            The stack is gone, and the page with it. It was not in the way: a deployment over a running stack
-            changes what differs, and leaves the rest alone. Deploy `v3.yml` now, and it begins anew.
+            You removed the stack, so the app is down. That was not necessary, because deploying to a running stack
+            applies only the differences. Deploy `v3.yml` to create the stack again.
           ko: |
-            스택을 지워서 페이지까지 내려갔네요. 지울 필요는 없었습니다. 돌고 있는 스택에 배포하면 달라진 것만 바뀌거든요.
-            지금 `v3.yml`을 배포하면 처음부터 다시 시작합니다.
+            스택을 지워서 페이지까지 내려갔습니다. 지울 필요는 없었습니다. 돌고 있는 스택에 배포하면 달라진 것만
+            바뀌기 때문입니다. 지금 `v3.yml`을 배포하면 처음부터 다시 시작합니다.
         try:
           - docker stack rm todo
       - when:
@@ -172,19 +171,19 @@ steps:
             networks: [todo_default]
         say:
           en: |
-            The container has the config, but as `/todo-list-config`, where the program does not look: without a
-            target a config lands in the root folder. `v3.yml` names the right place. Deploy it over this.
+            The config is mounted at `/todo-list-config`, where the app does not look for it. Without a target, a
+            config is mounted in the root directory. Deploy `v3.yml`, which sets the correct path.
           ko: |
-            컨피그가 들어가긴 했는데 위치가 `/todo-list-config`입니다. 위치를 안 적으면 루트 폴더에 들어가는데, 앱은 거기를
-            보지 않아요. `v3.yml`에 올바른 위치가 있으니 그대로 배포하세요.
+            컨피그가 들어가긴 했는데 위치가 `/todo-list-config`입니다. 위치를 안 적으면 루트 폴더에 들어가는데, 앱은
+            거기를 보지 않습니다. `v3.yml`에 올바른 위치가 있으니 그대로 배포하세요.
         try:
           - docker service update --detach --config-add todo-list-config todo_todo-web
     hints:
-      - en: It is the command that brought the stack here, with another file.
+      - en: Use the same command that created the stack, with a different file.
         ko: 스택을 처음 올릴 때 쓴 명령에서 파일만 바꾸면 됩니다.
-      - en: "The last word is the stack's name. It must be `todo` again, or a second stack would begin."
-        ko: "맨 끝은 스택 이름입니다. 다시 `todo`라고 써야 해요. 다른 이름이면 새 스택이 생깁니다."
-      - en: "Type `:docker stack deploy -c todo-list/v3.yml todo`. Enter shows the plan, enter asks, enter does it."
+      - en: The last argument is the stack name. Use `todo` again, or you will create a second stack.
+        ko: 맨 끝은 스택 이름입니다. 다시 `todo`라고 써야 합니다. 다른 이름이면 새 스택이 생깁니다.
+      - en: Type `:docker stack deploy -c todo-list/v3.yml todo`, then press Enter three times.
         ko: "`:docker stack deploy -c todo-list/v3.yml todo`를 쓰세요. 엔터를 누를 때마다 계획, 확인, 실행으로 넘어갑니다."
     solution:
       docker:
@@ -195,26 +194,26 @@ steps:
         - <enter>
     explanation:
       en: |
-        A container gets its files when it is made, so Swarm replaced it. Have a look inside:
-        `docker exec $(docker ps -lq) cat /app/config/config.json`. The program sees an ordinary file. It does
-        not know that there is a swarm, and runs the same on your laptop.
+        Configs are mounted when a container is created, so Swarm replaced the container. Check the result with
+        `docker exec $(docker ps -lq) cat /app/config/config.json`. The app sees an ordinary file, so it works the
+        same way in a swarm and on your laptop.
       ko: |
-        파일은 컨테이너를 만들 때 들어갑니다. 그래서 스웜이 컨테이너를 새것으로 바꿨어요. 안을 들여다보세요.
-        `docker exec $(docker ps -lq) cat /app/config/config.json`입니다. 앱한테는 그냥 파일이에요. 스웜이 있는 줄도 모르니 노트북에서도
-        똑같이 돕니다.
+        파일은 컨테이너를 만들 때 들어갑니다. 그래서 스웜이 컨테이너를 새것으로 바꿨습니다. 안을 들여다보세요.
+        `docker exec $(docker ps -lq) cat /app/config/config.json`입니다. 앱한테는 그냥 파일입니다. 스웜이 있는 줄도
+        모르니 노트북에서도 똑같이 돕니다.
 
   - name: replace
     text:
       en: |
-        The log is too chatty: from now on it should hold warnings only. `todo-list/configs/config-quiet.json`
-        says so. But a config never changes. It is replaced, in three moves: store the new text under a new
-        name, name that in the stack file, deploy.
+        The app logs too much. `todo-list/configs/config-quiet.json` limits the log to warnings. Configs are
+        immutable, so you replace one in three steps: store the new content under a new name, use that name in the
+        stack file, and deploy.
 
-        Store it as `todo-list-config-2`. The second move is done for you: `todo-list/v3-quiet.yml` asks for
-        that name. Then deploy this file.
+        Store the file as `todo-list-config-2`. Then deploy `todo-list/v3-quiet.yml`, which already uses that name.
       ko: |
-        로그가 너무 많습니다. 앞으로는 경고만 남기고 싶어요. 그렇게 고친 설정이 `todo-list/configs/config-quiet.json`에
-        있습니다. 그런데 컨피그는 고칠 수 없고 갈아 끼워야 해요. 새 이름으로 맡기고, 스택 파일에 그 이름을 적고, 배포합니다.
+        로그가 너무 많습니다. 앞으로는 경고만 남기고 싶습니다. 그렇게 고친 설정이
+        `todo-list/configs/config-quiet.json`에 있습니다. 그런데 컨피그는 고칠 수 없고 갈아 끼워야 합니다. 새 이름으로
+        맡기고, 스택 파일에 그 이름을 적고, 배포합니다.
 
         이름은 `todo-list-config-2`로 하세요. 그 이름을 적은 스택 파일은 `todo-list/v3-quiet.yml`에 준비해 두었습니다.
         그걸 배포하면 됩니다.
@@ -225,15 +224,15 @@ steps:
       - service: todo_todo-web
         configs: [todo-list-config-2]
         updated: all
-        say: {en: the page runs with it, ko: 그 컨피그를 받아 실행 중}
+        say: {en: the app runs with the new config, ko: 그 컨피그를 받아 실행 중}
     wrong:
       - when:
           - config: todo-list-config-2
           - not: [{config: todo-list-config-2, contains: "*Warning*"}]
         say:
           en: |
-            The name is new, but the text is the old one: the log would stay as it is. Free the name with
-            `docker config rm todo-list-config-2`, and store `config-quiet.json` under it.
+            The new config contains the old settings, so logging would not change. Remove it with
+            `docker config rm todo-list-config-2`, then store `config-quiet.json` under that name.
           ko: |
             이름만 새것이고 내용은 예전 그대로라 로그가 줄지 않습니다. `docker config rm todo-list-config-2`로 이름을
             비우고 `config-quiet.json`을 맡기세요.
@@ -243,7 +242,7 @@ steps:
           - refused: "*config not found*"
         say:
           en: |
-            The file asks for a config that the swarm does not have yet, so nothing was changed. Store
+            The stack file refers to a config that does not exist yet, so the deployment was rejected. Create
             `todo-list-config-2` first, then deploy again.
           ko: |
             파일이 찾는 컨피그가 아직 스웜에 없어서 아무것도 바뀌지 않았습니다. `todo-list-config-2`를 먼저 맡기고 다시
@@ -254,19 +253,19 @@ steps:
           - not: [{service: todo_todo-web}]
         say:
           en: |
-            With the stack gone the old config could be removed and its name used again, that is true. But the
-            page is down meanwhile. With a new name it never has to be. Deploy `v3-quiet.yml`, and it is back.
+            Removing the stack lets you delete the old config and reuse its name, but the app is down in the meantime.
+            Using a new name avoids that. Deploy `v3-quiet.yml` to restore the app.
           ko: |
-            스택을 내리면 예전 컨피그를 지우고 같은 이름을 다시 쓸 수 있긴 합니다. 하지만 그동안 페이지가 꺼져 있지요. 새
-            이름을 쓰면 끌 일이 없어요. `v3-quiet.yml`을 배포하면 돌아옵니다.
+            스택을 내리면 예전 컨피그를 지우고 같은 이름을 다시 쓸 수 있긴 합니다. 하지만 그동안 페이지가 꺼져
+            있습니다. 새 이름을 쓰면 끌 일이 없습니다. `v3-quiet.yml`을 배포하면 돌아옵니다.
         try:
           - docker stack rm todo
     hints:
-      - en: Two commands, and you have used both of them in this lesson.
+      - en: You need two commands, and you have used both in this lesson.
         ko: 명령은 두 개이고, 둘 다 이 수업에서 써 본 것입니다.
-      - en: "First the config: `docker config create todo-list-config-2`, and the path of the quiet file."
+      - en: First run `docker config create todo-list-config-2` with the path of the new file.
         ko: "컨피그가 먼저입니다. `docker config create todo-list-config-2` 뒤에 새 설정 파일의 경로를 쓰세요."
-      - en: "Then `docker stack deploy -c todo-list/v3-quiet.yml todo`."
+      - en: Then run `docker stack deploy -c todo-list/v3-quiet.yml todo`.
         ko: "그다음은 `docker stack deploy -c todo-list/v3-quiet.yml todo`입니다."
     solution:
       docker:
@@ -280,53 +279,54 @@ steps:
         - <enter>
     explanation:
       en: |
-        To name another config changes the service, so its container was replaced; if there are many, one after
-        the other. That looks like much ado about one word. But now each version of the settings has a name, and
-        you can always say which container runs with which.
+        Switching configs changes the service spec, so Swarm replaced the container with a rolling update. This is
+        extra work for a small change, but every version of the settings now has a name, and you can always see which
+        version a container uses.
       ko: |
-        컨피그가 바뀌면 서비스가 바뀐 것이니 컨테이너도 새것으로 갈립니다. 여러 개라면 하나씩 차례로요. 단어 하나 고치는 데
-        번거롭다 싶지만, 덕분에 설정마다 이름이 생겨서 어느 컨테이너가 어떤 설정으로 도는지 늘 알 수 있습니다.
+        컨피그가 바뀌면 서비스가 바뀐 것이니 컨테이너도 새것으로 갈립니다. 여러 개라면 하나씩 차례로 바뀝니다. 단어
+        하나 고치는 데 번거롭다 싶지만, 덕분에 설정마다 이름이 생겨서 어느 컨테이너가 어떤 설정으로 도는지 늘 알 수
+        있습니다.
 
   - name: tidy
     text:
       en: |
-        `docker config ls` still shows the old config beside the new one, though no service uses it any more.
-        Remove `todo-list-config`. (What is called `todo_deploy` is the console's own memory of what you deployed.)
+        `docker config ls` still lists the old config, although no service uses it. Remove `todo-list-config`. (Ignore
+        `todo_deploy`, which is the console's record of your deployment.)
 
-        `docker config rm NAME` does it, and so does `^d` in the list that `:configs` opens. You cannot go
-        wrong: Swarm gives no config away that a service uses.
+        Use `docker config rm NAME`, or open `:configs` and press `^d`. Swarm does not let you remove a config that a
+        service is using.
       ko: |
-        `docker config ls`를 보면 예전 컨피그가 아직 새것 옆에 있는데, 이제 쓰는 서비스가 없습니다. `todo-list-config`를
-        지우세요. (`todo_deploy`로 시작하는 것은 이 콘솔이 배포한 내용을 적어 둔 메모예요.)
+        `docker config ls`를 보면 예전 컨피그가 아직 새것 옆에 있는데, 이제 쓰는 서비스가 없습니다.
+        `todo-list-config`를 지우세요. (`todo_deploy`로 시작하는 것은 이 콘솔이 배포한 내용을 적어 둔 메모입니다.)
 
         `docker config rm 이름`으로 지워도 되고, `:configs`로 목록을 열어 `^d`를 눌러도 됩니다. 쓰는 서비스가 있는
-        컨피그는 지워지지 않으니 실수할 걱정은 없어요.
+        컨피그는 지워지지 않으니 실수할 걱정은 없습니다.
     goal:
       - not: [{config: todo-list-config}]
-        say: {en: todo-list-config is gone, ko: todo-list-config 지워짐}
+        say: {en: todo-list-config is removed, ko: todo-list-config 지워짐}
       - service: todo_todo-web
         configs: [todo-list-config-2]
         running: all
-        say: {en: the page runs with the new one, ko: 새 컨피그로 실행 중}
+        say: {en: the app runs with the new config, ko: 새 컨피그로 실행 중}
     wrong:
       - when:
           - service: todo_todo-web
             configs: [todo-list-config]
         say:
           en: |
-            The service is back at the old config, so Swarm will not let it go. That is what `v3.yml` asks for:
-            a file that is out of date brings old settings back. Deploy `v3-quiet.yml` again first.
+            The service uses the old config again, so you cannot remove it. `v3.yml` refers to that config, and
+            deploying an outdated file restores outdated settings. Deploy `v3-quiet.yml` again first.
           ko: |
-            서비스가 예전 컨피그로 돌아가서 이제 지울 수 없습니다. `v3.yml`에 그렇게 적혀 있거든요. 철 지난 파일을 배포하면
-            철 지난 설정이 돌아옵니다. 먼저 `v3-quiet.yml`을 다시 배포하세요.
+            서비스가 예전 컨피그로 돌아가서 이제 지울 수 없습니다. `v3.yml`에 그렇게 적혀 있습니다. 철 지난 파일을
+            배포하면 철 지난 설정이 돌아옵니다. 먼저 `v3-quiet.yml`을 다시 배포하세요.
         try:
           - docker stack deploy -c todo-list/v3.yml todo
     hints:
-      - en: Removing is called `rm` everywhere in docker.
+      - en: Docker's subcommand for removing a resource is always `rm`.
         ko: 도커에서 지우는 명령은 어디서나 `rm`입니다.
-      - en: "In the list of `:configs` the first row is `todo-list-config`. `^d` asks for its name, to be sure."
-        ko: "`:configs` 목록의 첫 줄이 `todo-list-config`입니다. `^d`를 누르면 확인하려고 이름을 물어봐요."
-      - en: "Or type `:docker config rm todo-list-config`, and the name once more in the box."
+      - en: In `:configs`, the first row is `todo-list-config`. Press `^d`, then type the name to confirm.
+        ko: "`:configs` 목록의 첫 줄이 `todo-list-config`입니다. `^d`를 누르면 확인하려고 이름을 물어봅니다."
+      - en: Or type `:docker config rm todo-list-config`, then type the name in the dialog to confirm.
         ko: "또는 `:docker config rm todo-list-config`를 쓰고, 확인 창에 이름을 한 번 더 치세요."
     solution:
       docker:
@@ -337,8 +337,8 @@ steps:
         - todo-list-config<enter>
     explanation:
       en: |
-        Nothing was restarted, for nobody had it. Before you do that at work, wait a day or two. The next question
-        shows why.
+        No containers restarted, because none used the config. In production, wait a day or two before you remove an
+        old config. The next question shows why.
       ko: |
         아무도 안 쓰던 것이라 다시 시작된 컨테이너도 없습니다. 다만 실무에서는 하루 이틀 두었다가 지우세요. 왜 그런지는 다음
         문제에서 보게 됩니다.
@@ -346,24 +346,24 @@ steps:
 question:
   text:
     en: |
-      The old config is gone. Now a colleague misses the long log, and types
-      `docker service rollback todo_todo-web`: back to how the service was before. What becomes of the page?
+      The old config has been removed. A colleague wants the detailed logs back and runs
+      `docker service rollback todo_todo-web` to restore the previous spec. What happens to the app?
     ko: |
       예전 컨피그는 지웠습니다. 그런데 동료가 긴 로그가 아쉽다며 `docker service rollback todo_todo-web`을 쳐서 서비스를
       이전 상태로 되돌립니다. 페이지는 어떻게 될까요?
   answers:
-    - text: {en: It comes back with the old settings., ko: 예전 설정으로 다시 뜹니다.}
+    - text: {en: It restarts with the old settings, ko: 예전 설정으로 다시 뜹니다.}
       reply:
-        en: The service remembers the name of its old config, but not the text. And the text is gone.
-        ko: 서비스가 기억하는 것은 예전 컨피그의 이름뿐입니다. 내용은 이미 지워졌지요.
-    - text: {en: Swarm refuses the rollback., ko: 스웜이 롤백을 거절합니다.}
+        en: The previous spec refers to the old config but does not include its content, which has been deleted.
+        ko: 서비스가 기억하는 것은 예전 컨피그의 이름뿐입니다. 내용은 이미 지워졌습니다.
+    - text: {en: Swarm rejects the rollback, ko: 스웜이 롤백을 거절합니다.}
       reply:
-        en: It would be kind, but Swarm does not look before it leaps here.
+        en: Swarm does not check whether the config still exists before it rolls back.
         ko: 그러면 좋겠지만, 이때는 스웜이 미리 확인해 주지 않습니다.
-    - text: {en: It is down., ko: 페이지가 꺼집니다.}
+    - text: {en: It goes down, ko: 페이지가 꺼집니다.}
       right: true
       reply:
-        en: Yes. The old container stops, and the new one cannot start without its config.
+        en: Correct. The old container stops, and the new one cannot start without its config.
         ko: 맞습니다. 지금 컨테이너는 멈추는데, 새 컨테이너는 컨피그가 없어서 시작하지 못합니다.
   then:
     - docker service rollback --detach todo_todo-web
@@ -373,9 +373,10 @@ question:
       update: rollback_paused
   explanation:
     en: |
-      Enter on the service, or `docker service ps --no-trunc todo_todo-web`, shows why: the config was not found.
-      Deploying `v3-quiet.yml` brings the page back. So keep the last config until you are sure that nobody wants to go
-      back.
+      Press Enter on the service, or run `docker service ps --no-trunc todo_todo-web`, to see that the config was not
+      found. Deploy `v3-quiet.yml` to restore the app. Keep the previous config until you are sure that you will not
+      roll back.
     ko: |
       서비스에서 엔터를 누르거나 `docker service ps --no-trunc todo_todo-web`을 치면 이유가 나옵니다. 컨피그를 찾지
-      못했다는 거예요. `v3-quiet.yml`을 배포하면 살아납니다. 그러니 되돌릴 일이 없다고 확신할 때까지 직전 컨피그는 남겨 두세요.
+      못했다는 것입니다. `v3-quiet.yml`을 배포하면 살아납니다. 그러니 되돌릴 일이 없다고 확신할 때까지 직전 컨피그는
+      남겨 두세요.

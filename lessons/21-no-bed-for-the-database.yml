@@ -1,9 +1,9 @@
-# The database's only node was filled with reservations while it was away for its backup.
+# Other tasks reserved all the memory on the database's only eligible node during its backup.
 title:
-  en: The database that did not come back
+  en: The database does not start
   ko: 돌아오지 않는 데이터베이스
 about:
-  en: It was stopped for the nightly backup, and now it does not start.
+  en: The database was stopped for a nightly backup and does not start again.
   ko: 밤에 백업하느라 멈췄는데, 아침에 다시 뜨지 않습니다.
 kind: trouble
 minutes: 10
@@ -27,16 +27,15 @@ steps:
   - name: database
     text:
       en: |
-        "We stopped the orders database for its backup last night. I've told it to start again, and it just
-        doesn't. There isn't even a log!"
+        "We stopped the orders database for its backup last night. I scaled it back up, but it won't start. There
+        aren't even any logs!"
 
-        You have won when `orders-db` runs on `node4`, where its data lies, with the 2 GB that it reserves, and
-        all 8 `reports` run as well.
+        Goal: `orders-db` runs on `node4`, which has its data, and keeps its 2 GB memory reservation. All 8 replicas
+        of `reports` also run.
       ko: |
-        "어젯밤 백업하느라 주문 데이터베이스를 내렸거든요. 아침에 다시 올렸는데 안 떠요. 로그도 한 줄 없어요!"
+        "어젯밤 백업하느라 주문 데이터베이스를 내렸습니다. 아침에 다시 올렸는데 안 뜹니다. 로그도 한 줄 없습니다!"
 
-        `orders-db`가 데이터가 있는 `node4`에서 메모리 2GB를 예약한 채로 돌고, `reports`도 8개 모두 돌면
-        해결입니다.
+        `orders-db`가 데이터가 있는 `node4`에서 메모리 2GB를 예약한 채로 돌고, `reports`도 8개 모두 돌면 해결입니다.
     goal:
       - service: orders-db
         reserve-memory: 2G
@@ -46,11 +45,11 @@ steps:
         service: orders-db
         node: node4
         state: running
-        say: {en: it is on node4, ko: orders-db의 자리는 node4}
+        say: {en: orders-db is on node4, ko: orders-db의 자리는 node4}
       - service: reports
         replicas: 8
         running: all
-        say: {en: all 8 reports run, ko: reports 8개 모두 실행 중}
+        say: {en: all 8 replicas of reports run, ko: reports 8개 모두 실행 중}
     wrong:
       - when:
           - tasks: ">= 1"
@@ -62,8 +61,8 @@ steps:
             state: running
         say:
           en: |
-            A database runs, but not on `node4`, and a volume does not travel: this one has just made itself an
-            empty one. The orders are still on `node4`. Undo, before somebody writes into the wrong one.
+            The database is running on the wrong node. Volumes do not move between nodes, so it created an empty one,
+            and the orders are still on `node4`. Undo before anything is written to the wrong volume.
           ko: |
             데이터베이스가 뜨기는 했는데 `node4`가 아닙니다. 볼륨은 따라오지 않으니, 여기에는 방금 만든 빈
             볼륨뿐입니다. 주문은 아직 `node4`에 있습니다. 누가 엉뚱한 쪽에 쓰기 전에 되돌리세요.
@@ -75,11 +74,12 @@ steps:
           - not: [{service: orders-db, reserve-memory: 2G}]
         say:
           en: |
-            It runs because it no longer asks for room, and the node is as full as before. When the reports
-            take what they have reserved, the kernel kills somebody, and databases are large. Reserve the 2 GB.
+            The database runs because it no longer reserves memory, but the node is still full. If the reports use
+            their reserved memory, the kernel will kill a process, probably the large database. Restore the 2 GB
+            reservation.
           ko: |
-            자리를 달라고 하지 않으니 뜨긴 했습니다. 하지만 노드는 여전히 꽉 차 있습니다. 리포트가 예약한 만큼
-            쓰기 시작하면 커널이 누군가를 죽이는데, 덩치 큰 데이터베이스가 위험하지요. 2GB를 다시 예약하세요.
+            자리를 달라고 하지 않으니 뜨긴 했습니다. 하지만 노드는 여전히 꽉 차 있습니다. 리포트가 예약한 만큼 쓰기
+            시작하면 커널이 누군가를 죽이는데, 덩치 큰 데이터베이스가 위험합니다. 2GB를 다시 예약하세요.
         try:
           - docker service update --detach --reserve-memory 0 orders-db
       - when:
@@ -89,28 +89,28 @@ steps:
                 replicas: "< 8"
         say:
           en: |
-            That makes room, and the database comes. But now reports are missing that somebody needs today. Once
-            the database has its place, there is room for all 8 elsewhere.
+            That makes room for the database, but users need those reports today. Once the database is running, the
+            other nodes have room for all 8.
           ko: |
-            자리가 나서 데이터베이스는 뜹니다. 그런데 오늘 필요한 리포트가 모자라게 됐네요. 데이터베이스가 자리를
+            자리가 나서 데이터베이스는 뜹니다. 그런데 오늘 필요한 리포트가 모자라게 됐습니다. 데이터베이스가 자리를
             잡고 나면 다른 노드에 8개가 모두 들어갈 자리가 있습니다.
         try:
           - docker service scale --detach reports=2
     hints:
-      - en: No log, because there is no container. So it is not the database that has a problem, but its place.
+      - en: There are no logs because there is no container. The problem is scheduling, not the database itself.
         ko: 컨테이너가 없으니 로그도 없습니다. 데이터베이스가 아니라 자리가 문제입니다.
       - en: |
-          `docker service ps --no-trunc orders-db`, or `w` on the service. Only `node4` will do, and others have
-          reserved its memory. Which node has nothing to do at all?
+          Run `docker service ps --no-trunc orders-db`, or press `w` on the service. Only `node4` is eligible, and
+          other tasks have reserved its memory. Which node is idle?
         ko: |
           `docker service ps --no-trunc orders-db`나 서비스에서 `w`를 보세요. 갈 곳은 `node4`뿐인데, 그 메모리를
           다른 것들이 예약해 두었습니다. 하나도 안 바쁜 노드는 어디일까요?
       - en: |
-          `node5` was drained last night, and is active and empty today. Swarm moves nothing that runs, unless
-          you replace it: `docker service update --force reports`.
+          `node5` was drained last night and is now active but empty. Swarm does not move running tasks, so replace
+          them with `docker service update --force reports`.
         ko: |
-          `node5`는 어젯밤 비워졌다가 지금은 다시 활성인데 텅 비어 있습니다. 스웜은 돌고 있는 것을 옮기지
-          않습니다. 새로 바꿔 줘야 움직이지요. `docker service update --force reports`입니다.
+          `node5`는 어젯밤 비워졌다가 지금은 다시 활성인데 텅 비어 있습니다. 스웜은 돌고 있는 것을 옮기지 않습니다.
+          새로 바꿔 줘야 움직입니다. `docker service update --force reports`입니다.
     solution:
       docker:
         - docker service update --detach --force reports
@@ -119,40 +119,39 @@ steps:
         - <enter>
     explanation:
       en: |
-        A reservation is a promise, whether the memory is used or not. While `node5` was drained, two reports
-        went to each other node and promised all of `node4` away. `node5` came back, and nothing moved: Swarm
-        places new tasks only. A forced update makes new ones, and they spread.
+        Reserved memory is unavailable even if it is unused. While `node5` was drained, each other node got two
+        reports, which filled `node4`. When `node5` returned, nothing moved, because Swarm schedules only new tasks.
+        The forced update created new tasks and spread them out.
 
-        Where to see it: `docker service ps --no-trunc orders-db` says "insufficient resources on 4 nodes;
-        scheduling constraints not satisfied on 1 node". Four are full, and the one with room is not allowed.
+        To diagnose this, run `docker service ps --no-trunc orders-db`. It reports "insufficient resources on 4 nodes;
+        scheduling constraints not satisfied on 1 node": four nodes are full, and the free one is not eligible.
       ko: |
-        예약한 메모리는 실제로 쓰지 않아도 다른 태스크가 못 가져갑니다. `node5`가 비워진 동안 다른 노드마다
-        리포트가 둘씩 들어가서 `node4`의 메모리도 예약으로 다 찼습니다. `node5`가 돌아와도 옮겨 오는 것은
-        없습니다. 스웜은 새 태스크만 배치하니까요. 강제 업데이트는 태스크를 새로 만들고, 그러면 고르게 퍼집니다.
+        예약한 메모리는 실제로 쓰지 않아도 다른 태스크가 못 가져갑니다. `node5`가 비워진 동안 다른 노드마다 리포트가
+        둘씩 들어가서 `node4`의 메모리도 예약으로 다 찼습니다. `node5`가 돌아와도 옮겨 오는 것은 없습니다. 스웜은 새
+        태스크만 배치합니다. 강제 업데이트는 태스크를 새로 만들고, 그러면 고르게 퍼집니다.
 
-        `docker service ps --no-trunc orders-db`의 "insufficient resources on 4 nodes; scheduling constraints
-        not satisfied on 1 node"가 단서입니다. 넷은 꽉 찼고, 자리가 있는 하나는 조건에 안 맞는다는 뜻이지요.
+        `docker service ps --no-trunc orders-db`의 "insufficient resources on 4 nodes; scheduling constraints not
+        satisfied on 1 node"가 단서입니다. 넷은 꽉 찼고, 자리가 있는 하나는 조건에 안 맞는다는 뜻입니다.
 
 question:
   text:
     en: |
-      The boss wants more reports, and somebody scales `reports` to 10. There is not that much memory left. What gives
-      way?
+      Someone scales `reports` to 10, but there is not enough unreserved memory for that many. What happens?
     ko: |
       사장님이 리포트를 더 원해서 누가 `reports`를 10으로 늘립니다. 메모리는 그만큼 남아 있지 않습니다. 누가 양보할까요?
   answers:
-    - text: {en: The database is stopped, ko: 데이터베이스가 멈춥니다}
+    - text: {en: Swarm stops the database, ko: 데이터베이스가 멈춥니다}
       reply:
-        en: Swarm knows no priorities. Whoever has a place keeps it.
+        en: Swarm has no priorities. It never evicts a running task to make room for another.
         ko: 스웜에는 우선순위가 없습니다. 자리를 잡은 쪽이 계속 가집니다.
-    - text: {en: "Nobody, all 10 run and share", ko: "아무도요. 10개가 나눠 씁니다"}
+    - text: {en: All 10 run and share the memory, ko: 아무것도 밀려나지 않습니다. 10개가 나눠 씁니다}
       reply:
-        en: They might, if they had reserved nothing. A reservation is not shared.
+        en: That would be possible without reservations, but reserved memory is not shared.
         ko: 예약을 안 했다면 그럴 수도 있습니다. 예약한 메모리는 나눠 쓰지 않습니다.
-    - text: {en: The last of the reports wait, ko: 늦게 온 리포트가 기다립니다}
+    - text: {en: The extra reports stay pending, ko: 늦게 온 리포트가 기다립니다}
       right: true
       reply:
-        en: Yes, and they wait until somebody makes room.
+        en: Correct. They stay pending until enough memory is available.
         ko: 맞습니다. 누가 자리를 낼 때까지 기다립니다.
   then:
     - docker service scale --detach reports=10
@@ -165,8 +164,8 @@ question:
       running: all
   explanation:
     en: |
-      First come, first served: that is how the database lost its place last night. What must always come back should
-      not share a node with what may take everything.
+      Scheduling is first come, first served, which is how the database lost its node last night. Do not let a
+      critical service share a node with services that can reserve all its resources.
     ko: |
-      먼저 온 쪽이 임자입니다. 어젯밤 데이터베이스도 그렇게 자리를 잃었지요. 꼭 다시 떠야 하는 서비스는, 자리를
-      다 차지할 수도 있는 서비스와 같은 노드에 두지 마세요.
+      먼저 온 쪽이 임자입니다. 어젯밤 데이터베이스도 그렇게 자리를 잃었습니다. 꼭 다시 떠야 하는 서비스는, 자리를 다
+      차지할 수도 있는 서비스와 같은 노드에 두지 마세요.

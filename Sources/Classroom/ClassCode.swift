@@ -10,11 +10,11 @@ import Musl
 import Darwin
 #endif
 
-/// What a learner needs to be let into a class, and to know its trainer; as a swarm's join token.
+/// The code that admits a learner to a class and identifies its trainer, like a swarm join token.
 package struct ClassCode: Hashable, Sendable, LosslessStringConvertible {
-    /// Of the trainer's certificate: the first 16 bytes of it, in base 36.
+    /// The first 16 bytes of the digest of the trainer's certificate, in base 36.
     private let digest: String
-    /// Who knows it was invited.
+    /// Proves that the learner was invited.
     let secret: String
 
     private static let digestLength = 25
@@ -31,13 +31,13 @@ package struct ClassCode: Hashable, Sendable, LosslessStringConvertible {
         Base36.text(of: Array(digest.prefix(16)), length: digestLength)
     }
 
-    /// By this a wrong letter is found before anybody is asked.
+    /// A checksum that detects typos before connecting.
     private var check: String {
         let bytes = SHA256.digest(of: Array((digest + secret).utf8))
         return Base36.text(of: Array(bytes.prefix(8)), length: Self.checkLength)
     }
 
-    /// Reads what ``description`` prints, in any groups; `nil` for anything else.
+    /// Parses the format of ``description`` with any grouping, or returns `nil` if it is invalid.
     package init?(_ description: String) {
         let text = description.lowercased().filter { $0 != "-" && $0 != " " }
         digest = String(text.prefix(Self.digestLength))
@@ -57,27 +57,31 @@ package struct ClassCode: Hashable, Sendable, LosslessStringConvertible {
         return groups.joined(separator: "-")
     }
 
-    /// Whether that is the trainer's certificate, by its SHA-256 digest.
+    /// Returns whether a SHA-256 digest matches the trainer's certificate.
     func isTrainers(_ digest: [UInt8]) -> Bool { Self.text(of: digest) == self.digest }
 
-    /// Whether somebody was invited; tells nothing by the time it takes.
+    /// Returns whether a secret is valid.
+    ///
+    /// Comparing digests avoids leaking the secret through timing.
     func invites(_ secret: String) -> Bool {
         SHA256.digest(of: Array(secret.utf8)) == SHA256.digest(of: Array(self.secret.utf8))
     }
 }
 
-/// The key of a class and its certificate, in the class's folder: whoever removes it makes all codes void.
+/// The private key and certificate of a class, stored in the class directory.
+///
+/// Deleting the file invalidates all codes.
 struct ClassKey {
     let path: String
     let code: ClassCode
 
-    /// Opens the key, or makes one.
+    /// Loads the key, creating it if necessary.
     init(in folder: ClassFolder) throws(ClassFailure) {
         path = folder.path + "/class.pem"
         if !FileManager.default.fileExists(atPath: path) { try Self.make(path) }
         let text = Array(FileManager.default.contents(atPath: path) ?? Data())
         guard let digest = OwnCertificate.digest(ofPEM: text) else { throw .uselessKey(path) }
-        // The key is in that text: nobody else can know what follows from it.
+        // The text contains the private key, so no one else can derive this secret.
         let secret = SHA256.digest(of: Array("invitation".utf8), text)
         code = ClassCode(certificate: digest, secret: secret)
     }
@@ -95,7 +99,7 @@ struct ClassKey {
     }
 }
 
-/// Why there is no class on the network.
+/// An error that prevents hosting a class on the network.
 package enum ClassFailure: Error, Hashable, CustomStringConvertible {
     case uselessKey(String)
     case unwritable(String, String)
@@ -105,11 +109,11 @@ package enum ClassFailure: Error, Hashable, CustomStringConvertible {
     package var description: String {
         switch self {
         case .uselessKey(let path):
-            "\(path) is no key of a class: remove it, and learners get a new code"
-        case .unwritable(let path, let reason): "\(path) cannot be written: \(reason)"
+            "\(path) is not a valid class key: delete it to generate a new key and class code"
+        case .unwritable(let path, let reason): "cannot write \(path): \(reason)"
         case .notNetwork(let address):
-            "a class listens at tcp://HOST:PORT, not at \(address): learners on this machine come "
-                + "through the folder"
+            "invalid class address \(address): use tcp://HOST:PORT (learners on this "
+                + "machine join through the class directory)"
         case .refused(let reason): reason
         }
     }

@@ -3,18 +3,17 @@ package import ConsoleLoop
 import EngineServer
 import FoundationEssentials
 
-/// The folder through which a trainer and the learners on one machine find each other.
+/// The directory through which a trainer and learners on the same machine find each other.
 ///
-/// Each learner has sockets there, at which the lessons' clusters answer, and a line about how far one is.
-/// Who has no right to the folder sees nothing of it.
+/// It contains each learner's cluster sockets and a progress file. File permissions control access.
 package struct ClassFolder: Sendable {
-    /// The step that a trainer has sent everybody to, and which call that was.
+    /// A trainer's request to move all learners to a step, with an ID that identifies the request.
     package struct Summons: Hashable, Sendable {
         package let lesson: String
         package let step: Int
         package let call: String
 
-        /// Reads words that others have written; `nil` if they are no summons.
+        /// Parses untrusted fields, or returns `nil` if they are invalid.
         init?(_ words: [String]) {
             guard words.count == 3, let step = Int(words[1]), ClassFolder.steps.contains(step)
             else { return nil }
@@ -28,12 +27,12 @@ package struct ClassFolder: Sendable {
 
     private static let progress = ".progress"
     private static let call = "everybody"
-    /// What a line may say of steps: others write there, too.
+    /// The valid range of step numbers, checked because other users can write to the directory.
     static let steps = 0...1_000
 
     package init(path: String) { self.path = path }
 
-    /// Whether a name can be a file's, and is shown as it is.
+    /// Returns whether a name is safe to use as a file name and to display.
     package static func isName(_ name: String) -> Bool {
         (1...30).contains(name.count) && name != call
             && name.allSatisfy { $0.isLetter || $0.isNumber || $0 == "-" || $0 == "_" }
@@ -49,9 +48,9 @@ package struct ClassFolder: Sendable {
         try line.write(toFile: "\(path)/\(file)", atomically: true, encoding: .utf8)
     }
 
-    // MARK: - The learner's side
+    // MARK: - Learner side
 
-    /// Tells how far a learner is, and at which socket the cluster answers.
+    /// Writes a learner's progress and the socket of the learner's cluster.
     package func tell(_ learner: ClassBoard.Learner) throws {
         try write(
             [
@@ -62,7 +61,7 @@ package struct ClassFolder: Sendable {
         )
     }
 
-    /// The socket of the lesson that a learner was at last; `nil` if there is none.
+    /// Returns the socket of the learner's most recent lesson, or `nil` if there is none.
     package func lastSocket(of name: String) -> String? {
         text(of: name + Self.progress).split(whereSeparator: \.isWhitespace).last.map(String.init)
     }
@@ -71,19 +70,19 @@ package struct ClassFolder: Sendable {
         try? FileManager.default.removeItem(atPath: "\(path)/\(name)\(Self.progress)")
     }
 
-    /// Whether somebody else has a name whose lesson is open.
+    /// Returns whether a learner with an open lesson already uses the name.
     package func isTaken(_ name: String) -> Bool {
         learners().contains { $0.name == name && SocketFile.isInUse(socket(of: $0)) }
     }
 
-    /// Where the trainer has sent everybody last; `nil` if there was nothing of the kind.
+    /// Returns the trainer's latest request to move to a step, or `nil` if there is none.
     package func summons() -> Summons? {
         Summons(text(of: Self.call).split(whereSeparator: \.isWhitespace).map(String.init))
     }
 
-    // MARK: - The trainer's side
+    // MARK: - Trainer side
 
-    /// Makes the folder, for its owner only, unless there is one.
+    /// Creates the directory with owner-only permissions if it does not exist.
     package func open() throws {
         try FileManager.default.createDirectory(
             atPath: path,
@@ -94,7 +93,9 @@ package struct ClassFolder: Sendable {
 
     package func socket(of learner: ClassBoard.Learner) -> String { "\(path)/\(learner.socket)" }
 
-    /// Without those who are known to have ended without a word; another user's lock cannot be tried.
+    /// Returns the learners, except those whose process is known to have exited.
+    ///
+    /// Another user's lock cannot be tested, so those learners are always included.
     package func present() -> [ClassBoard.Learner] {
         learners().filter { learner in
             let socket = socket(of: learner)
@@ -103,7 +104,7 @@ package struct ClassFolder: Sendable {
         }
     }
 
-    /// Everybody who has told how far one is, by name.
+    /// Returns all learners that have reported progress, sorted by name.
     package func learners() -> [ClassBoard.Learner] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         return names.sorted().filter { $0.hasSuffix(Self.progress) }.compactMap { file in
@@ -130,6 +131,6 @@ package struct ClassFolder: Sendable {
         )
     }
 
-    /// Passes on what a trainer elsewhere has said.
+    /// Writes a request received from a remote trainer.
     func pass(on summons: Summons) throws { try write(summons.words, to: Self.call) }
 }

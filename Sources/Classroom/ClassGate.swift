@@ -5,25 +5,29 @@ import NIOCore
 import NIOPosix
 import TLS
 
-/// Lets learners of other machines into a class: they appear in its folder as those of this machine do, each with
-/// a line about progress and sockets at which the lessons' clusters answer.
+/// Admits remote learners to a class.
 ///
-/// All connections come from the learners. One is for lines; for each connection that somebody makes to such a
-/// socket, the learner is asked for one more.
+/// Like local learners, they appear in the class directory with a progress file and cluster
+/// sockets.
+///
+/// Learners open all connections. One carries the line protocol. For each client that connects to a
+/// cluster socket, the gate asks the learner to open another.
 package actor ClassGate {
-    /// One learner.
+    /// A connected learner.
     private struct Member {
         let id: Int
-        /// Chosen by the learner's program: who comes back is told from somebody else of the same name.
+        /// An ID chosen by the learner's process.
+        ///
+        /// It distinguishes a reconnect from another learner with the same name.
         let seat: String
         let wire: Wire
-        /// What the folder says.
+        /// The progress last written to the class directory.
         var shown: [String] = []
         var doors: [Door] = []
         var visitors: [ObjectIdentifier: Wire] = [:]
     }
 
-    /// A socket in the folder that stands for one of a learner's.
+    /// A socket in the class directory that proxies one of a learner's sockets.
     private struct Door {
         let target: String
         let name: String
@@ -31,14 +35,18 @@ package actor ClassGate {
         let channel: any Channel
     }
 
-    /// Whether a socket is one of the gate's: `mina.3.sock`, where a learner of this machine has no dot in front.
+    /// Returns whether a socket belongs to the gate, such as `mina.3.sock`.
+    ///
+    /// A local learner's socket has no dot before the number.
     private static func isDoor(_ socket: String) -> Bool { socket.split(separator: ".").count == 3 }
     private static let doorMaximum = 8
     private static let nameMaximum = 1_000
     private static let visitorMaximum = 64
     private static let connectionMaximum = 512
     private static let greetingTime = TimeAmount.seconds(5)
-    /// A learner tells something every second; who is silent for so long is gone.
+    /// The idle timeout after which a learner is disconnected.
+    ///
+    /// Learners report every second.
     static let silence = TimeAmount.seconds(8)
 
     private let folder: ClassFolder
@@ -49,9 +57,10 @@ package actor ClassGate {
     private var members: [String: Member] = [:]
     private var expected: [String: AsyncStream<Wire>.Continuation] = [:]
     private var lastID = 0
-    /// Names of sockets in the folder, by whose and which socket they stand for.
+    /// The proxy socket names, keyed by learner ID and target socket.
     ///
-    /// None is somebody else's later: consoles that are open on it connect again by themselves.
+    /// A name is never reused for another learner, because open consoles reconnect to it
+    /// automatically.
     private var doorNames: [String: String] = [:]
     private var lastDoor = 0
 
@@ -62,10 +71,10 @@ package actor ClassGate {
         self.silence = silence
     }
 
-    /// Begins to listen.
+    /// Starts listening.
     ///
-    /// - Returns: the line that learners type.
-    /// - Throws: why nobody can come, in words for the trainer.
+    /// - Returns: the invitation that learners use to join.
+    /// - Throws: an error for the trainer if the gate cannot listen.
     package func start(at address: ListenAddress) async throws(ClassFailure) -> ClassInvitation {
         guard case .tcp(let host, let port) = address else {
             throw .notNetwork(address.description)
@@ -100,11 +109,11 @@ package actor ClassGate {
                 code: key.code
             )
         } catch {
-            throw .refused("learners cannot come in at \(address): \(error)")
+            throw .refused("cannot listen for learners on \(address): \(error)")
         }
     }
 
-    /// Lets nobody in any more, and takes everybody's files away.
+    /// Stops listening, disconnects all learners and removes their files.
     package func stop() {
         listener?.close(promise: nil)
         listener = nil
@@ -112,7 +121,7 @@ package actor ClassGate {
         members = [:]
     }
 
-    /// What a trainer's program left behind that was killed.
+    /// Removes files left behind by a trainer process that was killed.
     private func removeRemains() {
         for learner in folder.learners() where Self.isDoor(learner.socket) {
             let path = folder.socket(of: learner)
@@ -122,13 +131,14 @@ package actor ClassGate {
         }
     }
 
-    // MARK: - Who comes
+    // MARK: - Incoming connections
 
     private func greet(_ wire: Wire) async {
         guard let words = await wire.words(within: Self.greetingTime), words.count >= 4,
             let code, listener != nil
         else { return wire.close() }
-        // Said before all else, or learners with another version would believe that nobody answers.
+        // Check the version first, so that learners with another version get an error instead of no
+        // response.
         guard words[0] == ClassLine.greeting else { return refuse(wire, .otherVersion) }
         guard code.invites(words[1]) else { return refuse(wire, .uninvited) }
         switch (words[2], words.count) {
@@ -136,7 +146,7 @@ package actor ClassGate {
         case (ClassLine.show, 4):
             guard let visit = expected.removeValue(forKey: words[3]) else { return wire.close() }
             wire.say([ClassLine.welcome])
-            // It may come too late.
+            // The visitor may already have timed out.
             if case .terminated = visit.yield(wire) { wire.close() }
             visit.finish()
         default: refuse(wire, .otherVersion)
@@ -145,11 +155,11 @@ package actor ClassGate {
 
     private func refuse(_ wire: Wire, _ refusal: ClassRefusal) {
         wire.say([ClassLine.no, refusal.rawValue])
-        // Its last word is on the way when the connection ends.
+        // Delay closing so that the rejection is delivered.
         wire.channel.eventLoop.scheduleTask(in: .seconds(1)) { wire.close() }
     }
 
-    /// Listens to a learner until one of the two is gone.
+    /// Handles a learner's messages until either side disconnects.
     private func attend(_ wire: Wire, name: String, seat: String) async {
         guard ClassFolder.isName(name), name.utf8.count <= 100 else {
             return refuse(wire, .nameTaken)
@@ -188,7 +198,7 @@ package actor ClassGate {
         door.file.remove()
     }
 
-    // MARK: - What they tell
+    // MARK: - Progress reports
 
     private func note(_ words: [String], of name: String, _ id: Int) async {
         guard let place = ClassLine.Place(words) else {
@@ -211,22 +221,22 @@ package actor ClassGate {
             since: .current + (.zero - place.age),
             socket: door
         )
-        // Who cannot be shown learns all the same.
+        // A failed write only hides the learner from the trainer, so the lesson can continue.
         try? folder.tell(learner)
     }
 
-    /// The socket in the folder that stands for a learner's; `nil` if there cannot be one.
+    /// Returns the proxy socket for a learner's socket, or `nil` if it cannot be created.
     private func door(to target: String, of name: String, _ id: Int) async -> String? {
         if let door = members[name]?.doors.first(where: { $0.target == target }) {
             return door.name
         }
         guard let seat = members[name]?.seat else { return nil }
         let owner = "\(seat) \(target)"
-        // Consoles show it as the cluster's name; a socket's path must be short.
+        // Consoles show this as the cluster name, but socket paths have a length limit.
         let title = folder.path.utf8.count + name.utf8.count < 90 ? name : "learner"
         var socket = doorNames[owner] ?? ""
         var file = socket.isEmpty ? nil : try? SocketFile("\(folder.path)/\(socket)")
-        // Another trainer may have taken some of the names.
+        // Another trainer may already use some of the names.
         for _ in 0..<Self.connectionMaximum where file == nil {
             lastDoor += 1
             socket = "\(title).\(lastDoor).sock"
@@ -261,9 +271,9 @@ package actor ClassGate {
         return socket
     }
 
-    // MARK: - Their clusters
+    // MARK: - Cluster connections
 
-    /// Joins a connection to a socket in the folder with one that the learner makes for it.
+    /// Pipes a connection to a proxy socket through a new connection from the learner.
     private func carry(_ visitor: Wire, to target: String, of name: String, _ id: Int) async {
         defer { visitor.close() }
         guard let member = members[name], member.id == id,

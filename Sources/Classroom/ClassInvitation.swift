@@ -2,7 +2,7 @@ package import EngineServer
 import FoundationEssentials
 import NIOCore
 
-/// Where a class is on the network, and what lets one in.
+/// The network address of a class and the code to join it.
 package struct ClassInvitation: Hashable, Sendable {
     package let host: String
     package let port: Int
@@ -14,18 +14,19 @@ package struct ClassInvitation: Hashable, Sendable {
         self.code = code
     }
 
-    /// `nil` for an address that is not on a network.
+    /// Returns `nil` if the address is not a TCP address.
     package init?(_ address: ListenAddress, code: ClassCode) {
         guard case .tcp(let host, let port) = address else { return nil }
         self.init(host: host, port: port, code: code)
     }
 
-    /// What learners type.
+    /// The command that learners run to join.
     package var line: String {
         "skep learn 1 --join \(ListenAddress.tcp(host: host, port: port)) --code \(code) --as NAME"
     }
 
-    /// The name or address by which others reach this machine when it listens at `host`.
+    /// Returns the hostname or address at which others can reach this machine when it listens on
+    /// `host`.
     static func reachableHost(_ host: String) -> String {
         let devices = ((try? System.enumerateDevices()) ?? []).compactMap { device in
             device.address?.ipAddress.map { (device.name, $0) }
@@ -38,7 +39,7 @@ package struct ClassInvitation: Hashable, Sendable {
         among devices: [(name: String, address: String)]
     ) -> String? {
         guard ["0.0.0.0", "::"].contains(host) else { return host }
-        // Networks of containers and virtual machines end on this machine.
+        // Container and VM networks are not reachable from other machines.
         let inner = ["lo", "docker", "br-", "veth", "virbr", "lxc"]
         return devices.first { device in
             !inner.contains { device.name.hasPrefix($0) }

@@ -1,7 +1,8 @@
 import Ciphers
 import SwarmModel
 
-/// The lines that learners and their trainer exchange: words with a space between them.
+/// The protocol between learners and their trainer, which consists of lines of space-separated
+/// fields.
 ///
 ///     learner   skep-class-1 SECRET join NAME SEAT     skep-class-1 SECRET show TOKEN
 ///     trainer   welcome, or: no REASON                 welcome, and then the bytes of a visitor
@@ -18,17 +19,19 @@ enum ClassLine {
     static let away = "away"
     private static let at = "at"
 
-    /// What nobody can guess.
+    /// Returns an unguessable random token.
     static func token() -> String {
         Base36.text(of: Array(AESGCM.newKey().prefix(16)), length: 25)
     }
 
-    /// How far a learner is.
+    /// A learner's progress.
     struct Place: Hashable, Sendable {
         var lesson: String
         var step: Int
         var steps: Int
-        /// Since the last step was reached: two machines' clocks may differ.
+        /// The time since the last step was completed.
+        ///
+        /// It is a duration because the machines' clocks may differ.
         var age: Duration
         var socket: String
 
@@ -40,7 +43,7 @@ enum ClassLine {
             self.socket = socket
         }
 
-        /// Reads what ``words`` are; `nil` for anything else.
+        /// Parses the format of ``words``, or returns `nil` if it is invalid.
         init?(_ words: [String]) {
             guard words.count == 6, words[0] == ClassLine.at, words[1].utf8.count <= 100,
                 let step = Int(words[2]), let steps = Int(words[3]),
@@ -63,19 +66,19 @@ enum ClassLine {
         }
     }
 
-    /// Whether a word can be a socket's in a learner's folder, and nothing outside it.
+    /// Returns whether a field is a valid socket name that cannot escape the learner's directory.
     static func isSocket(_ word: String) -> Bool {
         word.utf8.count <= 60 && word.hasSuffix(".sock") && !word.contains("/")
             && !word.hasPrefix(".")
     }
 }
 
-/// Why a learner is not let in.
+/// The reason that a learner is rejected.
 package enum ClassRefusal: String, Sendable {
-    /// The secret is not this class's.
+    /// The secret does not match this class.
     case uninvited
-    /// Somebody else has the name.
+    /// Another learner uses the name.
     case nameTaken = "name"
-    /// The two programs do not understand each other.
+    /// The protocol versions are incompatible.
     case otherVersion = "version"
 }

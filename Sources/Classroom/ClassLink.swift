@@ -5,16 +5,16 @@ import NIOPosix
 import Synchronization
 import TLS
 
-/// A learner's way to a class on another machine.
+/// A learner's connection to a class on another machine.
 ///
-/// The learner's program does all as in a class on one machine, in a folder of its own; this carries it over the
-/// network, and nobody waits for that.
+/// The learner's process uses a private directory as if the class were local. The link relays its
+/// contents over the network in the background.
 package final class ClassLink: Sendable {
     package enum State: Hashable, Sendable {
         case joined
-        /// Nobody answers, or not for long.
+        /// The trainer does not respond, or the connection was lost.
         case unreachable
-        /// Whoever answers has another certificate than the code says.
+        /// The server's certificate does not match the class code.
         case stranger
         case refused(ClassRefusal)
     }
@@ -26,24 +26,26 @@ package final class ClassLink: Sendable {
     private let invitation: ClassInvitation
     private let name: String
     private let folder: ClassFolder
-    /// By which the trainer knows who comes back.
+    /// Identifies this learner to the trainer when reconnecting.
     private let seat = ClassLine.token()
-    /// How it is, and whether somebody was told.
+    /// The current state and the last state reported.
     private let state = Mutex<(now: State?, told: State?)>((nil, nil))
-    /// The last summons that the trainer's side has named; what was said before one came is for others.
+    /// The trainer's latest request to move to a step.
+    ///
+    /// Requests made before the learner joined are ignored.
     private let known = Mutex<(isFirst: Bool, call: String?)>((true, nil))
 
     /// - Parameters:
-    ///   - invitation: which class.
-    ///   - name: what the learner is called there.
-    ///   - folder: where the learner's program tells how far one is, and where its sockets are.
+    ///   - invitation: the class to join.
+    ///   - name: the learner's name in the class.
+    ///   - folder: the directory with the learner's progress file and sockets.
     package init(_ invitation: ClassInvitation, as name: String, folder: ClassFolder) {
         self.invitation = invitation
         self.name = name
         self.folder = folder
     }
 
-    /// How it is by now, once for each change.
+    /// Returns the state if it has changed since the last call.
     package func news() -> State? {
         state.withLock { state in
             guard state.now != state.told else { return nil }
@@ -54,7 +56,7 @@ package final class ClassLink: Sendable {
 
     private func set(_ now: State) { state.withLock { $0.now = now } }
 
-    /// Keeps the learner in the class until the task is cancelled.
+    /// Keeps the learner connected to the class until the task is canceled.
     package func run() async {
         while !Task.isCancelled {
             set(await attend())
@@ -62,7 +64,7 @@ package final class ClassLink: Sendable {
         }
     }
 
-    /// Connects, and says the first line.
+    /// Connects and sends the greeting.
     private func connect(_ context: TLSContext, _ words: [String]) async throws -> Wire {
         let code = invitation.code
         let wire = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
@@ -79,7 +81,7 @@ package final class ClassLink: Sendable {
         return wire
     }
 
-    /// Takes part until the connection ends, and says what is the matter then.
+    /// Participates until the connection ends, then returns the resulting state.
     private func attend() async -> State {
         guard
             let context = try? TLSContext(
@@ -114,7 +116,7 @@ package final class ClassLink: Sendable {
         return .unreachable
     }
 
-    /// How far the learner is, for the trainer.
+    /// The progress message for the trainer.
     private var place: [String] {
         guard let own = folder.learners().first(where: { $0.name == name }) else {
             return [ClassLine.away]
@@ -128,7 +130,7 @@ package final class ClassLink: Sendable {
         ).words
     }
 
-    /// Passes a summons on that is news.
+    /// Applies the trainer's request to move to a step if the request is new.
     private func follow(_ summons: ClassFolder.Summons?) {
         let isNews = known.withLock { known in
             defer { known = (false, summons?.call) }
@@ -137,7 +139,7 @@ package final class ClassLink: Sendable {
         if isNews, let summons { try? folder.pass(on: summons) }
     }
 
-    /// Lets the trainer look at one of the learner's clusters.
+    /// Connects the trainer to one of the learner's clusters.
     private func show(_ socket: String, to visitor: String, _ context: TLSContext) async {
         guard ClassLine.isSocket(socket),
             let wire = try? await connect(context, [ClassLine.show, visitor])

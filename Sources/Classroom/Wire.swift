@@ -1,20 +1,22 @@
 import NIOCore
 import Synchronization
 
-/// A connection of a class: lines of words first, and then perhaps bytes of somebody else's.
+/// A class connection, which carries protocol lines, optionally followed by proxied bytes.
 ///
-/// One piece is read ahead and no more, so that nobody fills this process's memory.
+/// It reads only one chunk ahead, so that a peer cannot exhaust this process's memory.
 final class Wire: Sendable {
-    /// No line of ours is as long.
+    /// The maximum line length, which exceeds any valid protocol line.
     static let lineLimit = 1_000
 
     let channel: any Channel
     private let pieces: AsyncThrowingStream<ByteBuffer, any Error>
     private let trouble = Mutex<(any Error)?>(nil)
-    /// What came after the last line.
+    /// The bytes received after the last line.
     private let rest = Mutex(ByteBuffer())
 
-    /// Takes a channel over that does not read by itself; in its initializer, after TLS.
+    /// Takes over a channel that has auto-read disabled.
+    ///
+    /// Call this in the channel initializer, after adding TLS.
     init(on channel: any Channel) throws {
         let handler = WireHandler()
         self.channel = channel
@@ -22,14 +24,16 @@ final class Wire: Sendable {
         try channel.pipeline.syncOperations.addHandler(handler)
     }
 
-    /// Why it ended, if that was no ordinary end.
+    /// The error that ended the connection, or `nil` if there was none.
     var failure: (any Error)? { trouble.withLock { $0 } }
 
     func close() { channel.close(promise: nil) }
 
     // MARK: - Lines
 
-    /// The next line's words; `nil` at the end, which comes when it takes too long or is too long.
+    /// Returns the fields of the next line, or `nil` if the connection has ended.
+    ///
+    /// A timeout or an overlong line closes the connection.
     func words(within time: TimeAmount) async -> [String]? {
         let alarm = channel.eventLoop.scheduleTask(in: time) { [channel] in
             channel.close(promise: nil)
@@ -43,7 +47,7 @@ final class Wire: Sendable {
                 return nil
             }
             rest.withLock { rest in
-                // A buffer keeps the place of all that was ever read from it.
+                // Otherwise, the buffer retains the space of all bytes already read.
                 rest.discardReadBytes()
                 _ = rest.writeBuffer(&piece)
             }
@@ -61,12 +65,14 @@ final class Wire: Sendable {
         }
     }
 
-    /// Sends a line; whether it is taken is seen by what comes back.
+    /// Sends a line without waiting for the write to complete.
     func say(_ words: [String]) {
         channel.writeAndFlush(Self.line(words), promise: nil)
     }
 
-    /// Sends a line and waits until the system has it; `false` when that takes too long.
+    /// Sends a line and waits until it is written.
+    ///
+    /// Returns `false` on failure or timeout.
     func say(_ words: [String], within time: TimeAmount) async -> Bool {
         let alarm = channel.eventLoop.scheduleTask(in: time) { [channel] in
             channel.close(promise: nil)
@@ -104,7 +110,7 @@ final class Wire: Sendable {
         }
     }
 
-    /// Carries bytes between two connections until one of them ends, and ends the other.
+    /// Copies bytes between two connections until one closes, then closes the other.
     static func join(_ one: Wire, _ other: Wire) async {
         await withTaskCancellationHandler {
             await withDiscardingTaskGroup { group in

@@ -4,7 +4,7 @@ import Lessons
 import SwarmModel
 import YAMLText
 
-/// Reads conditions: mappings whose first key says what they are about.
+/// Parses conditions, which are mappings whose first key names the subject.
 struct ConditionReader {
     private static let kinds = ObjectPattern.Kind.allCases
     private static let groups = ["all", "any", "not", "once", "never"]
@@ -30,12 +30,14 @@ struct ConditionReader {
         _ members: [(key: String, field: LessonField)]
     ) -> LessonCondition? {
         guard let (subject, value) = members.first else {
-            field.complain("says nothing: begin with service: NAME, nodes: 3 or the like")
+            field.complain(
+                "empty condition: start with a subject, such as service: NAME or nodes: 3"
+            )
             return nil
         }
         let rest = Array(members.dropFirst())
         if groups.contains(subject) {
-            refuse(rest, "\(subject) stands alone")
+            refuse(rest, "\(subject) cannot be combined with other keys")
             return group(subject, conditions(value))
         }
         if others.contains(subject) { return other(subject, value, rest, in: field) }
@@ -46,8 +48,8 @@ struct ConditionReader {
         let nearest = NearestWord.nearest(to: subject, among: subjects)
         let hint =
             nearest.map { "did you mean \"\($0)\"?" }
-            ?? "there are \(subjects.joined(separator: ", "))"
-        field.complain("nothing is called \"\(subject)\"; \(hint)")
+            ?? "valid conditions are \(subjects.joined(separator: ", "))"
+        field.complain("unknown condition \"\(subject)\"; \(hint)")
         return nil
     }
 
@@ -73,21 +75,23 @@ struct ConditionReader {
     ) -> LessonCondition? {
         func table(_ keys: [String]) -> [String: LessonField] {
             for member in rest where !keys.contains(member.key) {
-                member.field.complain("unknown; \(word) goes with \(keys.joined(separator: ", "))")
+                member.field.complain(
+                    "unknown key; \(word) accepts \(keys.joined(separator: ", "))"
+                )
             }
             return Dictionary(rest.map { ($0.key, $0.field) }, uniquingKeysWith: { one, _ in one })
         }
         switch word {
         case "passed":
-            refuse(rest, "passed stands alone")
+            refuse(rest, "passed cannot be combined with other keys")
             return .passed(value.duration())
         case "refused":
-            refuse(rest, "refused stands alone")
+            refuse(rest, "refused cannot be combined with other keys")
             return .refused(value.text)
         case "name":
             let keys = table(["from", "known"])
             guard let from = keys["from"] else {
-                field.complain("from is missing: the service whose containers ask")
+                field.complain("from is missing: specify the service that looks up the name")
                 return nil
             }
             return .name(value.text, from: from.text, isKnown: keys["known"]?.flag ?? true)
@@ -125,7 +129,9 @@ struct ConditionReader {
 
     private static func number(_ field: LessonField) -> LessonNumber {
         if let number = LessonNumber(field.text) { return number }
-        field.complain("\"\(field.text)\" is no number: write 3, \">= 2\", 2..4 or all")
+        field.complain(
+            "invalid number \"\(field.text)\": use a form such as 3, \">= 2\", 2..4 or all"
+        )
         return .all
     }
 
@@ -140,8 +146,8 @@ struct ConditionReader {
                 let nearest = NearestWord.nearest(to: key, among: known)
                 let hint =
                     nearest.map { "did you mean \"\($0)\"?" }
-                    ?? "there are \(known.joined(separator: ", "))"
-                field.complain("a \(kind.rawValue) has no \"\(key)\"; \(hint)")
+                    ?? "valid properties are \(known.joined(separator: ", "))"
+                field.complain("unknown \(kind.rawValue) property \"\(key)\"; \(hint)")
                 return nil
             }
             return LessonProperty(key, wanted(form, field))
@@ -165,10 +171,10 @@ struct ConditionReader {
             return .text(LessonAmount.memory(bytes ?? 0))
         case .cpus:
             let nano = DockerQuantity.nanoCPUs(field.text)
-            if nano == nil { field.complain("must be a number of cores, such as 0.5") }
+            if nano == nil { field.complain("must be a number of CPUs, such as 0.5") }
             return .text(LessonAmount.cpus(nano ?? 0))
         case .texts:
-            // Constraints read the same with and without blanks.
+            // Spaces in constraints are not significant.
             let isPlain = form.name != "constraints"
             return .texts(field.items.map { isPlain ? $0.text : $0.text.filter { $0 != " " } })
         case .pairs:

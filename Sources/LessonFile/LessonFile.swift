@@ -5,18 +5,19 @@ package import Lessons
 import SwarmModel
 import YAMLText
 
-/// Reads lessons from YAML; `docs/lessons.md` explains the format.
+/// Parses lessons from YAML in the format described in `docs/lessons.md`.
 package struct LessonFile {
-    /// Another file that a lesson names, by its path from the lesson's own folder.
+    /// Reads a file that a lesson refers to, by its path relative to the lesson's directory.
     package typealias Reading = (String) throws(UnreadableLessonFile) -> String
 
-    /// Reads a lesson.
+    /// Parses a lesson.
     ///
     /// - Parameters:
     ///   - text: the YAML text.
-    ///   - file: its path: the name says the lesson's number and name, `02-first-service.yml`.
-    ///   - contents: reads other files.
-    /// - Returns: the lesson as far as it can be read, and all that is wrong with it.
+    ///   - file: the file's path, which determines the lesson's number and name, as in
+    ///     `02-first-service.yml`.
+    ///   - contents: reads the files that the lesson refers to.
+    /// - Returns: the parts of the lesson that could be parsed, and all errors.
     package static func read(
         _ text: String,
         file: String,
@@ -35,14 +36,19 @@ package struct LessonFile {
         let reader = LessonFile(problems: problems, contents: contents)
         var lesson = reader.lesson(LessonField(node: root, path: "", problems: problems))
         (lesson.number, lesson.name) = name(of: file)
-        // Progress, tabs and classes write it between blanks and colons.
+        // Progress files, tabs and classes use spaces and colons as separators around the name.
         if lesson.name.contains(where: { $0.isWhitespace || $0 == ":" }) {
-            problems.add("the file's name is the lesson's: no blanks and no colons", at: 1, "")
+            problems.add(
+                "the file name is used as the lesson name and cannot contain spaces or colons",
+                at: 1,
+                ""
+            )
         }
         return (lesson, problems.all.sorted { $0.line < $1.line })
     }
 
-    /// `02-first-service.yml` is the lesson 2, first-service.
+    /// Splits a file name such as `02-first-service.yml` into the number 2 and the name
+    /// `first-service`.
     package static func name(of path: String) -> (number: Int?, name: String) {
         var name = path.split(separator: "/").last.map(String.init) ?? path
         if let dot = name.lastIndex(of: "."), dot != name.startIndex { name = String(name[..<dot]) }
@@ -68,7 +74,7 @@ package struct LessonFile {
             needed: ["title", "about", "start", "steps"]
         )
         var lesson = Lesson()
-        // The title decides which languages there are.
+        // The title's languages are required for all other texts.
         lesson.title = keys["title"].map { $0.localized(in: nil) } ?? LessonText()
         lesson.languages = lesson.title.words.keys.sorted()
         problems.languages = lesson.languages
@@ -85,16 +91,18 @@ package struct LessonFile {
         for field in keys["steps"]?.items ?? [] {
             let step = reader.step(field, isHelped: lesson.kind == .course)
             if lesson.steps.contains(where: { $0.name == step.name }) {
-                field.complain("another step is called \(step.name), too")
+                field.complain("duplicate step name \(step.name)")
             }
             lesson.steps.append(step)
         }
-        if let steps = keys["steps"], lesson.steps.isEmpty { steps.complain("there is no step") }
+        if let steps = keys["steps"], lesson.steps.isEmpty {
+            steps.complain("must have at least one step")
+        }
         lesson.question = keys["question"].map { reader.question($0) }
         return lesson
     }
 
-    /// What is done to a cluster, line by line.
+    /// Parses a list of actions to run on the cluster.
     static func lines(_ field: LessonField?, asKeys: Bool = false) -> [LessonLine] {
         field?.items.map { line(of: $0, asKeys: asKeys) } ?? []
     }
@@ -104,7 +112,7 @@ package struct LessonFile {
         if text.hasPrefix("wait ") {
             guard let time = GoDuration.parse(String(text.dropFirst(5)).trimmed), time > .zero
             else {
-                field.complain("wait for how long? write wait 30s")
+                field.complain("wait needs a positive duration, such as wait 30s")
                 return .wait(.zero)
             }
             return .wait(time)
@@ -112,7 +120,7 @@ package struct LessonFile {
         if asKeys {
             if Key.sequence(text) == nil {
                 field.complain(
-                    "there is a key in it that no keyboard has; write <enter>, <down>, <f9>, ^d, <lt>"
+                    "unknown key name; use forms such as <enter>, <down>, <f9>, ^d or <lt>"
                 )
             }
             return .keys(text)
@@ -127,7 +135,7 @@ package struct LessonFile {
     }
 }
 
-/// Why a file that a lesson names cannot be read.
+/// An error reading a file that a lesson refers to.
 package struct UnreadableLessonFile: Error, Hashable, Sendable {
     package let reason: String
     package init(reason: String) { self.reason = reason }

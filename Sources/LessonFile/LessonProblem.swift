@@ -2,11 +2,11 @@ import Basics
 import Lessons
 import YAMLText
 
-/// Something that is wrong with a lesson's file, and where.
+/// An error in a lesson file, with its location.
 package struct LessonProblem: Error, Hashable, Sendable, CustomStringConvertible {
     package let file: String
     package let line: Int
-    /// `steps[0] › goal[1]`; empty at the top.
+    /// The key path, such as `steps[0] › goal[1]`, or empty at the top level.
     package let path: String
     package let words: String
 
@@ -23,11 +23,11 @@ package struct LessonProblem: Error, Hashable, Sendable, CustomStringConvertible
     }
 }
 
-/// Collects what is wrong, so that all of it is told at once.
+/// Collects errors so that they can be reported together.
 final class LessonProblems {
     let file: String
     private(set) var all: [LessonProblem] = []
-    /// The languages that every text must have.
+    /// The languages that every text must provide.
     var languages: [String] = []
 
     init(file: String) { self.file = file }
@@ -37,7 +37,7 @@ final class LessonProblems {
     }
 }
 
-/// A value of the file with its place.
+/// A value in a lesson file, with its location.
 struct LessonField {
     let node: YAMLElement
     let path: String
@@ -47,14 +47,18 @@ struct LessonField {
 
     func complain(_ words: String) { problems.add(words, at: line, path) }
 
-    /// A single value; empty, with a complaint, where there is none.
+    /// The scalar value.
+    ///
+    /// Any other node records an error and yields an empty string.
     var text: String {
         if let text = node.text { return text }
-        complain("must be a text")
+        complain("must be a string")
         return ""
     }
 
-    /// A list; a single value is a list of one.
+    /// The list items.
+    ///
+    /// A single value is treated as a list with one item.
     var items: [LessonField] {
         guard let items = node.items else { return node.isNull ? [] : [self] }
         return items.enumerated().map { index, item in
@@ -74,30 +78,32 @@ struct LessonField {
 
     func duration() -> Duration {
         if let duration = GoDuration.parse(text), duration >= .zero { return duration }
-        complain("\(text) is no time: write 30s or 1m30s")
+        complain("invalid duration \(text): use a form such as 30s or 1m30s")
         return .zero
     }
 
     func number(_ range: ClosedRange<Int>) -> Int {
         if let number = Int(text), range.contains(number) { return number }
-        complain("must be a whole number from \(range.lowerBound) to \(range.upperBound)")
+        complain("must be an integer from \(range.lowerBound) to \(range.upperBound)")
         return range.lowerBound
     }
 
-    /// One of several words.
+    /// Parses a value that must be one of `known`.
     func word(_ known: [String]) -> String {
         let text = text
         guard !known.contains(text) else { return text }
         let nearest = NearestWord.nearest(to: text, among: known)
         let hint = nearest.map { "; did you mean \"\($0)\"?" } ?? ""
-        complain("\"\(text)\" is none of \(known.joined(separator: ", "))\(hint)")
+        complain("\"\(text)\" is not one of \(known.joined(separator: ", "))\(hint)")
         return known[0]
     }
 
-    /// `KEY: value`, in the order of the file; `keys` are those that may stand there, `nil` = any.
+    /// Returns the entries of a mapping in file order.
+    ///
+    /// `keys` lists the allowed keys, and `nil` allows any key.
     func members(_ keys: [String]? = nil) -> [(key: String, field: LessonField)] {
         guard let members = node.members else {
-            if !node.isNull { complain("must be a mapping, KEY: value") }
+            if !node.isNull { complain("must be a mapping (KEY: value)") }
             return []
         }
         return members.map { member in
@@ -108,14 +114,14 @@ struct LessonField {
                 let nearest = NearestWord.nearest(to: key, among: keys)
                 let hint =
                     nearest.map { "; did you mean \"\($0)\"?" }
-                    ?? "; there may be \(keys.joined(separator: ", "))"
+                    ?? "; valid keys are \(keys.joined(separator: ", "))"
                 problems.add("unknown key \"\(key)\"\(hint)", at: member.key.place.line, path)
             }
             return (key, field)
         }
     }
 
-    /// The members by their keys; complains of those that must be there and are not.
+    /// Returns the entries by key, and records an error for each missing required key.
     func table(_ keys: [String], needed: [String] = []) -> [String: LessonField] {
         let members = members(keys).filter { !$0.field.node.isNull }
         let table = Dictionary(
@@ -128,12 +134,14 @@ struct LessonField {
 }
 
 extension LessonField {
-    /// A text; `languages` are those it must have, `nil` = whatever there is.
+    /// Parses a localized text.
+    ///
+    /// `languages` lists the required languages, and `nil` requires none.
     func localized(in languages: [String]?) -> LessonText {
         guard node.members != nil else {
             let text = text
             if let languages, languages != ["en"], !languages.isEmpty {
-                complain("must be there in \(languages.joined(separator: " and "))")
+                complain("must be provided in \(languages.joined(separator: " and "))")
             }
             return LessonText(["en": text])
         }
@@ -142,11 +150,13 @@ extension LessonField {
             let isCode =
                 (2...3).contains(code.utf8.count)
                 && code.allSatisfy { $0.isASCII && $0.isLowercase }
-            if !isCode { field.complain("\"\(code)\" is no language: write en, ko, de") }
+            if !isCode {
+                field.complain("invalid language code \"\(code)\": use a code such as en, ko or de")
+            }
             words[code] = field.text
         }
         for code in languages ?? [] where words[code, default: ""].isEmpty {
-            complain("there are no words in \(code)")
+            complain("the \(code) text is missing")
         }
         return LessonText(words)
     }

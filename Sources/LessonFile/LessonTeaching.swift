@@ -1,11 +1,11 @@
 import DockerCommands
 package import Lessons
 
-/// What learners have been told: all that stood in backquotes before them.
+/// The commands and keys that learners have been taught, taken from code spans in earlier texts.
 package struct TaughtWords: Sendable {
     private var spans: [[Substring]] = []
 
-    /// What learners bring along to a lesson.
+    /// Collects the prerequisites of a lesson and the content of earlier lessons.
     package init(before lesson: Lesson, after earlier: [Lesson], in language: String) {
         for lesson in earlier { learn(lesson, in: language) }
         lesson.knows.forEach { learn($0) }
@@ -15,14 +15,14 @@ package struct TaughtWords: Sendable {
         for span in text.marked(in: language) { learn(span) }
     }
 
-    /// Takes in what stood in backquotes; a command inside of `$(…)` was told, too.
+    /// Records a code span, including any commands inside `$(…)`.
     package mutating func learn(_ span: String) {
         for part in [span] + span.split(separator: "$(").dropFirst().map(String.init) {
             spans.append(part.split { $0 == " " || $0 == ")" })
         }
     }
 
-    /// What a lesson leaves behind: its texts, and the solutions that it has shown.
+    /// Records the texts and solutions of a completed lesson.
     package mutating func learn(_ lesson: Lesson, in language: String) {
         lesson.knows.forEach { learn($0) }
         for step in lesson.steps {
@@ -36,10 +36,11 @@ package struct TaughtWords: Sendable {
         for case .shell(let line) in step.solution.docker { learn(line) }
     }
 
-    /// Whether a key or a command of the console, `s` or `:scale`, was written somewhere.
+    /// Returns whether a console key or command, such as `s` or `:scale`, has been taught.
     package func covers(_ word: String) -> Bool { spans.contains { $0.contains(Substring(word)) } }
 
-    /// The first thing in a line of docker's that no text has told; `nil` if there is none.
+    /// Returns the first Docker command or flag in a line that has not been taught, or `nil` if
+    /// there is none.
     package func missing(in line: String) -> String? {
         guard let script = try? ShellScript.read(line) else { return nil }
         for stage in script.pipelines.flatMap(\.stages) {
@@ -59,7 +60,7 @@ package struct TaughtWords: Sendable {
         }
         for word in words.dropFirst(path.count) where word.hasPrefix("-") && word.count > 1 {
             let flag = word.prefix { $0 != "=" }
-            // These change nothing in what is done.
+            // These flags do not change the effect of a command.
             if ["--detach", "-d", "--quiet", "-q"].contains(flag) { continue }
             let isKnown = spans.contains { $0.contains { $0.prefix { $0 != "=" } == flag } }
             if !isKnown { return "\(path.joined(separator: " ")) \(flag)" }
@@ -68,30 +69,30 @@ package struct TaughtWords: Sendable {
     }
 }
 
-/// Looks into lines of a shell without running them.
+/// Analyzes shell command lines without running them.
 enum ShellCheck {
     static let groups = [
         "config", "container", "context", "image", "network", "node", "plugin", "secret", "service",
         "stack", "swarm", "system", "volume",
     ]
 
-    /// - Throws: what docker says of a line that it cannot read.
+    /// - Throws: Docker's error message if the line cannot be parsed.
     static func check(_ line: String) throws(CommandFailure) {
         let script = try ShellScript.read(line)
         for stage in script.pipelines.flatMap(\.stages) {
-            // What a command inside of it prints is not known yet.
+            // Skip commands that use command substitution, whose output is not known yet.
             guard let words = plain(stage), DockerGrammar.knows(words[0]) else { continue }
             _ = try DockerGrammar.read(words)
         }
     }
 
-    /// The words, if none depends on what a command prints.
+    /// Returns the arguments, or `nil` if any of them uses command substitution.
     private static func plain(_ words: [ShellWord]) -> [String]? {
         let texts = words.compactMap(\.text)
         return texts.count == words.count && !texts.isEmpty ? texts : nil
     }
 
-    /// The command of a stage, and those whose output it takes.
+    /// Returns the command of a pipeline stage and all commands substituted into it.
     static func commands(in words: [ShellWord]) -> [[String]] {
         var inner: [[String]] = []
         for part in words.flatMap(\.parts) {
@@ -113,9 +114,10 @@ extension ShellWord {
     }
 }
 
-/// Solutions may use only what a text has told before, in every language.
+/// Checks, for every language, that solutions use only commands that an earlier text introduced.
 private enum LessonTeaching {
-    /// The steps whose solutions need more than was told, and what that is.
+    /// Returns the steps whose solutions use a command or flag that was not introduced, with a
+    /// message for each.
     static func untaught(in lesson: Lesson, after earlier: [Lesson]) -> [(step: Int, words: String)]
     {
         var found: [(Int, String)] = []
@@ -128,7 +130,10 @@ private enum LessonTeaching {
                     found.append(
                         (
                             index,
-                            "uses `\(word)`, which no text in \(language) has told in backquotes before"
+                            """
+                            uses `\(word)`, which no earlier \(language) text introduces in \
+                            backticks
+                            """
                         )
                     )
                 }
@@ -140,9 +145,10 @@ private enum LessonTeaching {
 }
 
 extension Lesson {
-    /// What its solutions use although neither it nor earlier lessons have told it.
+    /// Returns the commands and flags in the solutions that neither this lesson nor an earlier one
+    /// introduced.
     ///
-    /// Who comes to a cluster in trouble knows all that.
+    /// Troubleshooting challenges are exempt, because they assume prior knowledge.
     package func untaughtWords(after earlier: [Lesson]) -> [(line: Int, words: String)] {
         kind == .trouble
             ? []

@@ -3,7 +3,7 @@ import Lessons
 package import SwarmModel
 import YAMLText
 
-/// Reads the cluster that a lesson begins with.
+/// Parses a lesson's initial cluster.
 struct StartReader {
     let contents: LessonFile.Reading
 
@@ -20,9 +20,11 @@ struct StartReader {
                     node($0.element, number: $0.offset + 1)
                 }
                 if !start.nodes.contains(where: { $0.role == .manager }) {
-                    nodes.complain("one of them must have role: manager")
+                    nodes.complain("at least one node must have role: manager")
                 }
-                keys["managers"]?.complain("the nodes say themselves who is a manager")
+                keys["managers"]?.complain(
+                    "cannot be used with a list of nodes: set role: manager on the nodes instead"
+                )
             } else {
                 start.nodes = NewNode.row(of: nodes.number(1...50), managers: managers)
             }
@@ -37,7 +39,10 @@ struct StartReader {
         }
         if start.nodes.isEmpty, start.machines.isEmpty {
             field.complain(
-                "there is no machine: write nodes: 3, or machines: 1 for one in no swarm"
+                """
+                no machines are defined: add nodes: 3, or machines: 1 for a machine outside a \
+                swarm
+                """
             )
         }
         if let images = keys["images"] { start.images = text(images) }
@@ -45,7 +50,7 @@ struct StartReader {
             keys["files"]?.members().map { path, field in
                 let parts = path.split(separator: "/")
                 if path.hasPrefix("/") || parts.isEmpty || parts.contains("..") {
-                    field.complain("files lie in the lesson's folder: \"\(path)\" leads out of it")
+                    field.complain("the path \"\(path)\" must be inside the lesson's directory")
                 }
                 return LessonFileText(path: path, text: text(field))
             } ?? []
@@ -53,7 +58,7 @@ struct StartReader {
         if let speed = keys["speed"] {
             start.speed = Double(speed.text) ?? 0
             if !(0.1...1_000).contains(start.speed) {
-                speed.complain("must be a pace from 0.1 to 1000")
+                speed.complain("must be a number from 0.1 to 1000")
                 start.speed = 1
             }
         }
@@ -61,7 +66,7 @@ struct StartReader {
         return start
     }
 
-    /// A text that stands there, or `{from: FILE}`.
+    /// Returns an inline text, or the contents of the file in `{from: FILE}`.
     private func text(_ field: LessonField) -> String {
         guard field.node.members != nil else { return field.text }
         guard let from = field.table(["from"], needed: ["from"])["from"] else { return "" }
@@ -87,7 +92,7 @@ struct StartReader {
         }
         if let cpus = keys["cpus"] {
             node.nanoCPUs = DockerQuantity.nanoCPUs(cpus.text) ?? 0
-            if node.nanoCPUs <= 0 { cpus.complain("must be a number of cores, such as 2") }
+            if node.nanoCPUs <= 0 { cpus.complain("must be a number of CPUs, such as 2") }
         }
         if let memory = keys["memory"] {
             node.memoryBytes = DockerQuantity.bytes(memory.text) ?? 0
@@ -98,9 +103,11 @@ struct StartReader {
 }
 
 extension NewNode {
-    /// `node1` and so on; the first so many, or three (or fewer), are managers.
+    /// Returns nodes named `node1`, `node2` and so on, with the managers first.
     ///
-    /// The managers stand together in one data centre, the others in two more by turns.
+    /// The default is three managers, or one if there are fewer than three nodes.
+    ///
+    /// The managers share one data center, and the workers alternate between two others.
     package static func row(of count: Int, managers: Int? = nil) -> [NewNode] {
         let managers = managers ?? (count >= 3 ? 3 : 1)
         return (1...max(1, count)).map { number in

@@ -1,12 +1,14 @@
 import Lessons
 
-/// Reads the steps of a lesson and its closing question.
+/// Parses a lesson's steps and its final question.
 struct StepReader {
     func text(_ field: LessonField?) -> LessonText {
         field.map { $0.localized(in: $0.problems.languages) } ?? LessonText()
     }
 
-    /// Reads a step; in a course there must be hints.
+    /// Parses a step.
+    ///
+    /// Hints are required in course lessons.
     func step(_ field: LessonField, isHelped: Bool) -> LessonStep {
         let keys = field.table(
             ["name", "text", "goal", "wrong", "hints", "solution", "explanation"],
@@ -16,16 +18,18 @@ struct StepReader {
         var step = LessonStep()
         step.name = keys["name"]?.text ?? ""
         if step.name.contains(where: { !($0.isLetter || $0.isNumber || $0 == "-") }) {
-            keys["name"]?.complain("a step's name is one word: letters, digits and -")
+            keys["name"]?.complain("a step name can contain only letters, digits and hyphens")
         }
         step.text = text(keys["text"])
         step.goal = ConditionReader.conditions(keys["goal"])
         step.goalLineInFile = (keys["goal"] ?? field).line
-        if let goal = keys["goal"], step.goal.isEmpty { goal.complain("nothing is to be reached") }
+        if let goal = keys["goal"], step.goal.isEmpty {
+            goal.complain("must have at least one condition")
+        }
         step.wrongTurns = keys["wrong"]?.items.map(wrongTurn) ?? []
         step.hints = keys["hints"]?.items.map { text($0) } ?? []
         if isHelped, let hints = keys["hints"], step.hints.count != 3 {
-            hints.complain("there must be three hints, not \(step.hints.count)")
+            hints.complain("must have three hints, but has \(step.hints.count)")
         }
         step.explanation = text(keys["explanation"])
         if let solution = keys["solution"] {
@@ -58,10 +62,10 @@ struct StepReader {
         question.answers = keys["answers"]?.items.map(answer) ?? []
         if let answers = keys["answers"] {
             if !(2...6).contains(question.answers.count) {
-                answers.complain("there must be two to six answers")
+                answers.complain("must have two to six answers")
             }
             if question.answers.count(where: \.isRight) != 1 {
-                answers.complain("one answer, and no other, must say right: true")
+                answers.complain("exactly one answer must have right: true")
             }
         }
         question.lines = LessonFile.lines(keys["then"])

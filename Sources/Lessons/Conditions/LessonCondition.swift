@@ -1,38 +1,42 @@
-/// Something that holds of a cluster, or not.
+/// A condition that is evaluated against a cluster.
 package indirect enum LessonCondition: Hashable, Sendable {
     case object(ObjectPattern)
-    /// Whether a name stands for something, as the containers of a service see it.
+    /// Whether a name resolves from the containers of a service.
     case name(String, from: String, isKnown: Bool)
-    /// Whether somebody answers at a published port of a node.
+    /// Whether a published port on a node responds.
     case page(node: String, port: UInt32, answers: Bool)
-    /// Cluster time since the step began.
+    /// A minimum amount of cluster time since the step began.
     case passed(Duration)
-    /// The learner's last command was refused with such a message; `*` stands for any letters.
+    /// The learner's last command was rejected with a matching message.
+    ///
+    /// `*` is a wildcard.
     case refused(String)
-    /// With words of the lesson's own for how it stands.
+    /// A condition with a custom description from the lesson.
     case worded(LessonText, LessonCondition)
     case all([LessonCondition])
     case any([LessonCondition])
     case not([LessonCondition])
-    /// Holds from the moment on at which all of them held at once.
+    /// Stays true once all the conditions have been true at the same time.
     case once([LessonCondition])
-    /// Holds as long as they have not all held at one moment since the step began.
+    /// Stays true until all the conditions are true at the same time during the step.
     case never([LessonCondition])
 }
 
-/// Objects of one kind with certain properties.
+/// A pattern that matches objects of one kind by their properties.
 package struct ObjectPattern: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable, CaseIterable {
         case swarm, node, service, task, network, secret, config, volume, stack
 
-        /// As it is written where objects are counted.
+        /// The key that a lesson file uses to count objects of this kind.
         package var plural: String { self == .swarm ? "swarms" : rawValue + "s" }
     }
 
     package enum Amount: Hashable, Sendable {
-        /// One with that name; `*` stands for any letters.
+        /// An object with this name.
+        ///
+        /// `*` is a wildcard.
         case named(String)
-        /// So many with all the properties.
+        /// This number of objects that have all the properties.
         case count(LessonNumber)
     }
 
@@ -47,17 +51,19 @@ package struct ObjectPattern: Hashable, Sendable {
     }
 }
 
-/// What an object is to be like in one respect.
+/// The required value of one property of an object.
 package struct LessonProperty: Hashable, Sendable {
     package enum Wanted: Hashable, Sendable {
         case number(LessonNumber)
-        /// `*` stands for any letters.
+        /// A string in which `*` is a wildcard.
         case text(String)
-        /// Each is among those that the object has.
+        /// Items that the object must have, possibly among others.
         case texts([String])
-        /// For at least so long.
+        /// A minimum duration.
         case lasting(Duration)
-        /// An empty value asks for the key alone.
+        /// Key-value pairs.
+        ///
+        /// An empty value only requires the key to exist.
         case pairs([String: String])
         case flag(Bool)
     }
@@ -71,14 +77,14 @@ package struct LessonProperty: Hashable, Sendable {
     }
 }
 
-/// Which properties the kinds of objects have, and how they are written.
+/// The name and value type of a property that a lesson can test.
 package struct PropertyForm: Sendable {
     package enum Shape: Hashable, Sendable {
         case number
         case text
         case word([String])
         case image, duration, memory, cpus
-        /// How long something has been so.
+        /// The time spent in the current state.
         case time
         case texts
         case pairs
@@ -93,7 +99,7 @@ package struct PropertyForm: Sendable {
         self.shape = shape
     }
 
-    /// Those of a kind, in the order of the manual.
+    /// Returns the properties of a kind of object, in the order of the documentation.
     package static func forms(of kind: ObjectPattern.Kind) -> [PropertyForm] {
         let own = own[kind] ?? []
         let sinceBegin = PropertyForm("since-begin", .word(["new", "changed", "same"]))
@@ -156,7 +162,7 @@ package struct PropertyForm: Sendable {
         .stack: [PropertyForm("services", .number), PropertyForm("running", .number)],
     ]
 
-    /// As docker's flags are called.
+    /// Returns the update or rollback properties, which are named after Docker's flags.
     private static func updating(_ what: String) -> [PropertyForm] {
         [
             PropertyForm("\(what)-parallelism", .number),

@@ -1,9 +1,9 @@
-/// A number as a lesson asks for it: `3`, `>= 2`, `< 4`, `2..4`, or `all` there should be.
+/// A required count, such as `3`, `>= 2`, `< 4`, `2..4` or `all`.
 package enum LessonNumber: Hashable, Sendable {
     case within(ClosedRange<Int>)
     case all
 
-    /// Reads one; `nil` if the text is none.
+    /// Parses a count, or returns `nil` if the text is invalid.
     package init?(_ text: String) {
         let text = text.filter { $0 != " " }
         if text == "all" {
@@ -29,7 +29,9 @@ package enum LessonNumber: Hashable, Sendable {
         }
     }
 
-    /// Whether there are as many as asked for, of those that there should be.
+    /// Returns whether `number` satisfies the count.
+    ///
+    /// `whole` is the total that `all` requires.
     func holds(for number: Int, of whole: Int) -> Bool {
         switch self {
         case .within(let range): range.contains(number)

@@ -1,27 +1,30 @@
 import Basics
 package import SwarmModel
 
-/// A lesson as its file has it: a cluster to begin with, and steps to reach goals in.
+/// A parsed lesson, which consists of an initial cluster and steps with goals.
 package struct Lesson: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable, CaseIterable {
-        /// Teaches something new, step by step.
+        /// A tutorial that introduces a topic step by step.
         case course
-        /// A cluster in trouble, for who knows all that: a symptom, and what wins.
+        /// A troubleshooting challenge, which gives only a symptom and a goal.
         case trouble
     }
 
-    /// Short, without blanks: `secrets`.
+    /// A short name without spaces, such as `secrets`.
     package var name = ""
-    /// Its place in the list; `nil` = after all that have one.
+    /// The position in the lesson list.
+    ///
+    /// Lessons without a number come last.
     package var number: Int?
     package var kind = Kind.course
     package var title = LessonText()
-    /// One sentence for the list.
+    /// A one-sentence summary for the lesson list.
     package var about = LessonText()
     package var minutes: Int?
-    /// Codes of the languages that all its texts are in.
+    /// The codes of the languages in which all texts are available.
     package var languages: [String] = []
-    /// What the learner brings along, as it would stand in a text: `docker service ls`, `s`.
+    /// The commands and keys that the learner should already know, such as `docker service ls` or
+    /// `s`.
     package var knows: [String] = []
     package var start = LessonStart()
     package var steps: [LessonStep] = []
@@ -30,28 +33,28 @@ package struct Lesson: Hashable, Sendable {
     package init() {}
 }
 
-/// The cluster that a lesson begins with.
+/// A lesson's initial cluster.
 package struct LessonStart: Hashable, Sendable {
-    /// The nodes of the swarm; none = there is no swarm yet.
+    /// The nodes of the swarm, or empty if there is no swarm yet.
     package var nodes: [NewNode] = []
-    /// Host names of machines that are in no swarm.
+    /// The hostnames of machines that are not in a swarm.
     package var machines: [String] = []
-    /// A catalogue of images, beside those that skep knows.
+    /// An image catalog that extends the built-in catalog.
     package var images: String?
-    /// What lies in the lesson's folder, by path.
+    /// The files in the lesson's directory.
     package var files: [LessonFileText] = []
-    /// What happens before the learner sees the cluster.
+    /// The actions that run before the learner sees the cluster.
     package var lines: [LessonLine] = []
-    /// Cluster seconds in one of the wall.
+    /// The simulation speed, in cluster seconds per real second.
     package var speed = 1.0
     package var seed: UInt64 = 1
-    /// Where it stands in its file.
+    /// The line number in the lesson file.
     package var lineInFile = 1
 
     package init() {}
 }
 
-/// A file in the lesson's folder.
+/// A file in the lesson's directory.
 package struct LessonFileText: Hashable, Sendable {
     package var path: String
     package var text: String
@@ -62,50 +65,50 @@ package struct LessonFileText: Hashable, Sendable {
     }
 }
 
-/// Something that is done to the cluster: at the start, as a solution, or as a wrong turn.
+/// An action on the cluster, used for setup, solutions and common mistakes.
 package enum LessonLine: Hashable, Sendable {
-    /// A line as a shell with docker takes it.
+    /// A shell command line that can use Docker.
     case shell(String)
-    /// What is typed behind the console's `:`.
+    /// A console command, without the leading `:`.
     case console(String)
-    /// Keys in the form of ``Key/sequence(_:)``.
+    /// Keystrokes in the format of ``Key/sequence(_:)``.
     case keys(String)
-    /// Cluster time passes.
+    /// A wait in cluster time.
     case wait(Duration)
 }
 
-/// One thing to reach.
+/// One step of a lesson, with its goal.
 package struct LessonStep: Hashable, Sendable {
-    /// Unique in the lesson: progress is kept by it.
+    /// A name that is unique in the lesson and identifies the step in saved progress.
     package var name = ""
-    /// What to reach, why, and whatever is new in it.
+    /// The instructions, which explain the goal, its purpose and any new concepts.
     package var text = LessonText()
-    /// All must hold.
+    /// The conditions that must all be true.
     package var goal: [LessonCondition] = []
     package var wrongTurns: [WrongTurn] = []
-    /// From a nudge to nearly all.
+    /// The hints, from least to most specific.
     package var hints: [LessonText] = []
     package var solution = LessonSolution()
-    /// What has happened, once it is reached.
+    /// The explanation shown after the goal is reached.
     package var explanation = LessonText()
-    /// Where the goal stands in its file.
+    /// The line number of the goal in the lesson file.
     package var goalLineInFile = 1
 
     package init() {}
 }
 
-/// A way that leads elsewhere, and what a teacher says of it.
+/// A common mistake and the feedback for it.
 package struct WrongTurn: Hashable, Sendable {
     package var conditions: [LessonCondition] = []
     package var answer = LessonText()
-    /// How a learner gets there.
+    /// The actions that reproduce the mistake.
     package var lines: [LessonLine] = []
     package var lineInFile = 1
 
     package init() {}
 }
 
-/// The same deed in docker's lines and in the console's keys.
+/// A step's solution, both as Docker commands and as console keystrokes.
 package struct LessonSolution: Hashable, Sendable {
     package var docker: [LessonLine] = []
     package var keys: [LessonLine] = []
@@ -115,12 +118,12 @@ package struct LessonSolution: Hashable, Sendable {
     package init() {}
 }
 
-/// What the learner foretells at the end, before it happens.
+/// The final question, in which the learner predicts an outcome before seeing it.
 package struct LessonQuestion: Hashable, Sendable {
     package struct Answer: Hashable, Sendable {
         package var text = LessonText()
         package var isRight = false
-        /// What is said to who has chosen it.
+        /// The feedback for choosing this answer.
         package var reply = LessonText()
 
         package init() {}
@@ -128,9 +131,9 @@ package struct LessonQuestion: Hashable, Sendable {
 
     package var text = LessonText()
     package var answers: [Answer] = []
-    /// What then happens.
+    /// The actions that run after the learner answers.
     package var lines: [LessonLine] = []
-    /// What can be seen of it.
+    /// The conditions that become true as a result.
     package var outcome: [LessonCondition] = []
     package var explanation = LessonText()
     package var lineInFile = 1

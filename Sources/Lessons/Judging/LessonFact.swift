@@ -1,12 +1,12 @@
 import Basics
 import SwarmModel
 
-/// What an object is like in one respect.
+/// The current value of one property of an object.
 enum LessonFact {
-    /// A number, and how many there should be.
+    /// A count and the total that `all` requires.
     case number(Int, of: Int)
     case text(String)
-    /// Several, each of which may be written in other ways, too.
+    /// A list of items, each with its alternative spellings.
     case texts([[String]])
     case pairs([String: String])
     case flag(Bool)
@@ -34,14 +34,15 @@ enum LessonFact {
         }
     }
 
-    var words: String {
+    /// The value in the form of a goal, so that the same phrases can describe both.
+    var value: LessonProperty.Wanted {
         switch self {
-        case .number(let number, _): "\(number)"
-        case .text(let text): text.isEmpty ? "-" : text
-        case .texts(let texts): texts.isEmpty ? "-" : texts.map { $0[0] }.joined(separator: ", ")
-        case .pairs(let pairs): LessonProperty.Wanted.pairs(pairs).words
-        case .flag(let flag): flag ? "yes" : "no"
-        case .time(let time): GoDuration.format(.seconds(time.components.seconds))
+        case .number(let number, _): .number(.within(number...number))
+        case .text(let text): .text(text)
+        case .texts(let texts): .texts(texts.map { $0[0] })
+        case .pairs(let pairs): .pairs(pairs)
+        case .flag(let flag): .flag(flag)
+        case .time(let time): .lasting(.seconds(time.components.seconds))
         }
     }
 }
@@ -64,7 +65,7 @@ extension LessonProperty.Wanted {
     }
 }
 
-/// Names with `*` for any letters.
+/// Matches names against patterns in which `*` is a wildcard.
 package enum LessonName {
     package static func matches(_ name: String, _ pattern: String) -> Bool {
         guard pattern.utf8.contains(UInt8(ascii: "*")) else { return name == pattern }
@@ -81,15 +82,15 @@ package enum LessonName {
     }
 }
 
-/// Amounts as lessons write them, so that equal ones read the same.
+/// Formats resource amounts canonically, so that they can be compared as strings.
 package enum LessonAmount {
-    /// Cores: `0.5`.
+    /// Formats a number of CPUs, such as `0.5`.
     package static func cpus(_ nano: Int64) -> String {
         let cores = Double(nano) / 1e9
         return cores == cores.rounded() ? "\(Int64(cores))" : "\(cores)"
     }
 
-    /// Bytes: `100M`.
+    /// Formats an amount of memory, such as `100M`.
     package static func memory(_ bytes: Int64) -> String {
         for (unit, size) in [("G", Int64(1) << 30), ("M", 1 << 20), ("K", 1 << 10)]
         where bytes >= size && bytes % size == 0 {

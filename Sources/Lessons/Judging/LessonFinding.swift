@@ -1,14 +1,18 @@
-/// One part of a goal, and how the cluster stands to it.
+/// One part of a goal, and whether the cluster satisfies it.
 ///
-/// The words are a text of the console's own with `%@` for each value.
+/// `words` is a translation catalog key with `%@` for each value.
 package struct LessonFinding: Hashable, Sendable {
     package var holds: Bool
     package var words: String
     package var values: [String]
-    /// The lesson's own words for it.
+    /// The lesson's custom description, which replaces `words`.
     package var text: LessonText?
-    /// What it is made of, in the place of its last value.
+    /// Nested phrases, which are translated and joined with commas to replace the last value.
     package var parts: [LessonFinding] = []
+    /// The condition stated as a fact, for use inside `not`, `once` and `never`.
+    ///
+    /// If this is empty, the finding itself is used.
+    var claims: [LessonFinding] = []
 
     init(_ holds: Bool, _ words: String, _ values: String...) {
         self.init(holds, words, values: values)
@@ -20,24 +24,33 @@ package struct LessonFinding: Hashable, Sendable {
         self.values = values
     }
 
-    init(_ holds: Bool, _ words: String, parts: [LessonFinding]) {
-        self.init(holds, words, parts.map(\.english).joined(separator: ", "))
+    init(_ holds: Bool, _ words: String, after values: [String] = [], parts: [LessonFinding]) {
+        let last = parts.map(\.english).joined(separator: ", ")
+        self.init(holds, words, values: values + [last])
         self.parts = parts
     }
 
-    /// The finding in English.
+    /// Returns `failure` as an unmet finding whose claim is this finding.
+    func unmet(_ failure: LessonFinding) -> LessonFinding {
+        var finding = failure
+        finding.holds = false
+        finding.claims = [self]
+        return finding
+    }
+
+    /// The description in English.
     package var english: String {
         let parts = words.split(separator: "%@", omittingEmptySubsequences: false)
         return zip(parts, values + [""]).map { $0 + $1 }.joined()
     }
 }
 
-/// What came of looking at several conditions that must all hold.
+/// The result of evaluating conditions that must all be true.
 package struct LessonVerdict: Hashable, Sendable {
     package internal(set) var holds = true
-    /// What holds and what does not, in the order of the conditions.
+    /// The result for each part, in the order of the conditions.
     package internal(set) var findings: [LessonFinding] = []
-    /// How long until time alone may change it; `nil` = never.
+    /// The time until the result can change without a cluster event, or `nil` if it cannot.
     package internal(set) var pause: Duration?
 
     package init() {}
@@ -57,6 +70,9 @@ package struct LessonVerdict: Hashable, Sendable {
         guard let other else { return }
         pause = min(pause ?? other, other)
     }
+
+    /// The conditions stated as facts, whether or not they are true.
+    var claims: [LessonFinding] { findings.flatMap { $0.claims.isEmpty ? [$0] : $0.claims } }
 
     var missing: Int { findings.count { !$0.holds } }
 }

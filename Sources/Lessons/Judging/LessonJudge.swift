@@ -4,27 +4,27 @@ import Overlay
 import SwarmModel
 import SwarmStore
 
-/// Decides conditions on a cluster, as it was when a step began and as it is now.
+/// Evaluates conditions against the current cluster and its state at the start of the step.
 ///
-/// What it costs depends on the objects that the conditions name.
+/// The cost depends on the objects that the conditions refer to.
 package struct LessonJudge: Sendable {
     package private(set) var began: ClusterSnapshot
-    /// Conditions of `once` that have held, and when first.
+    /// The time at which the parts of each `once` or `never` condition were first true.
     private var seen: [LessonCondition: Moment] = [:]
 
     package init(from snapshot: ClusterSnapshot) { began = snapshot }
 
     /// - Parameters:
-    ///   - conditions: what is asked.
-    ///   - snapshot: the cluster as it is now.
-    ///   - refusal: what the learner's last command was refused with.
-    /// - Returns: whether all conditions hold, and how the cluster stands to each.
+    ///   - conditions: the conditions to evaluate.
+    ///   - snapshot: the current state of the cluster.
+    ///   - refusal: the error message of the learner's last command, if it was rejected.
+    /// - Returns: whether all conditions are true, and the result for each.
     package mutating func judge(
         _ conditions: [LessonCondition],
         in snapshot: ClusterSnapshot,
         refusal: String? = nil
     ) -> LessonVerdict {
-        // What was seen in a time that was taken back has not happened.
+        // After time is rewound, forget results from the discarded future.
         seen = seen.filter { $0.value <= snapshot.now }
         let scene = LessonScene(now: snapshot, began: began, refusal: refusal)
         return all(conditions, in: scene)
@@ -53,11 +53,17 @@ package struct LessonJudge: Sendable {
         case .passed(let duration):
             let left = duration - (scene.now.now - began.now)
             let wanted = GoDuration.format(duration)
-            verdict.add(LessonFinding(left <= .zero, "%@ have passed", wanted))
+            var finding = LessonFinding(true, "%@ have passed", wanted)
+            if left > .zero {
+                finding = finding.unmet(LessonFinding(false, "wait until %@ have passed", wanted))
+            }
+            verdict.add(finding)
             if left > .zero { verdict.note(left) }
         case .refused(let pattern):
             let holds = scene.refusal.map { LessonName.matches($0, pattern) } ?? false
-            verdict.add(LessonFinding(holds, "refused: %@", pattern))
+            let claim = LessonFinding(true, "a command was rejected with %@", pattern)
+            let demand = LessonFinding(false, "a command must be rejected with %@", pattern)
+            verdict.add(holds ? claim : claim.unmet(demand))
         case .worded(let text, let inner):
             let inner = judge(inner, in: scene)
             verdict.note(inner.pause)
@@ -66,7 +72,7 @@ package struct LessonJudge: Sendable {
             verdict.add(finding)
         case .all(let parts): return all(parts, in: scene)
         case .any(let parts):
-            // Each is looked at: `once` must not miss its moment.
+            // Evaluate every part, so that a nested `once` does not miss a brief match.
             let verdicts = parts.map { judge($0, in: scene) }
             let best = verdicts.first(where: \.holds) ?? verdicts.min { $0.missing < $1.missing }
             verdict = best ?? verdict
@@ -74,13 +80,8 @@ package struct LessonJudge: Sendable {
         case .not(let parts):
             let inner = all(parts, in: scene)
             verdict.note(inner.pause)
-            verdict.add(
-                LessonFinding(
-                    !inner.holds,
-                    inner.holds ? "still so: %@" : "not so: %@",
-                    parts: inner.findings
-                )
-            )
+            let words = inner.holds ? "must not be true: %@" : "not true, as required: %@"
+            verdict.add(LessonFinding(!inner.holds, words, parts: inner.claims))
         case .once(let parts):
             let inner = all(parts, in: scene)
             if inner.holds, seen[condition] == nil { seen[condition] = scene.now.now }
@@ -91,21 +92,23 @@ package struct LessonJudge: Sendable {
                 return finding
             }
             if !inner.holds {
-                verdict.findings = [LessonFinding(true, "seen: %@", parts: inner.findings)]
+                verdict.findings = [
+                    LessonFinding(true, "was true earlier: %@", parts: inner.claims)
+                ]
             }
         case .never(let parts):
             let inner = all(parts, in: scene)
             if inner.holds, seen[condition] == nil { seen[condition] = scene.now.now }
             verdict.note(inner.pause)
             let holds = seen[condition] == nil
-            let words = holds ? "never so far: %@" : "has happened: %@"
-            verdict.add(LessonFinding(holds, words, parts: inner.findings))
+            let words = holds ? "has not happened: %@" : "must not happen, but did: %@"
+            verdict.add(LessonFinding(holds, words, parts: inner.claims))
         }
         return verdict
     }
 }
 
-/// A cluster at two moments.
+/// The cluster's current state and its state at the start of the step.
 struct LessonScene {
     let now: ClusterSnapshot
     let began: ClusterSnapshot
@@ -113,37 +116,42 @@ struct LessonScene {
 
     var store: Store { now.store }
 
-    /// Finds a name out as the containers of a service would.
+    /// Resolves a name as the containers of a service would.
     func finding(of name: String, from service: String, isKnown: Bool) -> LessonFinding {
         let ground = SnapshotGround(now)
         let asker = store.service(named: service).flatMap { service in
             store.tasks(of: service.id).first { ground.serves($0.id) }
         }
-        guard let asker else { return LessonFinding(false, "%@ has no running task yet", service) }
+        let state = isKnown ? "%@ can resolve %@" : "%@ cannot resolve %@"
+        let claim = LessonFinding(true, state, service, name)
+        guard let asker else {
+            return claim.unmet(LessonFinding(false, "%@ has no running task yet", service))
+        }
         let answer = try? EmbeddedDNS(ground).answer(NameQuery(name, from: asker.id))
         let isFound = answer.map { $0.kind != .unknown } ?? false
-        return isFound
-            ? LessonFinding(isKnown, "%@ knows the name %@", service, name)
-            : LessonFinding(!isKnown, "%@ does not know the name %@", service, name)
+        let demand = isKnown ? "%@ must be able to resolve %@" : "%@ must not be able to resolve %@"
+        return isFound == isKnown ? claim : claim.unmet(LessonFinding(false, demand, service, name))
     }
 
-    /// Asks for a page as a browser outside of the swarm would.
+    /// Connects to a published port as a client outside the swarm would.
     func finding(of port: UInt32, on name: String, answers: Bool) -> LessonFinding {
+        let address = "\(name):\(port)"
+        let state = answers ? "%@ responds to requests" : "%@ does not respond to requests"
+        let claim = LessonFinding(true, state, address)
         guard let node = store.nodes.first(where: { $0.displayName == name }) else {
-            return LessonFinding(false, "there is no %@ %@", "node", name)
+            return claim.unmet(absence(of: .node, named: name))
         }
         let entry = try? Connections(SnapshotGround(now)).entry(
             to: .published(node: node.id, port: port)
         )
         var isAnswered = false
         if case .success? = entry?.route { isAnswered = true }
-        return isAnswered
-            ? LessonFinding(answers, "%@ answers", "\(name):\(port)")
-            : LessonFinding(!answers, "%@ does not answer", "\(name):\(port)")
+        let demand = answers ? "%@ must respond to requests" : "%@ must not respond to requests"
+        return isAnswered == answers ? claim : claim.unmet(LessonFinding(false, demand, address))
     }
 }
 
-/// The overlay networks as a snapshot lets them be known.
+/// The overlay network state derived from a snapshot.
 private struct SnapshotGround: OverlayState {
     let snapshot: ClusterSnapshot
 

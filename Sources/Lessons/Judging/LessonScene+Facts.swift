@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// What single objects are like.
+// The properties of nodes, tasks, networks, secrets, configs and volumes.
 extension LessonScene {
     func fact(_ name: String, _ node: Node) -> LessonFact? {
         switch name {
@@ -86,6 +86,6 @@ extension LessonScene {
         store.services.filter(isUser).map(\.name)
     }
 
-    /// Repository and tag, without a digest.
+    /// Returns the repository and tag, without the digest.
     static func image(_ image: String) -> String { ImageReference(image)?.tagged ?? image }
 }

@@ -3,13 +3,13 @@ import SwarmModel
 import SwarmStore
 
 extension LessonScene {
-    /// An object of any kind: its name, and what it is like.
+    /// An object of any kind, with its name and properties.
     struct Subject {
         let name: String
         let fact: (String) -> LessonFact?
     }
 
-    /// Looks for objects of a kind that are as wanted.
+    /// Evaluates a pattern against the objects of its kind.
     func verdict(on pattern: ObjectPattern) -> LessonVerdict {
         switch pattern.amount {
         case .named(let name): verdict(on: pattern, named: name)
@@ -21,7 +21,14 @@ extension LessonScene {
         let candidates = subjects(of: pattern.kind, named: name)
         var verdict = LessonVerdict()
         guard !candidates.isEmpty else {
-            verdict.add(LessonFinding(false, "there is no %@ %@", pattern.kind.rawValue, name))
+            let kind = pattern.kind
+            var finding = existence(of: kind, named: name).unmet(absence(of: kind, named: name))
+            if !pattern.properties.isEmpty {
+                finding.claims = pattern.properties.map {
+                    sentence(name, LessonPhrases.state($0, of: kind), kind: kind)
+                }
+            }
+            verdict.add(finding)
             return verdict
         }
         let verdicts = candidates.map { self.verdict(on: $0, pattern) }
@@ -34,7 +41,7 @@ extension LessonScene {
     private func verdict(on subject: Subject, _ pattern: ObjectPattern) -> LessonVerdict {
         var verdict = LessonVerdict()
         if pattern.properties.isEmpty {
-            verdict.add(LessonFinding(true, "%@ %@ is there", pattern.kind.rawValue, subject.name))
+            verdict.add(existence(of: pattern.kind, named: subject.name))
         }
         for property in pattern.properties {
             verdict.add(finding(on: subject, property, kind: pattern.kind))
@@ -42,85 +49,98 @@ extension LessonScene {
         return verdict
     }
 
+    private func existence(of kind: ObjectPattern.Kind, named name: String) -> LessonFinding {
+        LessonFinding(true, "%@ exists", parts: [LessonPhrases.object(kind, name)])
+    }
+
+    func absence(of kind: ObjectPattern.Kind, named name: String) -> LessonFinding {
+        LessonFinding(false, "%@ does not exist yet", parts: [LessonPhrases.object(kind, name)])
+    }
+
+    /// Puts the name of an object before a phrase, unless the phrase is about the swarm.
+    private func sentence(
+        _ name: String,
+        _ phrase: LessonFinding,
+        kind: ObjectPattern.Kind
+    ) -> LessonFinding {
+        kind == .swarm ? phrase : LessonFinding(true, "%@ %@", after: [name], parts: [phrase])
+    }
+
+    /// Describes one property, as in `web has 2 replicas running, but the goal is 3`.
     private func finding(
         on subject: Subject,
         _ property: LessonProperty,
         kind: ObjectPattern.Kind
     ) -> LessonFinding {
-        let fact = subject.fact(property.name)
-        let holds = fact?.fits(property.wanted) ?? false
-        if kind == .service, property.name == "running",
-            let service = store.service(named: subject.name)
-        {
-            return running(service, holds: holds, property.wanted)
+        let name = subject.name
+        let claim = sentence(name, LessonPhrases.state(property, of: kind), kind: kind)
+        guard let fact = subject.fact(property.name) else { return claim.unmet(claim) }
+        let holds = fact.fits(property.wanted)
+        if let demand = LessonPhrases.phrase(property, of: kind, in: LessonPhrases.demands) {
+            return holds ? claim : claim.unmet(sentence(name, demand, kind: kind))
         }
-        if kind == .config, property.name == "contains" {
-            let words = property.wanted.words
-            return holds
-                ? LessonFinding(true, "%@ contains %@", subject.name, words)
-                : LessonFinding(false, "%@ does not contain %@", subject.name, words)
+        let state = LessonPhrases.state(LessonProperty(property.name, fact.value), of: kind)
+        var current = sentence(name, state, kind: kind)
+        if holds {
+            current.claims = [claim]
+            return current
         }
-        let value = fact?.words ?? "-"
-        return holds
-            ? LessonFinding(true, "%@: %@ %@", subject.name, property.name, value)
-            : LessonFinding(
-                false,
-                "%@: %@ is %@, not %@",
-                subject.name,
-                property.name,
-                value,
-                property.wanted.words
-            )
-    }
-
-    /// `3 replicas wanted, 2 running, 1 starting`.
-    private func running(
-        _ service: Service,
-        holds: Bool,
-        _ wanted: LessonProperty.Wanted
-    ) -> LessonFinding {
-        let counts = counts(of: service)
-        let goal = wanted == .number(.all) ? "\(counts.wanted)" : wanted.words
-        if holds { return LessonFinding(true, "%@: %@ running", service.name, "\(counts.running)") }
-        let words =
-            switch (counts.starting, counts.waiting) {
-            case (0, 0): "%@: %@ wanted, %@ running"
-            case (_, 0): "%@: %@ wanted, %@ running, %@ starting"
-            case (0, _): "%@: %@ wanted, %@ running, %@ without a node"
-            default: "%@: %@ wanted, %@ running, %@ starting, %@ without a node"
+        var parts = [current]
+        if kind == .service, property.name == "running", let service = store.service(named: name) {
+            let tasks = counts(of: service)
+            if tasks.starting > 0 {
+                parts.append(LessonFinding(true, "%@ starting", "\(tasks.starting)"))
             }
-        let others = [counts.starting, counts.waiting].filter { $0 > 0 }.map { "\($0)" }
-        let values = [service.name, goal, "\(counts.running)"] + others
-        return LessonFinding(false, words, values: values)
+            if tasks.waiting > 0 {
+                parts.append(LessonFinding(true, "%@ pending", "\(tasks.waiting)"))
+            }
+        }
+        var whole = 0
+        if case .number(_, let total) = fact { whole = total }
+        parts.append(LessonPhrases.goal(property.wanted, whole: whole))
+        return claim.unmet(LessonFinding(false, "%@", parts: parts))
     }
 
-    /// What is understood without being named: the line that tells it is short.
-    private static let plainProperties: Set = ["service", "node", "image", "state", "status"]
+    /// Properties whose values are clear without a phrase, which keeps counts short.
+    private static let plainProperties: Set = ["service", "node", "image", "state"]
+
+    /// Describes how many of `whole` objects match a pattern.
+    private func tally(_ number: LessonNumber, of whole: Int, _ pattern: ObjectPattern)
+        -> LessonFinding
+    {
+        let nouns = LessonPhrases.nouns(for: pattern.kind)
+        let amount = LessonPhrases.value(.number(number))
+        if pattern.properties.isEmpty { return LessonFinding(true, nouns.count, parts: [amount]) }
+        let filters = pattern.properties.map { property -> LessonFinding in
+            Self.plainProperties.contains(property.name)
+                ? LessonPhrases.value(property.wanted)
+                : LessonPhrases.state(property, of: pattern.kind)
+        }
+        // Only the last value is translated, so the count is written with symbols, such as `>= 2`.
+        let count = number == .all ? "\(whole)" : number.description
+        return LessonFinding(true, nouns.match, after: [count, "\(whole)"], parts: filters)
+    }
 
     private func verdict(on pattern: ObjectPattern, count wanted: LessonNumber) -> LessonVerdict {
         let all = subjects(of: pattern.kind, named: "*")
         let fitting = all.count { subject in
             pattern.properties.allSatisfy { subject.fact($0.name)?.fits($0.wanted) ?? false }
         }
-        let properties = pattern.properties.map { property in
-            let words = property.wanted.words
-            let isPlain = Self.plainProperties.contains(property.name)
-            return isPlain ? words : "\(property.name) \(words)"
-        }
-        let what = properties.isEmpty ? "" : " (\(properties.joined(separator: ", ")))"
-        let name = pattern.kind.plural + what
         var verdict = LessonVerdict()
-        let holds = wanted.holds(for: fitting, of: all.count)
         verdict.note(pause(of: pattern, among: all))
-        verdict.add(
-            holds
-                ? LessonFinding(true, "%@: %@", name, "\(fitting)")
-                : LessonFinding(false, "%@: %@, wanted %@", name, "\(fitting)", "\(wanted)")
-        )
+        let claim = tally(wanted, of: all.count, pattern)
+        var current = tally(.within(fitting...fitting), of: all.count, pattern)
+        if wanted.holds(for: fitting, of: all.count) {
+            current.claims = [claim]
+            verdict.add(current)
+        } else {
+            let goal = LessonPhrases.goal(.number(wanted), whole: all.count)
+            verdict.add(claim.unmet(LessonFinding(false, "%@", parts: [current, goal])))
+        }
         return verdict
     }
 
-    /// When the next object will have been so for as long as wanted.
+    /// Returns the time until the next object has been in its state for the required duration.
     private func pause(of pattern: ObjectPattern, among subjects: [Subject]) -> Duration? {
         guard let property = pattern.properties.first(where: { $0.name == "for" }),
             case .lasting(let wanted) = property.wanted
@@ -190,7 +210,7 @@ extension LessonScene {
         }
     }
 
-    /// Whether something was there when the step began, and was the same.
+    /// Returns whether an object is new, changed or unchanged since the step began.
     func sinceBegin<Spec: Equatable>(_ before: Spec?, _ now: Spec) -> LessonFact {
         .text(before.map { $0 == now ? "same" : "changed" } ?? "new")
     }

@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// What services are like.
+// The properties of services.
 extension LessonScene {
     func fact(_ name: String, _ service: Service) -> LessonFact? {
         let spec = service.spec
@@ -86,7 +86,8 @@ extension LessonScene {
         }
     }
 
-    /// A secret or config by its name, and with the path that it has in containers.
+    /// Returns the spellings of a secret or config: its name, with and without its path in the
+    /// container.
     private static func forms(_ name: String, _ file: FileTarget?, _ folder: String) -> [String] {
         guard let file else { return [name] }
         let path = file.name.hasPrefix("/") ? file.name : folder + file.name
@@ -102,9 +103,9 @@ extension LessonScene {
         return pairs
     }
 
-    /// How many tasks a service should have, runs, has on their way, and has no node for.
+    /// Counts a service's desired, running, starting and unscheduled tasks.
     ///
-    /// What a lost node was running last is not known to run.
+    /// Tasks on a node that is not ready do not count as running, because their state is unknown.
     func counts(of service: Service) -> (
         wanted: Int, running: Int, starting: Int, waiting: Int
     ) {
@@ -128,7 +129,7 @@ extension LessonScene {
         return (wanted, running, starting, waiting)
     }
 
-    /// The nodes on which tasks of a service run, by name.
+    /// Returns the names of the nodes that run tasks of a service.
     private func places(of service: Service) -> [String] {
         let tasks = store.tasks(of: service.id).filter {
             $0.state == .running && $0.desiredState <= .running
@@ -138,7 +139,7 @@ extension LessonScene {
 }
 
 extension PortConfig {
-    /// The ways in which a lesson may write it, the shortest first.
+    /// The spellings that a lesson can use for the port, with the display form first.
     fileprivate var forms: [String] {
         let pair = "\(publishedPort):\(targetPort)"
         let long = "\(pair)/\(transport.rawValue)"

@@ -5,12 +5,12 @@
 extension LessonTexts {
     static let lesson10releases = [
         "lessons/10-releases.yml": ###"""
-# A description in layers, one file out of them, and an update that you set the pace of.
+# Merge several Compose files into one release, and configure its rolling update.
 title:
-  en: Many files, one release
+  en: Configure rolling updates
   ko: 여러 파일로 만드는 릴리스 하나
 about:
-  en: Stack files in layers make one release, and you decide how it is rolled out.
+  en: Merge Compose files into one release, and control how it rolls out.
   ko: 스택 파일을 겹쳐 릴리스 하나로 만들고, 롤링 업데이트의 속도와 순서를 정합니다.
 minutes: 15
 knows:
@@ -35,13 +35,13 @@ steps:
   - name: merge
     text:
       en: |
-        One program, many places: laptop, test, production. So its description comes in layers.
-        `numbers/docker-compose.yml` says what holds everywhere, `numbers/prod.yml` what production adds.
+        An application runs in several environments, so its definition is often split into layers.
+        `numbers/docker-compose.yml` has the common settings, and `numbers/prod.yml` adds the production settings.
 
-        `docker-compose -f FILE -f FILE config > stack.yml` lays them over one another and writes one file. Do
-        that with these two, in this order, and deploy `stack.yml` as the stack `numbers`.
+        `docker-compose -f FILE -f FILE config > stack.yml` merges files into one. Merge these two files in that
+        order, then deploy `stack.yml` as the stack `numbers`.
       ko: |
-        같은 프로그램도 노트북, 테스트, 운영에서 조금씩 다르게 돕니다. 그래서 앱 정의를 겹겹이 나눠 적어요.
+        같은 프로그램도 노트북, 테스트, 운영에서 조금씩 다르게 돕니다. 그래서 앱 정의를 겹겹이 나눠 적습니다.
         `numbers/docker-compose.yml`에는 어디서나 같은 내용이, `numbers/prod.yml`에는 운영에서 더할 내용이 있습니다.
 
         `docker-compose -f 파일 -f 파일 config > stack.yml`이 둘을 겹쳐 파일 하나로 써 줍니다. 이 순서대로 합친 다음
@@ -59,12 +59,13 @@ steps:
             mode: replicated
         say:
           en: |
-            That is only what holds everywhere: one replica each, as on a laptop. `prod.yml` is missing. It wants
-            the page on every node, and that kind of thing cannot be changed later: first
-            `docker stack rm numbers`, then merge both files and deploy.
+            You deployed only the common settings, with one replica per service. `prod.yml` makes the web service
+            global, and a service's mode cannot be changed. Run `docker stack rm numbers` first, then merge both files
+            and deploy.
           ko: |
-            어디서나 같은 내용만 배포돼서 노트북처럼 하나씩만 돕니다. `prod.yml`이 빠졌어요. 거기에는 웹을 노드마다 띄우라고
-            적혀 있는데, 이 방식은 나중에 못 바꿉니다. `docker stack rm numbers`로 지운 다음 둘을 합쳐 다시 배포하세요.
+            어디서나 같은 내용만 배포돼서 노트북처럼 하나씩만 돕니다. `prod.yml`이 빠졌습니다. 거기에는 웹을 노드마다
+            띄우라고 적혀 있는데, 이 방식은 나중에 못 바꿉니다. `docker stack rm numbers`로 지운 다음 둘을 합쳐 다시
+            배포하세요.
         try:
           - docker stack deploy -c numbers/docker-compose.yml numbers
       - when:
@@ -72,8 +73,8 @@ steps:
           - not: [{service: numbers_numbers-api}]
         say:
           en: |
-            The release runs, but its stack has another name. Remove it with `docker stack rm NAME`: a second one
-            beside it would find port 80 taken on every node. Then deploy `stack.yml` as `numbers`.
+            The stack has the wrong name. Remove it with `docker stack rm NAME`, because it uses port 80 on every node
+            and would block a second stack. Then deploy `stack.yml` as `numbers`.
           ko: |
             잘 도는데 스택 이름이 다릅니다. 그대로 두고 하나 더 올리면 노드마다 80번 포트가 겹치니, `docker stack rm 이름`으로
             먼저 지우고 `stack.yml`을 `numbers`로 배포하세요.
@@ -81,11 +82,11 @@ steps:
           - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml config > stack.yml
           - docker stack deploy -c stack.yml number
     hints:
-      - en: Two commands. The first one only writes a file, and no swarm is needed for it.
-        ko: 명령은 두 개입니다. 첫 번째는 파일만 쓸 뿐 스웜과는 상관없어요.
+      - en: You need two commands. The first only writes a file and does not use the swarm.
+        ko: 명령은 두 개입니다. 첫 번째는 파일만 쓸 뿐 스웜과는 상관없습니다.
       - en: "`docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml config > stack.yml`"
         ko: "`docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml config > stack.yml`"
-      - en: "Then `docker stack deploy -c stack.yml numbers`. Both go behind a `:`."
+      - en: Then run `docker stack deploy -c stack.yml numbers`. Start both commands with `:`.
         ko: "그다음 `docker stack deploy -c stack.yml numbers`입니다. 둘 다 `:` 뒤에 씁니다."
     solution:
       docker:
@@ -98,43 +99,43 @@ steps:
         - <enter>
     explanation:
       en: |
-        `docker stack services numbers` shows two modes. `replicated` is a number you choose: six of the API.
-        `global` is one on each node, however many there are: so the page answers on port 80 of every machine, by
-        the short way, without the swarm's own network in between. Newer dockers merge without Compose, too:
+        `docker stack services numbers` shows two modes. A `replicated` service runs the number of replicas you
+        choose, here six for the API. A `global` service runs one task per node, so the web service responds on port
+        80 of every node without the routing mesh. Newer Docker versions can also merge files without Compose:
         `docker stack config -c FILE -c FILE`.
       ko: |
-        `docker stack services numbers`를 보면 모드가 둘입니다. `replicated`는 개수를 정하는 방식으로, API 여섯 개예요.
-        `global`은 노드마다 하나씩입니다. 그래서 웹은 스웜의 인그레스 네트워크를 거치지 않고 노드의 80번 포트로 바로
-        답합니다. 요즘 도커라면 Compose 없이 `docker stack config -c 파일 -c 파일`로도 합칠 수 있어요.
+        `docker stack services numbers`를 보면 모드가 둘입니다. `replicated`는 개수를 정하는 방식으로, API 여섯
+        개입니다. `global`은 노드마다 하나씩입니다. 그래서 웹은 스웜의 인그레스 네트워크를 거치지 않고 노드의 80번
+        포트로 바로 답합니다. 요즘 도커라면 Compose 없이 `docker stack config -c 파일 -c 파일`로도 합칠 수 있습니다.
 
   - name: check
     text:
       en: |
-        Version 2 is ready: `numbers/v2.yml`. But how would Swarm know whether it works? A container that has
-        started may still be of no use. `numbers/prod-healthcheck.yml` has the API asked every two seconds.
+        Version 2 is ready in `numbers/v2.yml`. A container that has started does not necessarily work, so Swarm needs
+        a health check. `numbers/prod-healthcheck.yml` checks the API every two seconds.
 
-        Merge four files this time: the two from before, then the health check, then the version. Deploy
-        `stack.yml` again, and watch with `docker stack ps numbers`, or with `z` on a service.
+        Merge four files this time: the previous two, then the health check, then the version. Deploy `stack.yml`
+        again. Watch the update with `docker stack ps numbers`, or press `z` on a service.
       ko: |
-        버전 2가 나왔습니다. `numbers/v2.yml`이에요. 그런데 잘 도는지 스웜이 어떻게 알까요? 떴다고 다 제 일을 하는 건
-        아니니까요. `numbers/prod-healthcheck.yml`은 2초마다 API에게 괜찮은지 물어보게 합니다.
+        버전 2가 나왔습니다. `numbers/v2.yml`입니다. 그런데 잘 도는지 스웜이 어떻게 알까요? 떴다고 다 제 일을 하는 건
+        아니기 때문입니다. `numbers/prod-healthcheck.yml`은 2초마다 API에게 괜찮은지 물어보게 합니다.
 
-        이번에는 넷을 합치세요. 아까 그 둘, 헬스 체크, 마지막에 버전입니다. 그리고 `stack.yml`을 다시 배포하세요. 진행은
-        `docker stack ps numbers`로, 또는 서비스에서 `z`를 눌러 볼 수 있습니다.
+        이번에는 넷을 합치세요. 아까 그 둘, 헬스 체크, 마지막에 버전입니다. 그리고 `stack.yml`을 다시 배포하세요.
+        진행은 `docker stack ps numbers`로, 또는 서비스에서 `z`를 눌러 볼 수 있습니다.
     goal:
       - tasks: 6
         service: numbers_numbers-api
         image: diamol/numbers-api:v2
         state: running
-        say: {en: six replicas of the API run version 2, ko: 버전 2로 도는 API 여섯 개}
+        say: {en: six API replicas run version 2, ko: 버전 2로 도는 API 여섯 개}
       - tasks: 3
         service: numbers_numbers-web
         image: diamol/numbers-web:v2
         state: running
-        say: {en: three of the page run version 2, ko: 버전 2로 도는 웹 셋}
+        say: {en: three web tasks run version 2, ko: 버전 2로 도는 웹 셋}
       - service: numbers_numbers-api
         health-check: true
-        say: {en: the API is asked whether it is well, ko: API에게 괜찮은지 묻는 헬스 체크}
+        say: {en: the API has a health check, ko: API에게 괜찮은지 묻는 헬스 체크}
     wrong:
       - when:
           - service: numbers_numbers-api
@@ -142,11 +143,11 @@ steps:
             health-check: false
         say:
           en: |
-            Version 2 comes, but nobody asks whether it is well: `prod-healthcheck.yml` is missing in the merge. Put
-            it before `v2.yml`, and deploy once more.
+            Version 2 is rolling out without a health check, because you left out `prod-healthcheck.yml`. Add it
+            before `v2.yml`, and deploy again.
           ko: |
-            버전 2가 올라가지만, 잘 도는지 아무도 묻지 않습니다. 합칠 때 `prod-healthcheck.yml`이 빠졌어요. `v2.yml` 앞에 넣고
-            한 번 더 배포하세요.
+            버전 2가 올라가지만, 잘 도는지 아무도 묻지 않습니다. 합칠 때 `prod-healthcheck.yml`이 빠졌습니다. `v2.yml`
+            앞에 넣고 한 번 더 배포하세요.
         try:
           - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/v2.yml config > stack.yml
           - docker stack deploy -c stack.yml numbers
@@ -156,11 +157,11 @@ steps:
             since-begin: changed
         say:
           en: |
-            The health check has come, but version 1 is still running. In the merge the later file wins, and
-            `docker-compose.yml` names version 1. So it comes first, and `v2.yml` last.
+            The health check was added, but version 1 is still running. Later files override earlier ones, and
+            `docker-compose.yml` specifies version 1. Put that file first and `v2.yml` last.
           ko: |
-            헬스 체크는 들어갔는데 버전이 그대로 1입니다. 합칠 때는 뒤에 온 파일이 이기는데, `docker-compose.yml`에 버전 1이라고
-            적혀 있거든요. 그 파일을 맨 앞에, `v2.yml`을 맨 뒤에 두세요.
+            헬스 체크는 들어갔는데 버전이 그대로 1입니다. 합칠 때는 뒤에 온 파일이 이기는데, `docker-compose.yml`에
+            버전 1이라고 적혀 있습니다. 그 파일을 맨 앞에, `v2.yml`을 맨 뒤에 두세요.
         try:
           - docker-compose -f numbers/v2.yml -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml config > stack.yml
           - docker stack deploy -c stack.yml numbers
@@ -168,19 +169,19 @@ steps:
           - not: [{service: numbers_numbers-api}]
         say:
           en: |
-            The stack is gone, and so are all who were using it. For a new version nothing has to be removed: that
-            is the whole point of a rolling update. Merge the four files, and deploy.
+            You removed the stack, so the application is down. A rolling update releases a new version without
+            removing anything. Merge the four files and deploy.
           ko: |
-            스택을 지워서 쓰던 사람들까지 다 끊겼네요. 새 버전을 올릴 때는 아무것도 지우지 않습니다. 그러려고 롤링 업데이트가
-            있는 거예요. 네 파일을 합쳐 배포하세요.
+            스택을 지워서 쓰던 사람들까지 다 끊겼습니다. 새 버전을 올릴 때는 아무것도 지우지 않습니다. 그러려고 롤링
+            업데이트가 있는 것입니다. 네 파일을 합쳐 배포하세요.
         try:
           - docker stack rm numbers
     hints:
-      - en: The two commands of the last step. The first one gets two more `-f`.
-        ko: 앞 단계의 명령 두 개 그대로입니다. 첫 번째에 `-f`가 둘 더 붙을 뿐이에요.
+      - en: Use the two commands from the last step, and add two more `-f` options to the first.
+        ko: 앞 단계의 명령 두 개 그대로입니다. 첫 번째에 `-f`가 둘 더 붙을 뿐입니다.
       - en: "The order is `docker-compose.yml`, `prod.yml`, `prod-healthcheck.yml`, `v2.yml`, all in `numbers/`."
         ko: "순서는 `docker-compose.yml`, `prod.yml`, `prod-healthcheck.yml`, `v2.yml`이고 모두 `numbers/`에 있습니다."
-      - en: "After `:` the up key brings back what you typed before. Add `-f` twice, before `config`."
+      - en: Press `:` and then the Up key to recall earlier commands. Add two `-f` options before `config`.
         ko: "`:` 다음에 위 화살표를 누르면 전에 쓴 줄이 나옵니다. `config` 앞에 `-f`를 두 번 더 넣으세요."
     solution:
       docker:
@@ -193,25 +194,25 @@ steps:
         - <enter>
     explanation:
       en: |
-        One replica after the other: an old one stops, a new one starts, and only when it says that it is well is
-        it the next one's turn. That is the default. It is careful, it took about half a minute, and all the
-        while one of six was missing.
+        By default, Swarm updates one replica at a time. It stops an old task, starts a new one, and waits until the
+        new task is healthy before it continues. This is safe but slow: the update took about 30 seconds, and only
+        five of six replicas were available.
       ko: |
-        하나씩 차례로 바뀌었습니다. 예전 것이 멈추고, 새것이 뜨고, 괜찮다고 답해야 다음 차례로 넘어가지요. 이게 기본값입니다.
-        조심스러운 대신 30초쯤 걸렸고, 그동안 여섯 개 중 하나는 늘 비어 있었습니다.
+        하나씩 차례로 바뀌었습니다. 예전 것이 멈추고, 새것이 뜨고, 괜찮다고 답해야 다음 차례로 넘어갑니다. 이게
+        기본값입니다. 조심스러운 대신 30초쯤 걸렸고, 그동안 여섯 개 중 하나는 늘 비어 있었습니다.
 
   - name: pace
     text:
       en: |
-        You can do better. `numbers/prod-update-config.yml` sets the pace: three at a time (`parallelism`), the
-        new ones start before the old ones stop (`order: start-first`), each is watched for a minute (`monitor`),
-        and if one fails, all go back (`failure_action: rollback`).
+        `numbers/prod-update-config.yml` improves the rollout. It updates three replicas at a time (`parallelism`),
+        starts new tasks before stopping old ones (`order: start-first`), monitors each for a minute (`monitor`), and
+        rolls back if one fails (`failure_action: rollback`).
 
-        Release `numbers/v3.yml` with it. That makes five files: the new one goes before the version.
+        Release `numbers/v3.yml` with these settings. Merge five files, with the update settings before the version.
       ko: |
-        더 잘할 수 있습니다. `numbers/prod-update-config.yml`이 방식을 정해요. 한 번에 셋씩(`parallelism`),
-        새것을 먼저 띄우고 예전 것을 멈추고(`order: start-first`), 1분씩 지켜보다가(`monitor`), 하나라도 실패하면
-        모두 되돌립니다(`failure_action: rollback`).
+        더 잘할 수 있습니다. `numbers/prod-update-config.yml`이 방식을 정합니다. 한 번에 셋씩(`parallelism`), 새것을
+        먼저 띄우고 예전 것을 멈추고(`order: start-first`), 1분씩 지켜보다가(`monitor`), 하나라도 실패하면 모두
+        되돌립니다(`failure_action: rollback`).
 
         이 파일을 넣어 `numbers/v3.yml`을 내보내세요. 모두 다섯 파일이고, 새 파일은 버전 바로 앞에 넣습니다.
     goal:
@@ -219,12 +220,12 @@ steps:
         service: numbers_numbers-api
         image: diamol/numbers-api:v3
         state: running
-        say: {en: six replicas of the API run version 3, ko: 버전 3으로 도는 API 여섯 개}
+        say: {en: six API replicas run version 3, ko: 버전 3으로 도는 API 여섯 개}
       - tasks: 3
         service: numbers_numbers-web
         image: diamol/numbers-web:v3
         state: running
-        say: {en: three of the page run version 3, ko: 버전 3으로 도는 웹 셋}
+        say: {en: three web tasks run version 3, ko: 버전 3으로 도는 웹 셋}
       - service: numbers_numbers-api
         update-parallelism: 3
         update-order: start-first
@@ -235,20 +236,20 @@ steps:
             update-parallelism: 1
         say:
           en: |
-            Version 3 is on its way, but one by one as before: `prod-update-config.yml` is missing in the merge.
-            Put it in and deploy once more. Replicas that have version 3 already stay as they are.
+            Version 3 is rolling out one replica at a time, because you left out `prod-update-config.yml`. Add it and
+            deploy again. Replicas that already run version 3 are not replaced.
           ko: |
-            버전 3이 올라가고는 있는데 여전히 하나씩이네요. 합칠 때 `prod-update-config.yml`이 빠졌습니다. 넣어서 한 번 더
-            배포하세요. 이미 버전 3인 레플리카는 그대로 둡니다.
+            버전 3이 올라가고는 있는데 여전히 하나씩입니다. 합칠 때 `prod-update-config.yml`이 빠졌습니다. 넣어서 한
+            번 더 배포하세요. 이미 버전 3인 레플리카는 그대로 둡니다.
         try:
           - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/v3.yml config > stack.yml
           - docker stack deploy -c stack.yml numbers
     hints:
-      - en: The line of the last step, with one file more and another version.
+      - en: Use the command from the last step, with one more file and a different version.
         ko: 앞 단계의 줄에 파일을 하나 더 넣고 버전만 바꾸면 됩니다.
-      - en: "Before `-f numbers/v3.yml` comes `-f numbers/prod-update-config.yml`."
+      - en: Put `-f numbers/prod-update-config.yml` before `-f numbers/v3.yml`.
         ko: "`-f numbers/v3.yml` 앞에 `-f numbers/prod-update-config.yml`을 넣으세요."
-      - en: "All five in `numbers/`: `docker-compose`, `prod`, `prod-healthcheck`, `prod-update-config`, `v3`. Then deploy."
+      - en: "Merge these five files from `numbers/`: `docker-compose`, `prod`, `prod-healthcheck`, `prod-update-config`, `v3`. Then deploy."
         ko: "`numbers/`의 다섯 개는 `docker-compose`, `prod`, `prod-healthcheck`, `prod-update-config`, `v3`입니다. 그다음 배포하세요."
     solution:
       docker:
@@ -261,36 +262,36 @@ steps:
         - <enter>
     explanation:
       en: |
-        Two rounds, and done. For a moment nine ran where six are wanted, and never fewer than six. That needs
-        room on the nodes, and a program that can bear two versions side by side. The state stays `updating` for
-        another minute, since Swarm is still watching. `docker service inspect --pretty numbers_numbers-api`
-        shows all these settings.
+        The update took two batches. Up to nine replicas ran at once, and never fewer than six. This requires spare
+        capacity on the nodes, and an application that can run two versions side by side. The status stays `updating`
+        for another minute while Swarm monitors the new tasks. `docker service inspect --pretty numbers_numbers-api`
+        shows these settings.
       ko: |
-        두 번 만에 끝났습니다. 여섯 개면 되는데 잠깐 아홉 개가 돌았고, 여섯 밑으로는 한 번도 내려가지 않았어요. 대신 노드에
-        자리가 있어야 하고, 두 버전이 함께 돌아도 괜찮은 앱이어야 합니다. 스웜이 지켜보는 1분 동안은 상태가 `updating`으로
-        남습니다. 설정은 `docker service inspect --pretty numbers_numbers-api`로 볼 수 있어요.
+        두 번 만에 끝났습니다. 여섯 개면 되는데 잠깐 아홉 개가 돌았고, 여섯 밑으로는 한 번도 내려가지 않았습니다. 대신
+        노드에 자리가 있어야 하고, 두 버전이 함께 돌아도 괜찮은 앱이어야 합니다. 스웜이 지켜보는 1분 동안은 상태가
+        `updating`으로 남습니다. 설정은 `docker service inspect --pretty numbers_numbers-api`로 볼 수 있습니다.
 
 question:
   text:
     en: |
-      Customers liked version 2 better. A colleague merges the files for it, is in a hurry, and leaves out
-      `prod-update-config.yml`. How are the six replicas exchanged?
+      Customers preferred version 2. A colleague merges the files for that version but forgets
+      `prod-update-config.yml`. How are the six replicas replaced?
     ko: |
-      손님들이 버전 2가 더 좋았다고 합니다. 동료가 서둘러 파일을 합치다가 `prod-update-config.yml`을 빠뜨렸어요. 레플리카 여섯
-      개는 어떻게 바뀔까요?
+      손님들이 버전 2가 더 좋았다고 합니다. 동료가 서둘러 파일을 합치다가 `prod-update-config.yml`을 빠뜨렸습니다.
+      레플리카 여섯 개는 어떻게 바뀔까요?
   answers:
-    - text: {en: "Three at a time, as last time.", ko: "지난번처럼 셋씩."}
+    - text: {en: "Three at a time, like last time", ko: "지난번처럼 셋씩."}
       reply:
-        en: The service had that setting. But a deployment makes it what the file says, and the file says nothing.
-        ko: 서비스에 그 설정이 있긴 했지요. 하지만 배포하면 서비스가 파일대로 바뀌는데, 파일에는 그 설정이 없습니다.
-    - text: {en: "One at a time, the old one stopping first.", ko: "하나씩, 예전 것부터 멈추면서."}
+        en: The service had that setting, but a deployment makes the service match the file, which no longer has it.
+        ko: 서비스에 그 설정이 있긴 했습니다. 하지만 배포하면 서비스가 파일대로 바뀌는데, 파일에는 그 설정이 없습니다.
+    - text: {en: "One at a time, stopping the old task first", ko: "하나씩, 예전 것부터 멈추면서."}
       right: true
       reply:
-        en: Yes. What no file says goes back to the default.
+        en: Correct. Settings that are missing from the file return to their defaults.
         ko: 맞습니다. 어느 파일에도 없는 설정은 기본값으로 돌아갑니다.
-    - text: {en: "Not at all: Swarm misses the settings.", ko: "안 바뀝니다. 설정이 없으니까요."}
+    - text: {en: "Not at all, because the settings are missing", ko: 안 바뀝니다. 설정이 없기 때문입니다.}
       reply:
-        en: Swarm has a default for each of them, and so it misses nothing.
+        en: Every update setting has a default, so none is required.
         ko: 설정마다 기본값이 있어서, 없어도 스웜은 알아서 진행합니다.
   then:
     - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/v2.yml config > stack.yml
@@ -305,13 +306,13 @@ question:
       state: running
   explanation:
     en: |
-      Press `z` on `numbers_numbers-api` and see them change places. The safety net is gone, too: a failure would
-      now only stop the update, halfway. So each release needs all the layers, or one file that has everything.
-      The next lesson has such a file.
+      Press `z` on `numbers_numbers-api` to watch the update. Automatic rollback is also disabled now, so a failure
+      would leave the update paused partway. Every release needs all the layers, or a single file with all the
+      settings. The next lesson uses such a file.
     ko: |
-      `numbers_numbers-api`에서 `z`를 누르고 하나씩 바뀌는 모습을 보세요. 안전망도 함께 사라졌습니다. 이제는 실패해도 되돌리지
-      않고 중간에 멈추기만 해요. 그러니 릴리스마다 모든 파일을 빠짐없이 합치거나, 전부 담긴 파일 하나를 쓰세요. 다음 수업에
-      그런 파일이 나옵니다.
+      `numbers_numbers-api`에서 `z`를 누르고 하나씩 바뀌는 모습을 보세요. 안전망도 함께 사라졌습니다. 이제는 실패해도
+      되돌리지 않고 중간에 멈추기만 합니다. 그러니 릴리스마다 모든 파일을 빠짐없이 합치거나, 전부 담긴 파일 하나를
+      쓰세요. 다음 수업에 그런 파일이 나옵니다.
 """###,
     ]
 }

@@ -5,12 +5,12 @@
 extension LessonTexts {
     static let lesson12fivemachines = [
         "lessons/12-five-machines.yml": ###"""
-# A swarm of five: repair a machine, lose the leader, lose the quorum, and get all of it back.
+# A five-node swarm: node maintenance, leader failure, loss of quorum, and recovery.
 title:
-  en: Five machines
+  en: Node maintenance and quorum
   ko: 다섯 대짜리 스웜
 about:
-  en: Drain, promote, lose a leader, lose the quorum, and get it back.
+  en: Drain a node, replace a failed manager, and recover from lost quorum.
   ko: 노드를 비우고, 승격하고, 리더를 잃고, 쿼럼까지 잃었다가 되찾습니다.
 minutes: 15
 knows:
@@ -29,17 +29,17 @@ steps:
   - name: drain
     text:
       en: |
-        Five machines: `node1` to `node3` are managers, `node4` and `node5` workers. Ten replicas of `gallery` are
-        spread over them. Tonight `node5` gets a new system, so its containers have to leave before.
+        This swarm has five nodes. `node1` to `node3` are managers, and `node4` and `node5` are workers. Ten replicas
+        of `gallery` run across them. `node5` gets an OS upgrade tonight, so move its containers off first.
 
-        `docker node update --availability drain NODE` empties a machine, and keeps it empty. In the list that
-        `:nodes` opens, `r` does the same.
+        `docker node update --availability drain NODE` moves all tasks off a node and keeps new ones away. You can
+        also open `:nodes` and press `r`.
       ko: |
-        노드가 다섯입니다. `node1`부터 `node3`까지는 매니저, `node4`와 `node5`는 워커예요. `gallery` 레플리카 열 개가 골고루
-        돌고 있습니다. 오늘 밤 `node5`의 운영체제를 갈아야 하니 컨테이너를 먼저 내보내야 합니다.
+        노드가 다섯입니다. `node1`부터 `node3`까지는 매니저, `node4`와 `node5`는 워커입니다. `gallery` 레플리카 열
+        개가 골고루 돌고 있습니다. 오늘 밤 `node5`의 운영체제를 갈아야 하니 컨테이너를 먼저 내보내야 합니다.
 
-        `docker node update --availability drain 노드`가 노드를 비우고, 비운 채로 둡니다. `:nodes` 목록에서 `r`을 눌러도
-        똑같아요.
+        `docker node update --availability drain 노드`가 노드를 비우고, 비운 채로 둡니다. `:nodes` 목록에서 `r`을
+        눌러도 똑같습니다.
     goal:
       - node: node5
         availability: drain
@@ -52,11 +52,11 @@ steps:
             availability: pause
         say:
           en: |
-            A paused node takes no new containers, but keeps those it has: they would go down with the machine
-            tonight. `drain` sends them away, too.
+            A paused node gets no new tasks but keeps its current ones, which would go down during the upgrade. Use
+            `drain` to move them to other nodes.
           ko: |
-            `pause`는 새 컨테이너만 받지 않습니다. 있던 것은 그대로라 오늘 밤 노드와 함께 꺼져요. 있던 것까지 내보내려면
-            `drain`입니다.
+            `pause`는 새 컨테이너만 받지 않습니다. 있던 것은 그대로라 오늘 밤 노드와 함께 꺼집니다. 있던 것까지
+            내보내려면 `drain`입니다.
         try:
           - docker node update --availability pause node5
       - when:
@@ -66,19 +66,19 @@ steps:
             availability: active
         say:
           en: |
-            You have emptied another machine, and the visitors came to `node5` as well. Drain `node5`, and give the
-            other one back to work with `--availability active`.
+            You drained the wrong node, and `node5` is still running tasks. Drain `node5`, and reactivate the other
+            node with `--availability active`.
           ko: |
-            다른 노드를 비웠네요. 거기 있던 컨테이너가 `node5`로도 옮겨 왔습니다. `node5`를 비우고, 다른 노드는
+            다른 노드를 비웠습니다. 거기 있던 컨테이너가 `node5`로도 옮겨 왔습니다. `node5`를 비우고, 다른 노드는
             `--availability active`로 되살리세요.
         try:
           - docker node update --availability drain node4
     hints:
-      - en: The service needs no change. Tell the machine that it is off duty.
+      - en: Do not change the service. Change the availability of the node.
         ko: 서비스는 건드릴 것 없습니다. 노드에게 쉬라고만 하세요.
-      - en: "In `:nodes` go down to `node5`, and press `r`. The box says where its replicas go."
+      - en: In `:nodes`, select `node5` and press `r`. The dialog shows where its replicas will move.
         ko: "`:nodes`에서 `node5`로 내려가 `r`을 누르세요. 레플리카가 어디로 갈지 확인 창에 나옵니다."
-      - en: "Or type `:docker node update --availability drain node5`, then enter twice."
+      - en: Or type `:docker node update --availability drain node5`, then press Enter twice.
         ko: "또는 `:docker node update --availability drain node5`를 쓰고 엔터를 두 번 누르세요."
     solution:
       docker:
@@ -90,26 +90,26 @@ steps:
         - <enter>
     explanation:
       en: |
-        Its two replicas were stopped, and two others started elsewhere: in this order, so for a moment there were
-        eight. A manager can be drained as well; it goes on voting, only the containers leave.
+        Swarm stopped the node's two replicas and then started replacements on other nodes, so only eight ran for a
+        moment. You can also drain a manager. Its tasks move, but it still counts toward the quorum.
       ko: |
-        거기 있던 레플리카 둘이 멈추고 다른 노드에서 둘이 새로 떴습니다. 이 순서라서 잠깐은 여덟 개였지요. 매니저도 비울 수
-        있습니다. 컨테이너만 나가고 투표는 계속합니다.
+        거기 있던 레플리카 둘이 멈추고 다른 노드에서 둘이 새로 떴습니다. 이 순서라서 잠깐은 여덟 개였습니다. 매니저도
+        비울 수 있습니다. 컨테이너만 나가고 투표는 계속합니다.
 
   - name: return
     text:
       en: |
-        The new system is on. Put `node5` back to work with `--availability active`, and look at it: it stays
-        empty. Swarm never moves a container that runs well just to make things even.
+        The upgrade is done. Reactivate `node5` with `--availability active`. The node stays empty, because Swarm
+        never moves running tasks just to balance the load.
 
-        If you want them even, say so: `docker service update --force gallery` replaces all ten, one by one, and
-        each new one goes where there is most room.
+        To rebalance, run `docker service update --force gallery`. It replaces all ten tasks one at a time, and
+        schedules each new task on the least loaded node.
       ko: |
-        작업이 끝났습니다. `--availability active`로 `node5`를 되살린 다음 살펴보세요. 여전히 비어 있을 겁니다. 스웜은 잘 도는
-        컨테이너를 균형 맞추자고 옮기지는 않거든요.
+        작업이 끝났습니다. `--availability active`로 `node5`를 되살린 다음 살펴보세요. 여전히 비어 있을 겁니다. 스웜은
+        잘 도는 컨테이너를 균형 맞추자고 옮기지는 않습니다.
 
-        고르게 나누고 싶으면 직접 시켜야 합니다. `docker service update --force gallery`가 열 개를 하나씩 새것으로 바꾸고,
-        새것은 가장 한가한 노드에서 뜹니다.
+        고르게 나누고 싶으면 직접 시켜야 합니다. `docker service update --force gallery`가 열 개를 하나씩 새것으로
+        바꾸고, 새것은 가장 한가한 노드에서 뜹니다.
     goal:
       - node: node5
         availability: active
@@ -123,11 +123,11 @@ steps:
             replicas: ">= 11"
         say:
           en: |
-            The new replicas do go to `node5`, for it has most room. But you want ten, spread evenly, and not more
-            of them. Scale back to 10, and force an update.
+            The extra replicas go to `node5` because it is the least loaded node. But the goal is ten balanced
+            replicas. Scale back to 10, and force an update.
           ko: |
-            늘린 레플리카는 한가한 `node5`로 갑니다. 하지만 필요한 건 더 많은 레플리카가 아니라 고르게 나뉜 열 개예요. 10으로
-            되돌리고 업데이트를 강제하세요.
+            늘린 레플리카는 한가한 `node5`로 갑니다. 하지만 필요한 건 더 많은 레플리카가 아니라 고르게 나뉜 열
+            개입니다. 10으로 되돌리고 업데이트를 강제하세요.
         try:
           - docker node update --availability active node5
           - docker service scale --detach gallery=12
@@ -140,7 +140,7 @@ steps:
             since-begin: new
         say:
           en: |
-            All are being replaced, but `node5` is still drained and gets none of them. First make it `active`, then
+            The tasks are being replaced, but `node5` is still drained and gets none of them. Set it to `active`, then
             force the update again.
           ko: |
             모두 새것으로 바뀌고는 있는데 `node5`가 아직 `drain`이라 하나도 못 받습니다. 먼저 `active`로 바꾸고 다시 업데이트를
@@ -148,11 +148,11 @@ steps:
         try:
           - docker service update --force gallery
     hints:
-      - en: Two commands, the machine first, then the service.
-        ko: 명령은 두 개입니다. 노드가 먼저, 서비스가 나중이에요.
+      - en: "You need two commands: one for the node, then one for the service."
+        ko: 명령은 두 개입니다. 노드가 먼저, 서비스가 나중입니다.
       - en: "`docker node update --availability active node5`"
         ko: "`docker node update --availability active node5`"
-      - en: "Then `docker service update --force gallery`, and a little patience."
+      - en: Then run `docker service update --force gallery`, and wait for the update.
         ko: "그다음 `docker service update --force gallery`를 치고 조금 기다리세요."
     solution:
       docker:
@@ -165,21 +165,20 @@ steps:
         - <enter>
     explanation:
       en: |
-        When the last one is through, there are two on each machine again. A forced update changes nothing about the
-        service; it only makes new containers.
-        Many teams leave it be, and let the next release do the spreading.
+        When the update finishes, each node runs two replicas again. A forced update replaces the containers without
+        changing the service's settings. Many teams skip this step and let the next release rebalance the tasks.
       ko: |
-        마지막 하나까지 바뀌면 다시 노드마다 두 개씩입니다. 강제 업데이트는 서비스 내용은 그대로 두고 컨테이너만 새로 만듭니다. 급하지 않으면 다음 릴리스
-        때 저절로 고르게 나뉘니 그냥 두는 팀도 많아요.
+        마지막 하나까지 바뀌면 다시 노드마다 두 개씩입니다. 강제 업데이트는 서비스 내용은 그대로 두고 컨테이너만 새로
+        만듭니다. 급하지 않으면 다음 릴리스 때 저절로 고르게 나뉘니 그냥 두는 팀도 많습니다.
 
   - name: leader
     text:
       en: |
-        Three managers keep the swarm's memory, and one of them leads: `node1`. What if it dies? Pull its plug with
-        `:fault kill node1`, and watch with `:managers`.
+        The three managers store the swarm's state, and `node1` is their leader. Simulate a power failure with
+        `:fault kill node1`, and watch the result in `:managers`.
 
-        It takes a minute until all is well again; here the clock runs three times as fast. First the others
-        notice, then they vote, and then the containers of `node1` are replaced.
+        Recovery takes about a minute, and this lesson runs at three times real time. The other managers detect the
+        failure, elect a new leader, and replace the tasks from `node1`.
       ko: |
         매니저 셋이 스웜의 기억을 나눠 갖고 있고, 지금 리더는 `node1`입니다. 리더가 죽으면 어떻게 될까요?
         `:fault kill node1`로 전원을 뽑고 `:managers`에서 지켜보세요.
@@ -194,7 +193,7 @@ steps:
       - nodes: 1
         leader: true
         status: ready
-        say: {en: a manager that leads, ko: 이끄는 매니저}
+        say: {en: a manager is the leader, ko: 이끄는 매니저}
       - service: gallery
         running: all
       - node: node1
@@ -205,11 +204,11 @@ steps:
             availability: drain
         say:
           en: |
-            `node1` has no containers now, but it still leads: draining is about work, not about the vote. For the
-            test it has to fail without a warning, with `:fault kill node1`.
+            `node1` has no tasks now, but it is still the leader, because draining does not affect the manager role.
+            Simulate a sudden failure with `:fault kill node1`.
           ko: |
-            `node1`에서 컨테이너는 나갔지만 리더는 그대로입니다. `drain`은 일감을 빼는 것이지 투표권을 빼는 게 아니에요. 예고
-            없이 죽어야 시험이 됩니다. `:fault kill node1`을 쓰세요.
+            `node1`에서 컨테이너는 나갔지만 리더는 그대로입니다. `drain`은 일감을 빼는 것이지 투표권을 빼는 게
+            아닙니다. 예고 없이 죽어야 시험이 됩니다. `:fault kill node1`을 쓰세요.
         try:
           - docker node update --availability drain node1
       - when:
@@ -217,19 +216,19 @@ steps:
             role: worker
         say:
           en: |
-            That was a handover in good order: `node1` is a worker now, and another one leads. Do it so when you have
-            time. But a broken machine does not ask. Undo, and pull the plug.
+            You demoted `node1`, and another manager became the leader. That is the right way to handle planned work,
+            but this step is about a sudden failure. Undo, then kill the node.
           ko: |
-            질서 있는 인계였네요. `node1`은 워커가 되고 다른 매니저가 리더를 맡았습니다. 미리 알 때는 이렇게 하세요. 하지만
-            고장은 예고가 없지요. 되돌린 다음 전원을 뽑아 보세요.
+            질서 있는 인계였습니다. `node1`은 워커가 되고 다른 매니저가 리더를 맡았습니다. 미리 알 때는 이렇게 하세요.
+            하지만 고장은 예고가 없습니다. 되돌린 다음 전원을 뽑아 보세요.
         try:
           - docker node demote node1
     hints:
-      - en: No docker command does it. This is what happens to machines, not what you do to them.
-        ko: 도커 명령으로 하는 일이 아닙니다. 노드가 당하는 일이지요.
-      - en: "`:fault` stands for all the trouble that this console can make, and `kill` for the plug."
+      - en: There is no Docker command for this. You are simulating a hardware failure.
+        ko: 도커 명령으로 하는 일이 아닙니다. 노드가 당하는 일입니다.
+      - en: "`:fault` injects failures into the simulated cluster, and `kill` cuts a node's power."
         ko: "`:fault`는 이 콘솔이 일으킬 수 있는 온갖 사고이고, `kill`은 전원을 뽑는 것입니다."
-      - en: "Type `:fault kill node1`, enter, read the box, enter."
+      - en: Type `:fault kill node1` and press Enter. Read the dialog, then press Enter again.
         ko: "`:fault kill node1`을 쓰고 엔터, 확인 창을 읽고 다시 엔터를 누르세요."
     solution:
       docker:
@@ -239,29 +238,30 @@ steps:
         - <enter>
     explanation:
       en: |
-        For some 20 seconds nobody led. The page went on answering, only nothing could be changed. Then two of three
-        agreed on a new leader. More than half of the managers must be there for that: this is the quorum, and it
-        is why one takes three or five. A fourth one would help nobody.
+        For about 20 seconds there was no leader. The gallery kept responding, but the swarm accepted no changes. Then
+        the two remaining managers elected a new leader. That requires a quorum: more than half of the managers. Use
+        three or five, because four tolerate no more failures than three.
 
-        To try it on machines of your own, type `docker swarm leave --force` on the leader.
+        To try this on your own machines, run `docker swarm leave --force` on the leader.
       ko: |
-        20초쯤 리더가 없었습니다. 페이지는 계속 떴지만 아무것도 바꿀 수 없었지요. 그러다 셋 중 둘이 새 리더를 뽑았습니다. 매니저가
-        절반 넘게 살아 있어야 뽑을 수 있고, 이걸 쿼럼이라고 해요. 그래서 매니저는 셋이나 다섯을 둡니다. 넷은 셋보다 나을 게
-        없어요.
+        20초쯤 리더가 없었습니다. 페이지는 계속 떴지만 아무것도 바꿀 수 없었습니다. 그러다 셋 중 둘이 새 리더를
+        뽑았습니다. 매니저가 절반 넘게 살아 있어야 뽑을 수 있고, 이걸 쿼럼이라고 합니다. 그래서 매니저는 셋이나 다섯을
+        둡니다. 넷은 셋보다 나을 게 없습니다.
 
         직접 꾸린 스웜에서는 리더에서 `docker swarm leave --force`를 쳐 보면 됩니다.
 
   - name: promote
     text:
       en: |
-        Look at the first line of the screen: `survives no loss`. Two managers are left of three, and both are needed
-        now. `node1` will not come back. So take it off the list of managers, and let `node4` take its place, until
-        there are three and all of them answer.
+        The top line shows that the swarm cannot tolerate another failure. Only two of three managers are left, and
+        the quorum needs both. `node1` will not come back, so demote it and promote `node4`. The goal is three
+        managers, all reachable.
 
-        `docker node demote NODE` makes a worker of a manager, `docker node promote NODE` a manager of a worker.
+        `docker node demote NODE` turns a manager into a worker, and `docker node promote NODE` turns a worker into a
+        manager.
       ko: |
-        화면 첫 줄에 매니저를 하나도 더 잃을 수 없다고 나옵니다. 셋 중 둘만 남아 이제 둘 다 있어야 하거든요. `node1`은 고칠 수
-        없다고 합니다. 매니저 명단에서 빼고 `node4`를 그 자리에 올려서, 셋이 모두 응답하게 만드세요.
+        화면 첫 줄에 매니저를 하나도 더 잃을 수 없다고 나옵니다. 셋 중 둘만 남아 이제 둘 다 있어야 합니다. `node1`은
+        고칠 수 없다고 합니다. 매니저 명단에서 빼고 `node4`를 그 자리에 올려서, 셋이 모두 응답하게 만드세요.
 
         `docker node demote 노드`는 매니저를 워커로, `docker node promote 노드`는 워커를 매니저로 바꿉니다.
     goal:
@@ -275,11 +275,11 @@ steps:
             managers: 4
         say:
           en: |
-            One more manager, and yet you are no safer. There are four on the list, so three must answer, and three is
-            all you have. The dead one still counts: `docker node demote node1`.
+            The extra manager does not help yet. With four managers, the quorum is three, and only three are
+            reachable. The failed manager still counts, so run `docker node demote node1`.
           ko: |
-            매니저를 늘렸는데도 안전해지지 않았습니다. 명단에 넷이 있으니 셋이 있어야 하는데, 살아 있는 게 딱 셋이에요. 죽은 매니저도
-            머릿수에 들어갑니다. `docker node demote node1`로 빼세요.
+            매니저를 늘렸는데도 안전해지지 않았습니다. 명단에 넷이 있으니 셋이 있어야 하는데, 살아 있는 게 딱
+            셋입니다. 죽은 매니저도 머릿수에 들어갑니다. `docker node demote node1`로 빼세요.
         try:
           - docker node promote node4
       - when:
@@ -287,18 +287,19 @@ steps:
             managers: 2
         say:
           en: |
-            Two managers now, and both must be there: that is riskier than one alone. The place of `node1` is free:
-            promote `node4`.
+            The swarm now has two managers and needs both, which is riskier than having one. Promote `node4` to
+            replace `node1`.
           ko: |
-            이제 매니저가 둘인데, 둘 다 있어야만 합니다. 하나일 때보다 더 위태로워요. `node1`이 비운 자리에 `node4`를 올리세요.
+            이제 매니저가 둘인데, 둘 다 있어야만 합니다. 하나일 때보다 더 위태롭습니다. `node1`이 비운 자리에
+            `node4`를 올리세요.
         try:
           - docker node demote node1
     hints:
-      - en: Two commands. Which one you type first does not matter here.
+      - en: You need two commands. In this case, the order does not matter.
         ko: 명령은 두 개입니다. 여기서는 어느 쪽을 먼저 해도 됩니다.
-      - en: The dead manager is made a worker, and a living worker a manager.
+      - en: Demote the failed manager, and promote a healthy worker.
         ko: 죽은 매니저는 워커로 내리고, 살아 있는 워커를 매니저로 올립니다.
-      - en: "`docker node demote node1`, then `docker node promote node4`."
+      - en: Run `docker node demote node1`, then `docker node promote node4`.
         ko: "`docker node demote node1`, 그다음 `docker node promote node4`입니다."
     solution:
       docker:
@@ -311,26 +312,26 @@ steps:
         - <enter>
     explanation:
       en: |
-        `survives 1 loss`: you may sleep again. `node1` is still listed, as a worker that is `Down`;
-        `docker node rm node1` would strike it off. On machines of your own you begin such a swarm with
-        `docker swarm init --advertise-addr $(hostname -i)`, and `docker swarm join-token manager` prints what the
-        other managers have to type.
+        The top line shows that the swarm tolerates one failure again. `node1` is still listed as a worker that is
+        `Down`, and `docker node rm node1` would remove it. To build such a swarm on your own machines, start with
+        `docker swarm init --advertise-addr $(hostname -i)`. Then `docker swarm join-token manager` prints the join
+        command for the other managers.
       ko: |
-        이제 매니저 하나를 더 잃어도 버팁니다. 두 다리 뻗고 자도 되겠네요. `node1`은 `Down`인 워커로 목록에 남아 있고,
-        `docker node rm node1`로 지울 수 있습니다. 직접 꾸릴 때는 첫 노드에서
+        이제 매니저 하나를 더 잃어도 버팁니다. 두 다리 뻗고 자도 될 것입니다. `node1`은 `Down`인 워커로 목록에 남아
+        있고, `docker node rm node1`로 지울 수 있습니다. 직접 꾸릴 때는 첫 노드에서
         `docker swarm init --advertise-addr $(hostname -i)`로 시작하고, `docker swarm join-token manager`가 알려 주는
         줄을 다른 매니저에서 치면 됩니다.
 
   - name: quorum
     text:
       en: |
-        Now the night that everybody fears. `node2`, `node3` and `node4` are managers. Let two of them die at once:
+        Now try the worst case. The managers are `node2`, `node3` and `node4`. Kill two of them at once with
         `:fault kill node2,node3`.
 
-        Before you press enter, guess: can visitors still see the gallery? And can you still change anything?
+        Before you press Enter, make a prediction. Can users still reach the gallery? Can you still make changes?
       ko: |
-        이제 모두가 두려워하는 그날 밤입니다. 매니저는 `node2`, `node3`, `node4`예요. 이 가운데 둘을 한꺼번에 죽여 봅시다.
-        `:fault kill node2,node3`입니다.
+        이제 모두가 두려워하는 그날 밤입니다. 매니저는 `node2`, `node3`, `node4`입니다. 이 가운데 둘을 한꺼번에 죽여
+        보세요. `:fault kill node2,node3`입니다.
 
         엔터를 누르기 전에 맞혀 보세요. 방문자는 갤러리를 계속 볼 수 있을까요? 그리고 나는 무언가를 바꿀 수 있을까요?
     goal:
@@ -344,18 +345,18 @@ steps:
             reachable: 2
         say:
           en: |
-            One is down, and the other two still agree with each other: you have seen this before. The quorum is lost
-            when a second one goes.
+            One manager is down, and the other two still form a quorum, as you saw earlier. Kill a second manager to
+            lose the quorum.
           ko: |
-            하나만 죽어서는 남은 둘이 뜻을 모을 수 있습니다. 아까 본 그대로지요. 하나가 더 죽어야 쿼럼이 깨집니다.
+            하나만 죽어서는 남은 둘이 뜻을 모을 수 있습니다. 아까 본 그대로입니다. 하나가 더 죽어야 쿼럼이 깨집니다.
         try:
           - :fault kill node3
     hints:
-      - en: "As with the leader, only with two names."
+      - en: Use the same command as for the leader, with two node names.
         ko: 리더 때와 같은데 이름이 둘입니다.
-      - en: "The names stand behind one another, with a comma and no blank."
+      - en: Separate the names with a comma and no space.
         ko: 이름은 빈칸 없이 쉼표로 이어 씁니다.
-      - en: "Type `:fault kill node2,node3`, then enter twice."
+      - en: Type `:fault kill node2,node3`, then press Enter twice.
         ko: "`:fault kill node2,node3`을 쓰고 엔터를 두 번 누르세요."
     solution:
       docker:
@@ -365,46 +366,46 @@ steps:
         - <enter>
     explanation:
       en: |
-        Ask for the page with `:request node5:8010`: it answers. Try `docker service scale gallery=12`: refused. One
-        manager of three may decide nothing, for it cannot know whether the other two are dead, or are deciding
-        without it. What runs goes on, but what dies now is not replaced. You have lost the steering wheel, not the
-        engine.
+        `:request node5:8010` shows that the gallery still responds, but `docker service scale gallery=12` is
+        rejected. One manager out of three cannot make changes, because the other two might still be running and
+        making changes without it. Existing tasks keep running, but failed tasks are not replaced.
       ko: |
-        `:request node5:8010`으로 페이지를 요청하면 답이 옵니다. `docker service scale gallery=12`는 거절되고요. 셋 중 혼자
-        남은 매니저는 나머지가 죽은 건지, 자기만 빼고 정하고 있는지 알 길이 없어서 아무것도 정하지 않습니다. 돌던 것은 계속
-        돌지만 이제 죽으면 채워지지 않아요. 엔진은 도는데 운전대를 잃은 셈입니다.
+        `:request node5:8010`으로 페이지를 요청하면 답이 옵니다. `docker service scale gallery=12`는 거절됩니다. 셋 중
+        혼자 남은 매니저는 나머지가 죽은 건지, 자기만 빼고 정하고 있는지 알 길이 없어서 아무것도 정하지 않습니다. 돌던
+        것은 계속 돌지만 이제 죽으면 채워지지 않습니다. 엔진은 도는데 운전대를 잃은 셈입니다.
 
   - name: rescue
     text:
       en: |
-        If one of the two could be switched on again, the quorum would be back by itself: always try that first. But
-        suppose that both have burnt.
+        If you can restart either failed manager, the quorum returns automatically, so always try that first. In this
+        step, assume that both are permanently lost.
 
-        `node4` still remembers everything. `docker swarm init --force-new-cluster`, typed on it, tells it to forget
-        the others and go on alone; here that is `:force-new-cluster node4`. Do it, and wait until `gallery` has its
-        ten replicas.
+        `node4` still has the full state. Running `docker swarm init --force-new-cluster` there makes it the only
+        manager. In this console, use `:force-new-cluster node4`. Then wait until `gallery` has ten replicas.
       ko: |
-        둘 중 하나라도 다시 켤 수 있으면 쿼럼은 저절로 돌아옵니다. 언제나 그것부터 해 보세요. 그런데 둘 다 불타 버렸다면요?
+        둘 중 하나라도 다시 켤 수 있으면 쿼럼은 저절로 돌아옵니다. 언제나 그것부터 해 보세요. 그런데 둘 다 불타
+        버렸다면 어떻게 할까요?
 
-        `node4`는 아직 모든 것을 기억합니다. 거기서 `docker swarm init --force-new-cluster`를 치면 나머지를 잊고 혼자 이끌어
-        가요. 여기서는 `:force-new-cluster node4`입니다. 실행하고 `gallery`가 다시 열 개가 될 때까지 기다리세요.
+        `node4`는 아직 모든 것을 기억합니다. 거기서 `docker swarm init --force-new-cluster`를 치면 나머지를 잊고 혼자
+        이끌어 갑니다. 여기서는 `:force-new-cluster node4`입니다. 실행하고 `gallery`가 다시 열 개가 될 때까지
+        기다리세요.
     goal:
       - swarm: true
         quorum: true
       - nodes: 1
         leader: true
         status: ready
-        say: {en: a manager that leads, ko: 이끄는 매니저}
+        say: {en: a manager is the leader, ko: 이끄는 매니저}
       - service: gallery
         running: all
       - nodes: 0
         status: unknown
     hints:
-      - en: It is for the machine that is left of the three managers.
+      - en: Run the command on the only remaining manager.
         ko: 매니저 셋 가운데 살아남은 노드에 하는 일입니다.
-      - en: "The box wants the name of the machine typed, for there is no way back."
+      - en: The dialog asks you to type the node name, because this cannot be undone.
         ko: 되돌릴 수 없는 일이라, 확인 창에 노드 이름을 직접 쳐야 합니다.
-      - en: "Type `:force-new-cluster node4`, enter, then `node4`, enter."
+      - en: Type `:force-new-cluster node4` and press Enter. Then type `node4` and press Enter.
         ko: "`:force-new-cluster node4`를 쓰고 엔터, 이어서 `node4`를 치고 엔터를 누르세요."
     solution:
       docker:
@@ -414,40 +415,41 @@ steps:
         - node4<enter>
     explanation:
       en: |
-        The services, the networks, the secrets: all there, since each manager has a whole copy. At work you would
-        promote others at once, for now there is a single one. And the burnt ones must never come back with their old
-        memory: they join anew.
+        All services, networks and secrets survived, because each manager has a full copy of the state. In production,
+        promote more managers right away. The lost managers must never return with their old state, and must join as
+        new nodes.
 
-        `docker service ls` says more than ten. It still counts what ran on the lost machines, until you strike them
-        off with `docker node rm`.
+        `docker service ls` shows more than ten replicas. It counts the tasks on the lost nodes until you remove those
+        nodes with `docker node rm`.
       ko: |
-        서비스도 네트워크도 시크릿도 그대로입니다. 매니저마다 전부 복사해 두었으니까요. 지금은 매니저가 하나뿐이니 실무라면 곧바로
-        다른 노드를 승격하세요. 죽었던 매니저가 옛 기억을 가진 채 돌아오면 안 되니, 새 노드처럼 다시 참가시켜야 합니다.
+        서비스도 네트워크도 시크릿도 그대로입니다. 매니저마다 전부 복사해 두었기 때문입니다. 지금은 매니저가
+        하나뿐이니 실무라면 곧바로 다른 노드를 승격하세요. 죽었던 매니저가 옛 기억을 가진 채 돌아오면 안 되니, 새
+        노드처럼 다시 참가시켜야 합니다.
 
-        `docker service ls`에는 열 개가 넘게 나옵니다. 잃어버린 노드에서 돌던 것까지 세거든요. `docker node rm`으로 그 노드를
-        지우면 맞아집니다.
+        `docker service ls`에는 열 개가 넘게 나옵니다. 잃어버린 노드에서 돌던 것까지 세기 때문입니다.
+        `docker node rm`으로 그 노드를 지우면 맞아집니다.
 
 question:
   text:
     en: |
-      `node4` leads, `node5` works, and ten replicas of `gallery` are spread over the two. Now a digger cuts the cable
-      of `node5`. The machine itself is fine. How many replicas are really at work after a minute?
+      Ten replicas of `gallery` run across the manager `node4` and the worker `node5`. The network cable of `node5` is
+      cut, but the machine keeps running. How many replicas are actually running a minute later?
     ko: |
-      `node4`가 이끌고 `node5`가 거들며 `gallery` 레플리카 열 개를 나눠 돌립니다. 그런데 굴착기가 `node5`의 통신선을 끊었어요.
-      노드 자체는 멀쩡합니다. 1분 뒤 실제로 돌고 있는 레플리카는 모두 몇 개일까요?
+      `node4`가 이끌고 `node5`가 거들며 `gallery` 레플리카 열 개를 나눠 돌립니다. 그런데 굴착기가 `node5`의 통신선을
+      끊었습니다. 노드 자체는 멀쩡합니다. 1분 뒤 실제로 돌고 있는 레플리카는 모두 몇 개일까요?
   answers:
     - text: {en: Fewer than ten, ko: 열 개보다 적게}
       reply:
-        en: For a short while, as far as `node4` can tell. Then it replaces what it has lost sight of.
-        ko: "`node4`가 보기에 잠깐은 그렇습니다. 곧 안 보이는 만큼 새로 채워 넣지요."
+        en: "`node4` sees fewer for a short time, but then it replaces the unreachable tasks."
+        ko: "`node4`가 보기에 잠깐은 그렇습니다. 곧 안 보이는 만큼 새로 채워 넣습니다."
     - text: {en: Ten, ko: 열 개}
       reply:
-        en: So `node4` believes. But nobody could tell `node5` to stop.
-        ko: "`node4`는 그렇게 압니다. 하지만 `node5`에게 멈추라고 말해 줄 방법이 없어요."
+        en: "`node4` runs ten, but it cannot reach `node5` to stop the tasks there."
+        ko: "`node4`는 그렇게 압니다. 하지만 `node5`에게 멈추라고 말해 줄 방법이 없습니다."
     - text: {en: More than ten, ko: 열 개보다 많이}
       right: true
       reply:
-        en: Yes. `node4` starts new ones, and those on `node5` run on, for they know nothing of it.
+        en: Correct. `node4` starts replacements, while the tasks on `node5` keep running.
         ko: 맞습니다. `node4`는 새로 띄우고, `node5`에 있던 것은 아무것도 모른 채 계속 돕니다.
   then:
     - :fault isolate node5
@@ -460,13 +462,13 @@ question:
       state: running
   explanation:
     en: |
-      When the cable is mended, the surplus is stopped. For pages that is harmless, for two databases it is not. And it
-      is why one swarm should not reach over distant data centres: a slow line looks like death. Better a swarm in
-      each, and the visitors are sent to the nearest.
+      When the network is restored, the extra tasks are stopped. Duplicates are harmless for a web page, but dangerous
+      for a database. This is also why a swarm should not span distant data centers, where a slow link looks like a
+      node failure. Run one swarm in each, and route users to the nearest.
     ko: |
-      선이 이어지면 남는 것은 멈춥니다. 웹 페이지라면 괜찮지만 데이터베이스가 둘이 되면 큰일이지요. 멀리 떨어진 데이터센터를 스웜
-      하나로 묶지 않는 이유이기도 합니다. 느린 회선은 죽은 노드처럼 보이거든요. 센터마다 스웜을 따로 두고, 방문자를 가까운 곳으로
-      보내는 편이 낫습니다.
+      선이 이어지면 남는 것은 멈춥니다. 웹 페이지라면 괜찮지만 데이터베이스가 둘이 되면 큰일입니다. 멀리 떨어진
+      데이터센터를 스웜 하나로 묶지 않는 이유이기도 합니다. 느린 회선은 죽은 노드처럼 보이기 때문입니다. 센터마다
+      스웜을 따로 두고, 방문자를 가까운 곳으로 보내는 편이 낫습니다.
 """###,
     ]
 }

@@ -5,12 +5,12 @@
 extension LessonTexts {
     static let lesson23searchisnowhere = [
         "lessons/23-search-is-nowhere.yml": ###"""
-# A node's label has a typo, so that no node fits the service's constraint.
+# A node label has a typo, so no node satisfies the service's constraint.
 title:
-  en: The search that is nowhere
+  en: A new service never starts
   ko: 어디에도 없는 검색
 about:
-  en: It was deployed an hour ago, is at 0/1, and has written no line of log.
+  en: The search service has been at 0/1 for an hour and has no logs.
   ko: 한 시간 전에 배포했는데 0/1이고 로그도 한 줄 없습니다.
 kind: trouble
 minutes: 6
@@ -29,14 +29,14 @@ steps:
   - name: search
     text:
       en: |
-        "I've deployed the new search an hour ago. It says 0/1, and I have nothing to show you: no error, no
-        crash, no log. It is as if it had never been there."
+        "I deployed the new search service an hour ago. It shows 0/1, and I have nothing else to go on: no error, no
+        crash, no logs."
 
-        You have won when `search` runs on `node4`, the only machine with a fast disk, and is bound to go there
-        again whenever it is restarted.
+        Goal: `search` runs on `node4`, the only node with a fast disk, and is always scheduled there when it
+        restarts.
       ko: |
-        "새 검색을 한 시간 전에 배포했는데 0/1이에요. 보여 드릴 게 없어요. 오류도, 죽은 흔적도, 로그도 없고,
-        처음부터 없었던 것 같아요."
+        "새 검색을 한 시간 전에 배포했는데 0/1입니다. 보여 드릴 게 없습니다. 오류도, 죽은 흔적도, 로그도 없고,
+        처음부터 없었던 것 같습니다."
 
         `search`가 빠른 디스크가 달린 유일한 기계 `node4`에서 돌고, 다시 시작해도 꼭 그리로 가게 되어 있으면
         해결입니다.
@@ -47,7 +47,7 @@ steps:
         say: {en: search runs on node4, ko: search가 node4에서 실행 중}
       - service: search
         constraints: ["node.*==*"]
-        say: {en: a constraint says where it belongs, ko: 갈 노드를 정하는 제약 조건 있음}
+        say: {en: a constraint pins search to its node, ko: 갈 노드를 정하는 제약 조건 있음}
     wrong:
       - when:
           - service: search
@@ -55,11 +55,11 @@ steps:
             constraints: ["node.labels.disk==ssd"]
         say:
           en: |
-            It runs, but look where: the label says `ssd` now, and the machine has none. A label is what you
-            write on the box, not what is in it. Take that one off again, and look at `node4`.
+            The service is running on a node that is labeled `ssd` but has no SSD. Swarm does not check labels against
+            the hardware. Remove that label, and inspect `node4`.
           ko: |
             돌기는 하는데 어디서 도는지 보세요. 레이블에는 `ssd`라고 썼지만 그 기계에 SSD는 없습니다. 레이블은 상자에
-            써 붙인 이름이지 내용물이 아니니까요. 그 레이블은 떼고 `node4`를 살펴보세요.
+            써 붙인 이름이지 내용물이 아니기 때문입니다. 그 레이블은 떼고 `node4`를 살펴보세요.
         try:
           - docker node update --label-add disk=ssd node1
       - when:
@@ -67,11 +67,11 @@ steps:
             running: ">= 1"
         say:
           en: |
-            It runs, but anywhere: nothing binds it to `node4` any more. Today's place is luck, and tomorrow's is,
-            too. The question was a good one; why did `node4` not answer it?
+            The service is running, but without a constraint it can be scheduled on any node. The constraint was
+            correct. Why did `node4` not satisfy it?
           ko: |
             돌기는 하지만 아무 데서나 돕니다. 이제 `node4`로 묶어 주는 것이 없으니 오늘 자리도 내일 자리도 운에
-            달렸지요. 조건은 맞는 조건이었습니다. 왜 `node4`가 거기에 안 맞았을까요?
+            달렸습니다. 조건은 맞는 조건이었습니다. 왜 `node4`가 거기에 안 맞았을까요?
         try:
           - docker service update --detach --constraint-rm node.labels.disk==ssd search
       - when:
@@ -84,25 +84,25 @@ steps:
             error: "*constraints not satisfied*"
         say:
           en: |
-            A new task, and the same answer: no node fits. That will not change by asking again. Compare, letter
-            by letter, what the service asks for with what the nodes have.
+            The new task is also pending because no node matches, so retrying will not help. Compare the service's
+            constraint with the node labels, letter by letter.
           ko: |
-            태스크는 새것인데 답은 그대로입니다. 맞는 노드가 없다는 거지요. 다시 물어도 달라지지 않습니다. 서비스가
+            태스크는 새것인데 답은 그대로입니다. 맞는 노드가 없다는 것입니다. 다시 물어도 달라지지 않습니다. 서비스가
             요구하는 것과 노드에 달린 것을 한 글자씩 비교해 보세요.
         try:
           - docker service update --detach --force search
     hints:
-      - en: A service without a container has not been placed. Ask for its tasks, not for its log.
+      - en: A service without a container has not been scheduled. Check its tasks instead of its logs.
         ko: 컨테이너가 없다는 건 자리를 못 잡았다는 뜻입니다. 로그 말고 태스크를 보세요.
       - en: |
-          `w` on the service goes through every node with the reason. `docker node inspect node4` shows the
-          node's labels, and `d` on it, too.
+          Press `w` on the service to see why each node was ruled out. To see a node's labels, run
+          `docker node inspect node4` or press `d` on the node.
         ko: |
           서비스에서 `w`를 누르면 노드마다 왜 안 되는지 나옵니다. 노드의 레이블은 `docker node inspect node4`나
           노드에서 `d`로 볼 수 있습니다.
       - en: |
-          `node4` has `disk=sdd`, and the service wants `ssd`. `docker node update --label-add disk=ssd node4`
-          writes over it.
+          `node4` has `disk=sdd`, but the service requires `ssd`. Overwrite the label with
+          `docker node update --label-add disk=ssd node4`.
         ko: |
           `node4`에는 `disk=sdd`가 달려 있고, 서비스는 `ssd`를 원합니다. `docker node update --label-add disk=ssd
           node4`로 덮어쓰세요.
@@ -114,41 +114,41 @@ steps:
         - <enter>
     explanation:
       en: |
-        Nobody checks labels: `sdd` is as good a word as `ssd`. A constraint that no node fits is no error
-        either, for a fitting node may come at any time. When the label was right, the task was placed at once,
-        without any change of the service.
+        Swarm does not validate labels, so `sdd` is as valid as `ssd`. A constraint that matches no node is not an
+        error either, because a matching node could join later. Once you fixed the label, the task was scheduled
+        without any change to the service.
 
-        Where to see it: `docker service ps --no-trunc search` says "scheduling constraints not satisfied on 5
-        nodes". All of them, even the one that you had in mind: then look for a typo.
+        To diagnose this, run `docker service ps --no-trunc search`. It reports "scheduling constraints not satisfied
+        on 5 nodes". If that includes the node you expected to match, look for a typo.
       ko: |
-        레이블은 아무도 검사하지 않습니다. `sdd`도 `ssd`만큼이나 멀쩡한 단어니까요. 맞는 노드가 없는 조건도 오류가
-        아닙니다. 맞는 노드가 언제 들어올지 모르니 기다리는 거지요. 레이블을 고치면 서비스는 손대지 않아도 바로
-        자리를 잡습니다.
+        레이블은 아무도 검사하지 않습니다. `sdd`도 `ssd`만큼이나 멀쩡한 단어이기 때문입니다. 맞는 노드가 없는 조건도
+        오류가 아닙니다. 맞는 노드가 언제 들어올지 모르니 기다리는 것입니다. 레이블을 고치면 서비스는 손대지 않아도
+        바로 자리를 잡습니다.
 
-        `docker service ps --no-trunc search`에 "scheduling constraints not satisfied on 5 nodes"라고 나옵니다.
-        염두에 둔 노드까지 모두 안 된다고 하면, 오타부터 찾으세요.
+        `docker service ps --no-trunc search`에 "scheduling constraints not satisfied on 5 nodes"라고 나옵니다. 염두에
+        둔 노드까지 모두 안 된다고 하면, 오타부터 찾으세요.
 
 question:
   text:
     en: |
-      A second service, `index`, asks for `node.labels.disk==ssd` and starts on `node4`. Then somebody tidies up and takes
-      the label off. What becomes of the running `index`?
+      A second service, `index`, requires `node.labels.disk==ssd` and starts on `node4`. Later, someone removes the
+      label. What happens to the running `index` task?
     ko: |
       두 번째 서비스 `index`도 `node.labels.disk==ssd`를 달고 `node4`에 떴습니다. 그런데 누군가 정리한다며 레이블을 뗍니다.
       이미 돌고 있는 `index`는 어떻게 될까요?
   answers:
-    - text: {en: "It runs on, the question was for the start", ko: 계속 돕니다. 조건은 시작할 때만 보니까요}
+    - text: {en: "It keeps running, because constraints apply only at startup", ko: 계속 돕니다. 조건은 시작할 때만 보기 때문입니다}
       reply:
-        en: That sounds reasonable, and many people bet on it. Swarm asks again whenever a node changes.
+        en: That is a common assumption, but Swarm checks constraints again whenever a node changes.
         ko: 그럴듯해서 많이들 그렇게 믿습니다. 하지만 스웜은 노드가 바뀔 때마다 다시 확인합니다.
-    - text: {en: It is stopped and waits, ko: "멈추고, 기다립니다"}
+    - text: {en: "It is stopped, and its replacement stays pending", ko: "멈추고, 기다립니다"}
       right: true
       reply:
-        en: Yes. The node no longer fits, so the task has to go; and no other one fits, either.
+        en: Correct. The node no longer satisfies the constraint, and neither does any other node.
         ko: 맞습니다. 노드가 더는 조건에 안 맞으니 나가야 하고, 맞는 노드가 달리 없습니다.
     - text: {en: It moves to another node, ko: 다른 노드로 옮깁니다}
       reply:
-        en: It would, if another one had the label.
+        en: That would happen only if another node had the label.
         ko: 그 레이블이 달린 노드가 또 있다면 그렇게 됩니다.
   then:
     - docker node update --label-add disk=ssd node4
@@ -162,10 +162,10 @@ question:
     - tasks: ">= 1"
       service: index
       error: "*no longer meets constraints*"
-      say: {en: its task had to leave, ko: 태스크가 쫓겨남}
+      say: {en: the task of index was evicted, ko: 태스크가 쫓겨남}
   explanation:
     en: |
-      Labels are not notes: services hang on them. Before you take one off, look for it in the constraints.
+      Services can depend on node labels. Before you remove a label, check whether any constraint uses it.
     ko: |
       레이블은 메모가 아닙니다. 서비스가 거기에 매달려 있습니다. 떼기 전에, 어떤 서비스의 조건에 쓰이는지 찾아보세요.
 """###,

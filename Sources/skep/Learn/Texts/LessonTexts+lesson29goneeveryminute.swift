@@ -5,12 +5,12 @@
 extension LessonTexts {
     static let lesson29goneeveryminute = [
         "lessons/29-gone-every-minute.yml": ###"""
-# The new version fails a minute after it has become healthy, long after its update was "completed".
+# The new version fails a minute after it becomes healthy, long after the update has completed.
 title:
-  en: Completed, and broken
+  en: The site keeps going down
   ko: 완료됐는데 고장
 about:
-  en: The release went through without a complaint. Since then the page comes and goes.
+  en: The update completed without errors, but the site is now intermittent.
   ko: 배포는 아무 불평 없이 끝났는데, 그 뒤로 페이지가 떴다 안 떴다 합니다.
 kind: trouble
 minutes: 9
@@ -28,22 +28,21 @@ steps:
   - name: release
     text:
       en: |
-        "The release was a dream: all three replaced at once, `update completed`, I went for a coffee. But people
-        write that the page is away every other minute, and then it's back!"
+        "The release went perfectly. All three replicas were replaced at once, I saw `update completed`, and I went
+        for coffee. But users say the site goes down every other minute and then comes back!"
 
-        You have won when all 3 replicas of `numbers` run a version that stays. (Time runs four times as fast here.)
+        Goal: all 3 replicas of `numbers` run a stable version. (This challenge runs at four times real time.)
       ko: |
-        "배포는 완벽했어요. 셋을 한꺼번에 바꾸고 `update completed`까지 보고 커피 마시러 갔죠. 그런데 페이지가
-        1~2분마다 사라졌다가 다시 뜬다는 거예요!"
+        "배포는 완벽했습니다. 셋을 한꺼번에 바꾸고 `update completed`까지 보고 커피 마시러 갔습니다. 그런데 페이지가
+        1~2분마다 사라졌다가 다시 뜬다는 것입니다!"
 
-        `numbers`의 레플리카 3개가 모두 죽지 않는 버전으로 돌면 해결입니다. (여기서는 시간이 네 배로 빨리
-        갑니다.)
+        `numbers`의 레플리카 3개가 모두 죽지 않는 버전으로 돌면 해결입니다. (여기서는 시간이 네 배로 빨리 갑니다.)
     goal:
       - service: numbers
         image: diamol/numbers-api:*
         replicas: ">= 3"
         running: all
-        say: {en: 3 replicas run, ko: 레플리카 3개 실행 중}
+        say: {en: 3 replicas are running, ko: 레플리카 3개 실행 중}
       - any:
           - all:
               - not: [{service: numbers, image: "diamol/numbers-api:v5"}]
@@ -53,7 +52,7 @@ steps:
                 state: running
           - service: numbers
             env: {Broken: "false"}
-        say: {en: a version that does not die, ko: 죽지 않는 버전}
+        say: {en: the version is stable, ko: 죽지 않는 버전}
     wrong:
       - when:
           - service: numbers
@@ -61,11 +60,11 @@ steps:
             replicas: "> 3"
         say:
           en: |
-            More copies, so there is more often one that lives. But all of them fail a minute after they have
-            become healthy; you pay for more of the same fault.
+            With more replicas, one is available more often. But each still fails a minute after it becomes healthy,
+            so scaling does not fix the problem.
           ko: |
-            많이 띄우면 그중 하나는 살아 있을 때가 많겠지요. 하지만 모두 건강해진 지 1분이면 죽습니다. 같은 고장을
-            더 많이 사들인 셈입니다.
+            많이 띄우면 그중 하나는 살아 있을 때가 많을 것입니다. 하지만 모두 건강해진 지 1분이면 죽습니다. 같은
+            고장을 더 많이 사들인 셈입니다.
         try:
           - docker service scale --detach numbers=6
       - when:
@@ -74,11 +73,11 @@ steps:
             since-begin: changed
         say:
           en: |
-            It is still `v5`, and `v5` answers twice before it breaks. A restart gives it two more answers; without
-            a health check it would go on running and answer with errors. Which version stayed up?
+            The service still runs `v5`, which fails after two responses. A restart only gives it two more. Without a
+            health check, it would keep running and return errors. Which version was stable?
           ko: |
             아직 `v5`이고, `v5`는 두 번 답하고 나면 고장 납니다. 다시 띄우면 두 번 더 답할 뿐이고, 헬스 체크를 끄면
-            죽지 않는 대신 오류로 답합니다. 안 죽던 버전은 무엇이었나요?
+            죽지 않는 대신 오류로 답합니다. 안 죽던 버전은 무엇이었을까요?
         try:
           - docker service update --detach --force numbers
       - when:
@@ -90,26 +89,26 @@ steps:
               - {service: numbers, update: rollback_completed}
         say:
           en: |
-            Back, but to `v5` again. A rollback takes back the last change only, and that was yours, not the
-            release. Name the old version yourself: `i` on the service, and `diamol/numbers-api:v4`.
+            The rollback restored `v5` again. A rollback reverts only the last change, which was yours and not the
+            release. Set the old image explicitly: press `i` on the service and enter `diamol/numbers-api:v4`.
           ko: |
-            되돌렸는데 또 `v5`입니다. 롤백은 마지막 변경 하나만 되돌리는데, 배포 뒤에 서비스를 또 바꿨거든요. 예전
+            되돌렸는데 또 `v5`입니다. 롤백은 마지막 변경 하나만 되돌리는데, 배포 뒤에 서비스를 또 바꿨습니다. 예전
             버전을 직접 지정하세요. 서비스에서 `i`를 누르고 `diamol/numbers-api:v4`를 쓰면 됩니다.
         try:
           - docker service update --detach --force numbers
           - docker service rollback --detach numbers
     hints:
-      - en: A completed update says what was, not what is. How old are the tasks now?
-        ko: 완료된 업데이트는 그때 이야기입니다. 지금 태스크는 몇 분이나 살았나요?
+      - en: A completed update does not mean that the tasks are still healthy. How old are the current tasks?
+        ko: 완료된 업데이트는 그때 이야기입니다. 지금 태스크는 몇 분이나 살았을까요?
       - en: |
-          `docker service ps numbers`: tasks that are `Complete`, each a minute after it began to run. A web server is
-          never complete, so somebody stops it: its health check. What do all of them have in common?
+          `docker service ps numbers` shows tasks that are `Complete` a minute after they started. A web server does
+          not exit by itself, so these were stopped by their health check. What do they have in common?
         ko: |
-          `docker service ps numbers`에 돌기 시작한 지 1분 만에 `Complete`가 된 태스크가 줄줄이 있습니다. 웹 서버가 할 일을
-          다 끝낼 리 없지요. 헬스 체크가 멈춘 겁니다. 이 태스크들의 공통점은 무엇일까요?
+          `docker service ps numbers`에 돌기 시작한 지 1분 만에 `Complete`가 된 태스크가 줄줄이 있습니다. 웹 서버가 할
+          일을 다 끝낼 리 없습니다. 헬스 체크가 멈춘 겁니다. 이 태스크들의 공통점은 무엇일까요?
       - en: |
-          Go back to the version before: `docker service rollback numbers`, or `^l` on the service. If you have
-          changed or restarted it meanwhile, set the image `diamol/numbers-api:v4` with `i`.
+          Roll back with `docker service rollback numbers`, or press `^l` on the service. If you have already changed
+          or restarted the service, press `i` and set the image to `diamol/numbers-api:v4`.
         ko: |
           이전 버전으로 돌아가세요. `docker service rollback numbers`, 또는 서비스에서 `^l`입니다. 그사이 서비스를
           고쳤거나 재시작했다면 `i`로 이미지를 `diamol/numbers-api:v4`로 바꾸세요.
@@ -121,47 +120,47 @@ steps:
         - <enter>
     explanation:
       en: |
-        After the last new task runs, Swarm watches for `--update-monitor`, five seconds if you say nothing. What
-        fails later is no failed update any more but an ordinary end: the task is replaced, by the same version, for
-        ever. So nothing stopped, and nothing went back.
+        After the last new task starts, Swarm monitors it for `--update-monitor`, five seconds by default. A later
+        failure does not count against the update. Swarm just keeps replacing the task with the same version, so the
+        update neither paused nor rolled back.
 
-        Where to see it: the ages in `docker service ps`, or the events. Let the monitor be longer than your program
-        needs to show what it is worth.
+        To diagnose this, check the task ages in `docker service ps`, or the events. Set the monitoring period longer
+        than your application takes to fail.
       ko: |
         마지막 새 태스크가 돈 뒤로 스웜은 `--update-monitor`만큼 지켜봅니다. 따로 정하지 않으면 5초입니다. 그 뒤에
         죽는 것은 업데이트 실패가 아니라 보통 고장이라서, 같은 버전으로 끝없이 갈아 끼웁니다. 그래서 멈추지도,
-        되돌아가지도 않았지요.
+        되돌아가지도 않았습니다.
 
-        `docker service ps`에 나오는 태스크의 나이나 이벤트가 단서입니다. 모니터 시간은 프로그램이 본색을
-        드러내는 데 걸리는 시간보다 길게 잡으세요.
+        `docker service ps`에 나오는 태스크의 나이나 이벤트가 단서입니다. 모니터 시간은 프로그램이 본색을 드러내는 데
+        걸리는 시간보다 길게 잡으세요.
 
 question:
   text:
     en: |
-      Tonight somebody releases `v5` once more, this time with `--update-monitor 2m` and
-      `--update-failure-action rollback`. Everybody sleeps. What runs in the morning?
+      Tonight, someone releases `v5` again with `--update-monitor 2m` and `--update-failure-action rollback`, then
+      goes to bed. What is running in the morning?
     ko: |
       오늘 밤 누가 `v5`를 또 배포합니다. 이번에는 `--update-monitor 2m`과 `--update-failure-action rollback`을
       붙였고, 다들 잠들었습니다. 아침에는 무엇이 돌고 있을까요?
   answers:
     - text:
-        en: "`v5`, and it comes and goes"
+        en: "`v5`, restarting repeatedly"
         ko: "`v5`가 떴다 죽었다 합니다"
       reply:
-        en: That was today. Now Swarm still watches when the first task fails.
+        en: That happened today. This time, Swarm is still monitoring when the first task fails.
         ko: 그건 오늘 이야기입니다. 이번에는 첫 태스크가 죽을 때 스웜이 아직 지켜보고 있습니다.
     - text:
-        en: The version from before
+        en: The previous version
         ko: 그 이전 버전
       right: true
       reply:
-        en: Yes. The first failure comes within the two minutes, and turns the update round.
+        en: Correct. The first failure occurs within the two minutes and triggers a rollback.
         ko: 맞습니다. 2분 안에 첫 실패가 나고, 업데이트가 스스로 되돌아갑니다.
     - text:
-        en: Nothing, the update stands still
+        en: Nothing, because the update is paused
         ko: 업데이트가 멈춰서 아무것도 안 돕니다
       reply:
-        en: It would stand still with `pause`, which is what you get if you say nothing.
+        en: The update would pause with the default failure action, `pause`.
         ko: "`pause`였다면 멈췄을 겁니다. 아무 말도 안 하면 그렇게 됩니다."
   then:
     - docker service update --detach --env-rm Broken --update-monitor 2m --update-failure-action rollback --image diamol/numbers-api:v5 numbers
@@ -173,14 +172,14 @@ question:
       service: numbers
       image: diamol/numbers-api:v5
       since-begin: new
-      say: {en: v5 was tried, ko: v5를 시도했음}
+      say: {en: v5 was deployed, ko: v5를 시도했음}
   explanation:
     en: |
-      Watch it with `z` on the service: three new tasks become healthy, and a minute later the first one ends. For
-      half a minute nobody answers; then the old version is back, and nobody had to get up.
+      Press `z` on the service to watch. Three new tasks become healthy, and the first fails a minute later. The site
+      is down for about 30 seconds, and then the old version is restored automatically.
     ko: |
       서비스에서 `z`를 눌러 지켜보세요. 새 태스크 셋이 건강해지고, 1분 뒤에 첫 번째가 죽습니다. 30초쯤 아무도 답하지
-      않다가 옛 버전이 돌아옵니다. 아무도 일어날 필요가 없었지요.
+      않다가 옛 버전이 돌아옵니다. 아무도 일어날 필요가 없었습니다.
 """###,
     ]
 }
