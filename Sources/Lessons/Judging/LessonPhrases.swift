@@ -4,7 +4,9 @@
 /// The most specific key wins. Phrases for the swarm include their subject, and all others follow
 /// the name of an object.
 enum LessonPhrases {
-    /// Describes the value of a property. Every property in ``PropertyForm`` needs an entry.
+    /// Describes the value of a property.
+    ///
+    /// Every property in ``PropertyForm`` needs an entry.
     static let states: [String: String] = [
         // The swarm
         "swarm.managers": "the swarm has %@ managers",
@@ -182,7 +184,9 @@ enum LessonPhrases {
         return LessonFinding(true, "but the goal is %@", parts: [value(target)])
     }
 
-    /// Formats a value, spelling out ranges. Names and Docker's own values are not translated.
+    /// Formats a value, spelling out ranges.
+    ///
+    /// Names and Docker's own values are not translated.
     static func value(_ wanted: LessonProperty.Wanted) -> LessonFinding {
         guard case .number(let number) = wanted else {
             return LessonFinding(true, "%@", wanted.words)

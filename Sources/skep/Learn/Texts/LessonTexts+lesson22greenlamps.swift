@@ -174,7 +174,7 @@ question:
       running: all
   explanation:
     en: |
-      More running than desired replicas is a warning sign: a node may still be running while the managers cannot
+      More running than desired replicas indicates that a node may still be running while the managers cannot
       reach it.
     ko: |
       원하는 수보다 많이 돌고 있다면 그것도 신호입니다. 매니저가 듣지 못하는 노드가 어딘가에 살아 있다는 뜻입니다.

@@ -29,7 +29,7 @@ steps:
   - name: search
     text:
       en: |
-        "I deployed the new search service an hour ago. It shows 0/1, and I have nothing else to go on: no error, no
+        "I deployed the new search service an hour ago. It shows 0/1, and I have no other clues: no error, no
         crash, no logs."
 
         Goal: `search` runs on `node4`, the only node with a fast disk, and is always scheduled there when it
