@@ -1,7 +1,7 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
-/// Every Swift target is built the same way: language mode 6, and no warning gets through.
+/// All Swift targets use language mode 6 and treat warnings as errors.
 let house: [SwiftSetting] = [
     .swiftLanguageMode(.v6),
     .enableUpcomingFeature("ExistentialAny"),
@@ -10,7 +10,9 @@ let house: [SwiftSetting] = [
     .treatAllWarnings(as: .error),
 ]
 
-/// For much code that runs once between two rests: what counts there is how much of it is fetched.
+/// Optimizes for size.
+///
+/// For large code that runs once per wakeup, instruction fetching dominates.
 let small = house + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 
 func part(
@@ -53,12 +55,14 @@ let argumentParser: Target.Dependency = .product(
 )
 let core: [Target.Dependency] = ["SwarmStore", "SwarmModel", "Basics"]
 
-/// What `--version` says of the commit; the Makefile knows it.
+/// The commit and date that `--version` prints.
+///
+/// The Makefile sets these variables.
 let origin = ["SKEP_COMMIT", "SKEP_DATE"].compactMap { name in
     Context.environment[name].map { CSetting.define(name, to: "\"\($0)\"") }
 }
 
-// Read from top to bottom: a part may use only parts above it.
+// The targets are layered: a target may depend only on targets listed above it.
 let package = Package(
     name: "skep",
     platforms: [.macOS(.v15)],
@@ -115,7 +119,7 @@ let package = Package(
 
         part("Operations", core + ["ClusterSession", hashTrees]),
 
-        // 2. The cluster's rim.
+        // 2. The cluster's adapters and I/O.
         part("StackDeployment", core + ["Compose", "ClusterSession", "Operations"]),
         part("DockerCommands", core + ["ClusterSession", "GoTemplate"]),
         part("Lessons", core + ["ClusterSession", "Overlay"]),
@@ -224,7 +228,7 @@ let package = Package(
             ]
         ),
 
-        // 4. The program.
+        // 4. The executable.
         .target(name: "CBuild", cSettings: origin),
         .target(name: "CMemory"),
         .target(name: "CStreams"),
@@ -243,7 +247,7 @@ let package = Package(
             swiftSettings: house
         ),
 
-        // 5. Tools for who changes it.
+        // 5. Developer tools.
         .target(
             name: "ClusterFuzzer",
             dependencies: core + [
@@ -471,7 +475,7 @@ let package = Package(
     ]
 )
 
-// `SKEP_TESTS=Compose,Tidy swift test` builds and runs the tests of these parts alone.
+// `SKEP_TESTS=Compose,Tidy swift test` builds and runs only the tests of the listed targets.
 if let chosen = Context.environment["SKEP_TESTS"], !chosen.isEmpty {
     let names = chosen.split(separator: ",").map { "\($0)Tests" }
     let tools = ["Bench", "CastCommand", "FuzzCommand", "ScreenReview"]

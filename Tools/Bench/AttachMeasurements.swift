@@ -6,9 +6,9 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// What it costs to follow an engine with 10,000 tasks, and how soon a change is known.
+/// Measures the cost of following an engine with 10,000 tasks, and the latency of changes.
 ///
-/// The engine is served by the same process: its part of the CPU time is in the figures.
+/// The engine runs in the same process, so the figures include its CPU time.
 extension Measurement {
     static let attaching = [
         Measurement("attach", runs: 1) { _ in try blocking { try await attachFigures() } },
@@ -16,7 +16,7 @@ extension Measurement {
         Measurement(
             "attach-watch",
             runs: 1,
-            lack: { docker == nil ? "there is no docker command" : nil },
+            lack: { docker == nil ? "the docker command is not installed" : nil },
             body: watchFigures
         ),
     ]
@@ -42,7 +42,7 @@ extension Measurement {
         return figures
     }
 
-    /// From the answer to a change until a snapshot has it.
+    /// Measures the time from the response to an update until a snapshot includes the update.
     private static func changeFigures(
         _ stage: EngineStage,
         _ follower: Follower
@@ -68,7 +68,7 @@ extension Measurement {
         ]
     }
 
-    /// A minute in which nothing happens, after the last changes have come to rest.
+    /// Measures one idle minute, after the last changes have converged.
     private static func stillFigures(_ session: EngineSession) async throws -> [Figure] {
         try await Task.sleep(for: Extent.time(.seconds(10)))
         let requests = await session.requestCount
@@ -96,7 +96,7 @@ extension Measurement {
         ]
     }
 
-    /// Waits for something asynchronous, as a measurement may.
+    /// Runs asynchronous code and blocks until it finishes, which is acceptable in a benchmark.
     static func blocking<Value: Sendable>(
         _ body: @escaping @Sendable () async throws -> Value
     ) throws -> Value {

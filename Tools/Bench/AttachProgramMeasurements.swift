@@ -7,9 +7,9 @@ import SwarmModel
 import Synchronization
 import TerminalKit
 
-/// The whole console on an engine with 10,000 tasks, and what people do instead.
+/// Measures the full console on an engine with 10,000 tasks, and `watch docker` for comparison.
 ///
-/// The engine is served by the measuring process, so that the console's CPU is its own alone.
+/// The engine runs in the benchmark process, so the console's CPU time is measured separately.
 extension Measurement {
     private static let rounds = Extent.few(40)
 
@@ -39,7 +39,7 @@ extension Measurement {
         return figures + churn
     }
 
-    /// From the answer to a change until its number is on the screen.
+    /// Measures the time from the response to an update until the new replica count is on screen.
     private static func screenFigures(
         _ stage: EngineStage,
         _ session: TerminalSession
@@ -47,7 +47,7 @@ extension Measurement {
         var latencies: [Double] = []
         for round in 0..<rounds {
             let index = round % serviceCount
-            // Changes come at any moment of the console's rounds, and one at a time.
+            // Send one change at a time, at varying points in the console's polling cycle.
             session.watch(for: Extent.time(.milliseconds(1_000 + 137 * (round % 7))))
             let changed = Mutex<Int64>(0)
             let replicas = try blocking {
@@ -72,7 +72,7 @@ extension Measurement {
         ]
     }
 
-    /// Ten times a second ten tasks end, each of which is replaced.
+    /// Measures usage while ten tasks fail and are replaced, ten times per second.
     private static func churnFigures(
         _ stage: EngineStage,
         _ session: TerminalSession
@@ -108,14 +108,14 @@ extension Measurement {
         ]
     }
 
-    /// Where the docker command is.
+    /// The path of the docker command.
     static let docker = ["/usr/local/bin/docker", "/usr/bin/docker"].first {
         FileManager.default.isExecutableFile(atPath: $0)
     }
 
-    /// `watch -n1 docker service ps` of the same twenty services.
+    /// Measures `watch -n1 docker service ps` on the same twenty services.
     static func watchFigures(_ subject: BenchSubject) throws -> [Figure] {
-        guard let docker else { throw Unmeasurable("there is no docker command") }
+        guard let docker else { throw Unmeasurable("the docker command is not installed") }
         let stage = try blocking {
             try await EngineStage.open(services: serviceCount, tasks: taskCount)
         }
@@ -132,14 +132,16 @@ extension Measurement {
             let began = cpt_now()
             try process.run()
             process.waitUntilExit()
-            guard process.terminationStatus == 0 else { throw Unmeasurable("docker refuses") }
+            guard process.terminationStatus == 0 else {
+                throw Unmeasurable("docker service ps failed")
+            }
             walls.append(Double(cpt_now() - began) / 1e9)
         }
         let client = (childrenCPU - cpu) / Double(runs)
         let engine = (ProcessUsage.cpu - own) / Double(runs)
         try blocking { await stage.close() }
-        // It begins anew a second after the last one has ended; a change waits half of that, and
-        // then for the answer.
+        // `watch` reruns the command one second after it exits. On average, a change waits half a
+        // cycle and then for the output.
         let round = 1 + walls.median
         return [
             Figure("attach-watch-wall", walls.median, "s"),
@@ -149,7 +151,7 @@ extension Measurement {
         ]
     }
 
-    /// CPU seconds of all processes that were started here and have ended.
+    /// The CPU seconds used by all child processes that have exited.
     private static var childrenCPU: Double {
         var usage = rusage()
         getrusage(__rusage_who_t(RUSAGE_CHILDREN.rawValue), &usage)

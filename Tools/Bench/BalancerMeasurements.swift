@@ -1,10 +1,9 @@
 import Foundation
 import PortBalancing
 
-/// Connections to a published port that replicas answer in turn, beside HAProxy where that is
-/// installed.
+/// Measures round-robin balancing of a published port, compared with HAProxy if it is installed.
 ///
-/// The same ten replicas and sixteen clients for both; each request is a connection of its own.
+/// Both use ten replicas and sixteen clients. Each request opens a new connection.
 extension Measurement {
     static let balancing: [Measurement] = [
         Measurement("balancer-skep") { _ in try figures("skep") { try SkepBalancer($0, $1) } },
@@ -13,7 +12,7 @@ extension Measurement {
         },
     ]
 
-    /// Asks a balancer that listens on a port and knows the replicas'.
+    /// Measures a balancer that `start` creates from a listening port and the replicas' ports.
     private static func figures(
         _ name: String,
         _ start: (_ port: Int, _ replicas: [Int]) throws -> any Balancer
@@ -23,7 +22,7 @@ extension Measurement {
         let balancer = try start(port, replicas.map(\.port))
         defer { balancer.stop() }
         guard (0..<100).contains(where: { _ in PageClient.answers(at: port) }) else {
-            throw Unmeasurable("\(name) does not answer")
+            throw Unmeasurable("\(name) does not respond")
         }
         let each = Extent.many(2_000)
         let began = nanosecondsNow()
@@ -55,7 +54,7 @@ private struct SkepBalancer: Balancer {
     func stop() { balancer.follow(PortTable()) }
 }
 
-/// Debian's package; `SKEP_HAPROXY` names one elsewhere.
+/// HAProxy from Debian's package, or from the path in `SKEP_HAPROXY`.
 private struct HAProxy: Balancer {
     private static let program: String? =
         ([ProcessInfo.processInfo.environment["SKEP_HAPROXY"]].compactMap(\.self)

@@ -1,12 +1,12 @@
 import Glibc
 
-/// `skep-bench [--quick] PATH_TO_SKEP [FILTER]`: prints one line `name value unit` for each figure.
+/// `skep-bench [--quick] PATH_TO_SKEP [FILTER]` prints a `name value unit` line for each figure.
 ///
-/// `--quick` tries whether each figure can be taken, on small clusters; it measures nothing.
+/// `--quick` only checks on small clusters that each measurement runs. Its figures are meaningless.
 ///
-/// CPU seconds come first, since wall time depends on what else the machine does. Every measurement
-/// runs in fresh processes, so that peaks of memory are its own; what cannot be measured says so on
-/// standard error, and the exit code is then 1, unless it is this machine that lacks the means.
+/// CPU seconds come first, because wall time depends on the machine's load. Each measurement runs
+/// in new processes to isolate its peak memory. A failed measurement is reported on stderr and sets
+/// the exit code to 1, unless it was skipped because this machine lacks a prerequisite.
 @main
 enum BenchProgram {
     private static let childFlag = "--measure"
@@ -27,22 +27,24 @@ enum BenchProgram {
         "measurements: " + Measurement.all.map(\.name).joined(separator: ", ")
     }
 
-    /// The path from the root: programs under measurement begin in folders of their own.
+    /// Returns the absolute path, because measured programs start in their own directories.
     private static func absolute(_ path: String) -> String {
         guard let resolved = realpath(path, nil) else { return path }
         defer { free(resolved) }
         return String(cString: resolved)
     }
 
-    /// The child's part: one measurement, once.
+    /// Runs a single measurement once, in the child process.
     private static func measure(_ name: String, _ subject: BenchSubject) {
         guard let measurement = Measurement.all.first(where: { $0.name == name }) else {
-            complain("\(name): there is no such measurement")
+            complain("\(name): no such measurement")
             exit(2)
         }
         do {
             for figure in try measurement.body(subject) {
-                guard figure.value.isFinite else { throw Unmeasurable("no \(figure.name)") }
+                guard figure.value.isFinite else {
+                    throw Unmeasurable("no value for \(figure.name)")
+                }
                 print(figure.line)
             }
         } catch {
@@ -54,15 +56,15 @@ enum BenchProgram {
     private static func runAll(program: String, filter: String) {
         let chosen = Measurement.all.filter { filter.isEmpty || $0.name.contains(filter) }
         var isComplete = !chosen.isEmpty
-        if chosen.isEmpty { complain("no measurement's name contains \(filter)\n" + list()) }
+        if chosen.isEmpty { complain("no measurement matches \(filter)\n" + list()) }
         if Extent.isQuick {
-            print("# no measurement: figures are only tried")
+            print("# quick mode: these figures are not valid measurements")
         }
         for measurement in chosen {
             if let lack = measurement.lack() {
                 complain("\(measurement.name): SKIPPED: \(lack)")
             } else if measurement.needsProgram, access(program, X_OK) != 0 {
-                complain("\(measurement.name): left out, \(program) cannot be run")
+                complain("\(measurement.name): FAILED: \(program) is not executable")
                 isComplete = false
             } else {
                 isComplete = run(measurement, program: program) && isComplete
@@ -81,12 +83,12 @@ enum BenchProgram {
                 let lines = text.split(separator: "\n")
                 let figures = lines.compactMap { Figure(line: $0) }
                 guard !figures.isEmpty, figures.count == lines.count else {
-                    throw Unmeasurable("these are no figures: \"\(text)\"")
+                    throw Unmeasurable("cannot parse the output as figures: \"\(text)\"")
                 }
                 runs.append(figures)
             }
         } catch {
-            complain("\(measurement.name): left out: \(error)")
+            complain("\(measurement.name): FAILED: \(error)")
             return false
         }
         for figure in runs.first ?? [] {

@@ -4,12 +4,14 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// A World to measure on, driven from deadline to deadline.
+/// A `World` for benchmarks, advanced from one deadline to the next.
 struct ClusterFixture {
     private(set) var world: World
     private var requests: RequestID = 0
 
-    /// A cluster of so many ready nodes, few in the short form, the first of them its only manager.
+    /// Creates a cluster of ready nodes (fewer with `--quick`).
+    ///
+    /// The first node is the only manager.
     init(nodes: Int) throws {
         world = World(
             seed: 1,
@@ -33,7 +35,7 @@ struct ClusterFixture {
 
     var store: Store { world.store }
 
-    /// Sends a request and takes its answer.
+    /// Sends a request and throws if it fails.
     mutating func perform(_ command: ClusterCommand) throws {
         requests += 1
         for case .answer(_, let result) in world.apply(.request(requests, command), at: world.now) {
@@ -41,7 +43,7 @@ struct ClusterFixture {
         }
     }
 
-    /// Runs from deadline to deadline until something is true.
+    /// Advances from deadline to deadline until the condition is true.
     mutating func run(
         _ what: String,
         within limit: Duration = .seconds(600),
@@ -51,14 +53,17 @@ struct ClusterFixture {
         while !isTrue(world.store) {
             guard let next = world.nextDeadline, next < end else {
                 throw Unmeasurable(
-                    "\(what): not in the cluster's time of \(limit); \(world.store.taskTally)"
+                    """
+                    timed out after \(limit) of cluster time waiting for: \(what); \
+                    \(world.store.taskTally)
+                    """
                 )
             }
             _ = world.apply(.timePassed, at: next)
         }
     }
 
-    /// Runs from deadline to deadline for so long.
+    /// Advances from deadline to deadline for the given duration.
     mutating func pass(_ duration: Duration) {
         let end = world.now + duration
         while let next = world.nextDeadline, next <= end {
@@ -67,7 +72,7 @@ struct ClusterFixture {
         _ = world.apply(.timePassed, at: end)
     }
 
-    /// The service of the measurements: an image, and nothing asked of the nodes.
+    /// Returns the benchmark service, which has an image and no placement or resource requirements.
     static func service(replicas: Int, update: UpdateConfig? = nil) -> ServiceSpec {
         ServiceSpec(
             name: "web",
@@ -80,15 +85,17 @@ struct ClusterFixture {
         )
     }
 
-    /// Creates the service and runs until all its replicas do.
+    /// Creates the service and advances until all its replicas are running.
     mutating func createService(replicas: Int, update: UpdateConfig? = nil) throws {
         try perform(.createService(Self.service(replicas: replicas, update: update)))
         try run("\(replicas) replicas running") { $0.taskTally.running == replicas }
     }
 
-    /// Replaces the service's spec by a changed one.
+    /// Updates the service with a modified spec.
     mutating func updateService(_ change: (inout ServiceSpec) -> Void) throws {
-        guard let service = store.service(named: "web") else { throw Unmeasurable("no service") }
+        guard let service = store.service(named: "web") else {
+            throw Unmeasurable("service not found")
+        }
         var spec = service.spec
         change(&spec)
         try perform(.updateService(service.id, version: service.meta.version, spec: spec))

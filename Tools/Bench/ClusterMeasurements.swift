@@ -2,8 +2,9 @@ import CMeasure
 import SwarmModel
 import SwarmStore
 
-/// A whole cluster in the cluster's own time: every machine, every store write, simulated
-/// containers; only the waiting is left out.
+/// Measures a whole cluster in simulated time.
+///
+/// Every controller, store write and simulated container is included. Only the waiting is skipped.
 extension Measurement {
     static let wholeCluster: [Measurement] =
         [
@@ -19,7 +20,7 @@ extension Measurement {
             scaleToZero(100_000),
         ] + [500, 1_000, 2_000, 4_000, 10_000].map { update($0, parallelism: 0) }
 
-    /// From the request until all replicas are seen running.
+    /// Measures the time from the create request until all replicas are running.
     private static func create(_ replicas: Int, nodes: Int = 1_000) -> Measurement {
         let name = "create-\(short(replicas))"
         return Measurement(name) { _ in
@@ -34,7 +35,7 @@ extension Measurement {
         }
     }
 
-    /// A new image for all replicas; no delay, no monitoring.
+    /// Measures an image update of all replicas, with no delay and no monitoring period.
     private static func update(
         _ replicas: Int,
         parallelism: UInt64,
@@ -56,9 +57,9 @@ extension Measurement {
             try cluster.createService(replicas: replicas, update: config)
             let cost = try Cost {
                 try cluster.updateService { $0.task.container.image = "web:2" }
-                // A hundred at a time take about two of the cluster's seconds.
+                // Each batch of 100 takes about two seconds of cluster time.
                 let limit = Duration.seconds(600 + replicas / 25)
-                try cluster.run("the update's end", within: limit) {
+                try cluster.run("update completed", within: limit) {
                     $0.service(named: "web")?.updateStatus?.state == .completed
                 }
             }
@@ -74,7 +75,7 @@ extension Measurement {
             try cluster.createService(replicas: replicas)
             let cost = try Cost {
                 try cluster.updateService { $0.mode = .replicated(replicas: 0) }
-                try cluster.run("no task left") { $0.taskCount == 0 }
+                try cluster.run("all tasks removed") { $0.taskCount == 0 }
             }
             return cost.figures(name, count: replicas)
         }

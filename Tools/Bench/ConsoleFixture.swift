@@ -6,15 +6,17 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// The console on a huge cluster: 1,000 nodes, 100,000 tasks, at 200x50.
+/// A 200x50 console on a cluster with 1,000 nodes and 100,000 tasks.
 struct ConsoleFixture {
     static let size = Size(columns: 200, rows: 50)
-    /// When the console's day begins; any moment will do.
+    /// The console's start time.
+    ///
+    /// The value is arbitrary.
     private static let morning = WallTime(nanoseconds: 1_800_000_000_000_000_000)
 
     private(set) var cluster: ClusterFixture
     private(set) var model: ConsoleModel
-    /// Whose use it has asked for last.
+    /// The console's most recent request for resource usage.
     private(set) var usageCall: (id: NodeCallID, call: UsageCall)?
     private var ticks = 0
 
@@ -26,7 +28,7 @@ struct ConsoleFixture {
         takeSnapshot()
     }
 
-    /// Tells the console what the cluster is like now.
+    /// Sends the console a snapshot of the current cluster.
     mutating func takeSnapshot() {
         let world = cluster.world
         send(
@@ -42,7 +44,7 @@ struct ConsoleFixture {
         )
     }
 
-    /// Sends a message, at one and the same time of the wall.
+    /// Sends a message without advancing real time.
     mutating func send(_ message: ConsoleMessage) {
         _ = model.update(.time(Self.morning))
         for case .askNodes(.usage(let call), let id) in model.update(message) {
@@ -50,7 +52,7 @@ struct ConsoleFixture {
         }
     }
 
-    /// Takes in what containers use.
+    /// Delivers the containers' resource usage to the console.
     mutating func hear(_ reply: UsageReply) {
         if let usageCall { send(.nodes(usageCall.id, .usage(reply))) }
     }
@@ -60,9 +62,11 @@ struct ConsoleFixture {
     /// Draws the screen.
     func draw() -> Grid { view(model, size: Self.size) }
 
-    /// Pauses a node, or takes it back: one row of the nodes table changes.
+    /// Pauses or reactivates a node, which changes one row of the nodes table.
     mutating func toggleNode() throws {
-        guard let node = cluster.store.nodes.first else { throw Unmeasurable("no node") }
+        guard let node = cluster.store.nodes.first else {
+            throw Unmeasurable("the cluster has no nodes")
+        }
         var spec = node.spec
         spec.availability = spec.availability == .active ? .pause : .active
         try cluster.perform(.updateNode(node.id, version: node.meta.version, spec: spec))

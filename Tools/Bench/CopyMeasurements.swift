@@ -2,7 +2,7 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// What a copy of a cluster of 100,000 tasks costs, and the first changes after it.
+/// Measures copying a cluster with 100,000 tasks, and the first changes to the copy.
 extension Measurement {
     static let copies: [Measurement] = [
         Measurement("copy-100k") { _ in
@@ -23,7 +23,9 @@ extension Measurement {
             let copied = nanosecondsNow()
             try label(node, "a", in: &copy)
             let changed = nanosecondsNow()
-            guard let again = copy.store.node(node.id) else { throw Unmeasurable("lost a node") }
+            guard let again = copy.store.node(node.id) else {
+                throw Unmeasurable("the node is missing from the copy")
+            }
             let before = nanosecondsNow()
             try label(again, "b", in: &copy)
             let changedAgain = nanosecondsNow()
@@ -38,7 +40,7 @@ extension Measurement {
         ]
     }
 
-    /// A client's request that changes one object.
+    /// Applies a client request that changes one object.
     private static func label(_ node: Node, _ value: String, in world: inout World) throws {
         var spec = node.spec
         spec.labels["bench"] = value

@@ -1,8 +1,8 @@
-/// What a piece of work took.
+/// The time that a piece of work took.
 struct Cost: Sendable {
     /// CPU seconds of all threads.
     var cpu: Double
-    /// Seconds that passed for everybody.
+    /// Elapsed real time in seconds.
     var wall: Double
 
     /// Measures `body`.
@@ -14,7 +14,8 @@ struct Cost: Sendable {
         wall = Double(nanosecondsNow() - began) / 1e9
     }
 
-    /// Both, how many of `count` were done in a second, and the peak of memory so far.
+    /// Returns both times, the rate at which `count` items were processed, and the peak memory so
+    /// far.
     func figures(_ name: String, count: Int, of unit: String = "tasks") -> [Figure] {
         [
             Figure("\(name)-rate", Double(count) / cpu, "\(unit)/cpu-s"),
@@ -26,7 +27,7 @@ struct Cost: Sendable {
     }
 }
 
-/// A number as names of measurements have it: `500`, `10k`, `1m`.
+/// Formats a number for a measurement name: `500`, `10k`, `1m`.
 func short(_ count: Int) -> String {
     if count >= 1_000_000, count.isMultiple(of: 1_000_000) { return "\(count / 1_000_000)m" }
     if count >= 1_000, count.isMultiple(of: 1_000) { return "\(count / 1_000)k" }

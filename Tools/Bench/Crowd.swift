@@ -1,32 +1,32 @@
 import Foundation
 import Synchronization
 
-/// Clients of an engine, each on a thread and a connection of its own.
+/// Concurrent engine clients, each with its own thread and connection.
 final class Crowd: Sendable {
     enum Kind: Sendable {
-        /// Lists services and tasks, in turn.
+        /// Alternates between listing services and listing tasks.
         case list
         /// Creates a service and removes it.
         case create
         case followLogs
         case followEvents
-        /// Asks for a long list, and then takes four kilobytes of it a second.
+        /// Requests a long response and reads it at 4 KB per second.
         case look
     }
 
     struct Counts {
-        /// Milliseconds of each list of services, of tasks, and of each creation.
+        /// The latencies in milliseconds of service lists, task lists and creations.
         var services: [Double] = []
         var tasks: [Double] = []
         var creations: [Double] = []
-        /// Bytes that followers got.
+        /// The bytes received by clients that follow logs or events.
         var followed = 0
         var failures: [String] = []
     }
 
     private struct State {
         var counts = Counts()
-        /// The connections that are open.
+        /// The open connections.
         var handles: Set<Int32> = []
         var isOver = false
     }
@@ -53,9 +53,9 @@ final class Crowd: Sendable {
         }
     }
 
-    /// Sends everybody away.
+    /// Disconnects all clients.
     ///
-    /// - Returns: what they have done.
+    /// - Returns: The clients' counts and latencies.
     func disperse() -> Counts {
         let counts = state.withLock { state in
             state.isOver = true
@@ -66,7 +66,7 @@ final class Crowd: Sendable {
         return counts
     }
 
-    /// Whether all kinds of requests have been answered once, or somebody has failed.
+    /// Whether every kind of request has received a response, or a client has failed.
     var isServed: Bool {
         state.withLock { state in
             let counts = state.counts
@@ -137,9 +137,9 @@ final class Crowd: Sendable {
     }
 
     private static let nowhere = "node.labels.nowhere==1"
-    /// Tasks that are listed, and never begin.
+    /// A service whose tasks are listed but never start.
     static let many = spec("many", image: "bench:1", replicas: Extent.many(1_000), place: nowhere)
-    /// Tasks that write logs.
+    /// A service whose tasks write logs.
     static let talk = spec("talk", image: "skep/logburst", replicas: 5, place: "node.role!=none")
 
     private static func spec(_ name: String, image: String, replicas: Int, place: String) -> String

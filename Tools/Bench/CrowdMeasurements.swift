@@ -2,9 +2,9 @@ import CPseudoTerminal
 import Foundation
 import TerminalKit
 
-/// Two hundred clients at once for a minute, while somebody uses the console beside them.
+/// Measures the console while 200 concurrent clients use the API for one minute.
 ///
-/// They all ask as fast as they are answered, but for those that hardly read what they asked for.
+/// The clients send requests back to back, except for the deliberately slow readers.
 extension Measurement {
     private static let crowd: [(kind: Crowd.Kind, count: Int)] = [
         (.list, 80), (.create, 40), (.followLogs, 40), (.followEvents, 20), (.look, 20),
@@ -23,7 +23,8 @@ extension Measurement {
         let process = session.terminal.processID
         let alone = try keyWaits(Extent.few(50), session)
         let before = ProcessUsage.residentMegabytes(of: process)
-        // Half a million lines within ten seconds, which all followers want.
+        // This writes half a million log lines within ten seconds, which every log follower
+        // receives.
         try client.send("POST", "/services/create", Crowd.talk)
         let crowd = Crowd(at: path)
         for (kind, count) in Self.crowd { crowd.add(kind, Extent.few(count)) }

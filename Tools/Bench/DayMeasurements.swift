@@ -5,7 +5,7 @@ import SwarmModel
 import SwarmStore
 import TerminalKit
 
-/// A day in the life of a cluster that somebody keeps open: does it grow?
+/// Measures whether memory grows while a cluster stays open for 24 hours.
 extension Measurement {
     static let day: [Measurement] = [
         Measurement("day-world", runs: 1) { _ in try dayOfWorld() },
@@ -14,7 +14,9 @@ extension Measurement {
 
     private static let hour = Extent.time(.seconds(3_600)) / .seconds(1)
 
-    /// Containers that end every few seconds and are started anew, and an update every half hour.
+    /// A stack whose containers exit and restart every few seconds.
+    ///
+    /// It is updated every half hour.
     private static let dayStack = """
         version: "3.7"
         services:
@@ -30,12 +32,12 @@ extension Measurement {
                 delay: 20s
         """
 
-    /// The cluster alone: every two seconds a container is killed and replaced.
+    /// Measures the cluster without a console, killing one container every two seconds.
     private static func dayOfWorld() throws -> [Figure] {
         var cluster = try ClusterFixture(nodes: 5)
         try cluster.createService(replicas: 20)
         guard let service = cluster.store.service(named: "web")?.id else {
-            throw Unmeasurable("no service")
+            throw Unmeasurable("service not found")
         }
         var figures: [Figure] = []
         for hour in 1...24 {
@@ -53,7 +55,7 @@ extension Measurement {
         return figures
     }
 
-    /// Twenty-four hours at a thousand cluster seconds a second; memory at some of them.
+    /// Runs 24 hours at 1000x speed and samples memory at several points.
     private static func dayFigures(_ subject: BenchSubject) throws -> [Figure] {
         let fixture = try ProgramFixture(subject)
         let file = fixture.folder.appending(path: "day.yml")
@@ -77,7 +79,8 @@ extension Measurement {
         var updates = 0
         while !hoursLeft.isEmpty {
             if day.seconds >= Double(updates + 1) * hour / 2 {
-                // At this pace a service moves while its box is read, which then asks once more.
+                // At this speed, the service can change while the dialog is open, so the dialog
+                // asks for confirmation again.
                 if session.picture.contains("[ Update ]") {
                     try session.type("<esc>")
                     try session.seeNo("[ Update ]")
@@ -102,18 +105,18 @@ extension Measurement {
         ] + resident
     }
 
-    /// The cluster's time of day in seconds, as the second line of the screen has it.
+    /// Returns the cluster's time of day in seconds, read from the second line of the screen.
     private static func clock(on session: TerminalSession) throws -> Double {
         let line = session.picture.text(ofRow: 1)
         guard let match = line.firstMatch(of: /clock ×[0-9.]+ (\d\d):(\d\d):(\d\d)/),
             let hours = Double(match.1), let minutes = Double(match.2),
             let seconds = Double(match.3)
-        else { throw Unmeasurable("there is no clock on the screen: \(line)") }
+        else { throw Unmeasurable("clock not found on the screen: \(line)") }
         return (hours * 60 + minutes) * 60 + seconds
     }
 }
 
-/// How much of a day has passed, told from a clock that begins anew at midnight.
+/// Tracks elapsed time from a clock that wraps at midnight.
 private struct Day {
     private var clock: Double
     private(set) var seconds = 0.0

@@ -9,7 +9,7 @@ import ImageCatalogFile
 import SwarmModel
 import SwarmStore
 
-/// An embedded cluster with many tasks whose engine is served.
+/// An embedded cluster with many tasks that serves the Engine API.
 struct EngineStage: Sendable {
     let session: HostSession
     let server: EngineServer
@@ -54,11 +54,11 @@ struct EngineStage: Sendable {
         return EngineStage(session: session, server: server, path: path, services: ids)
     }
 
-    /// One replica more or less of a service; its id and new version.
+    /// Scales a service up or down by one replica and returns its ID and new version.
     func touch(_ index: Int) async throws -> (ServiceID, UInt64) {
         let id = services[index]
         guard let service = await session.snapshot().store.service(id) else {
-            throw Unmeasurable("the service is gone")
+            throw Unmeasurable("the service no longer exists")
         }
         var spec = service.spec
         let replicas = spec.mode.replicas ?? 1
@@ -73,7 +73,7 @@ struct EngineStage: Sendable {
         await session.snapshot().store.service(id)?.spec.mode.replicas ?? 0
     }
 
-    /// Removes the containers of some tasks that run, as a crash of them would be.
+    /// Removes the containers of some running tasks to simulate crashes.
     func breakTasks(_ count: Int, of index: Int) async {
         let store = await session.snapshot().store
         let running = store.tasks(of: services[index]).filter {

@@ -1,29 +1,30 @@
-/// How much the measurements take: all that their figures are told for, or with `--quick` so little
-/// that each is merely tried.
+/// The size of the measurements: full size by default, or a minimal smoke test with `--quick`.
 ///
-/// The one place that decides it: measurements name the whole, and do what they are answered.
+/// Measurements pass in their full size and use the returned value, so only this type decides.
 enum Extent {
     private static let flag = "--quick"
     static let isQuick = CommandLine.arguments.dropFirst().first == flag
-    /// What a process of this program must be told to take as much.
+    /// The arguments that make a child process use the same size.
     static let arguments = isQuick ? [flag] : []
 
-    /// Tasks, and whatever else is made or done by the thousand.
+    /// The number of tasks, or of anything else that is counted in thousands.
     static func many(_ whole: Int) -> Int { isQuick ? min(whole, 400) : whole }
 
     static func nodes(_ whole: Int) -> Int { isQuick ? min(whole, 20) : whole }
 
-    /// Clients, and rounds of which each takes its time; even, since keys go down and up again.
+    /// The number of clients or slow rounds.
+    ///
+    /// It is even because key presses come in down and up pairs.
     static func few(_ whole: Int) -> Int { isQuick ? min(whole, 4) : whole }
 
-    /// How often a measurement is begun anew.
+    /// The number of times that a measurement is repeated.
     static func runs(_ whole: Int) -> Int { isQuick ? 1 : whole }
 
-    /// How long something is watched, or left to come to rest.
+    /// The duration of an observation or a settling period.
     static func time(_ whole: Duration) -> Duration {
         isQuick ? min(whole / 10, .seconds(1)) : whole
     }
 
-    /// The cluster's seconds a second, while what is to be over first goes on.
+    /// The simulation speed while waiting for the setup to finish.
     static let speed = isQuick ? 10 : 1
 }

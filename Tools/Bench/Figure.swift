@@ -10,14 +10,14 @@ struct Figure: Sendable {
         self.unit = unit
     }
 
-    /// Reads `name value unit`.
+    /// Parses `name value unit`.
     init?(line: some StringProtocol) {
         let words = line.split(separator: " ")
         guard words.count == 3, let value = Double(words[1]) else { return nil }
         self.init(String(words[0]), value, String(words[2]))
     }
 
-    /// `name value unit`, with about four digits of the value.
+    /// The figure as `name value unit`, with about four significant digits.
     var line: String { "\(name) \(Self.short(value)) \(unit)" }
 
     private static func short(_ value: Double) -> String {
@@ -35,9 +35,9 @@ struct Figure: Sendable {
 }
 
 extension Sequence<Double> {
-    /// The middle value; the mean of the two in the middle of an even number.
+    /// The middle value, or the mean of the two middle values if the count is even.
     ///
-    /// Not a number of none, which is no figure.
+    /// An empty sequence gives NaN, which is rejected as a figure.
     var median: Double {
         let sorted = self.sorted()
         guard !sorted.isEmpty else { return .nan }
@@ -46,7 +46,7 @@ extension Sequence<Double> {
         return sorted[middle]
     }
 
-    /// The value that this share of all stays at or below.
+    /// Returns the smallest value that is at least as large as the given fraction of the values.
     func percentile(_ share: Double) -> Double {
         let sorted = self.sorted()
         guard !sorted.isEmpty else { return .nan }

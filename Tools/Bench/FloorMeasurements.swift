@@ -1,16 +1,16 @@
 import Foundation
 
 extension Measurement {
-    /// What no engine can beat that has a creation on its disk before it answers.
+    /// Measures the best possible create rate for an engine that syncs to disk before it responds.
     ///
-    /// A thread that takes a request, writes one page of a file that is laid out, syncs and answers.
+    /// A thread reads a request, writes one page of a preallocated file, syncs and responds.
     static func floorFigures() throws -> [Figure] {
         let (rounds, length) = (Extent.few(300), 4_096)
         let path = FileManager.default.temporaryDirectory.path + "/skep-floor-\(getpid())"
         let file = open(path, O_RDWR | O_CREAT | O_EXCL, 0o600)
         var ends: [Int32] = [-1, -1]
         guard file >= 0, socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue), 0, &ends) == 0 else {
-            throw Unmeasurable("\(path) or a socket cannot be made")
+            throw Unmeasurable("cannot create \(path) or a socket pair")
         }
         unlink(path)
         var page = [UInt8](repeating: 1, count: length)
@@ -30,7 +30,7 @@ extension Measurement {
         let began = nanosecondsNow()
         for _ in 0..<rounds {
             guard write(ends[0], page, 1) == 1, read(ends[0], &page, 1) == 1 else {
-                throw Unmeasurable("\(path) cannot be written")
+                throw Unmeasurable("cannot write to \(path)")
             }
         }
         let seconds = Double(nanosecondsNow() - began) / 1e9

@@ -3,7 +3,7 @@ import Console
 import Curses
 import Theming
 
-/// What a frame costs at 200x50 with 1,000 nodes and 100,000 tasks.
+/// Measures the cost of a 200x50 frame with 1,000 nodes and 100,000 tasks.
 extension Measurement {
     static let frames: [Measurement] = [
         Measurement("view") { _ in try viewFigures() },
@@ -12,7 +12,7 @@ extension Measurement {
 
     private static let rounds = Extent.few(200)
 
-    /// The pure part: messages and drawing into a grid.
+    /// Measures the pure part: handling messages and drawing into a grid.
     private static func viewFigures() throws -> [Figure] {
         var figures: [Figure] = []
         for screen in ["deck", "nodes", "tasks"] {
@@ -32,7 +32,7 @@ extension Measurement {
                 Figure("view-\(screen)", draw, "us"),
                 Figure("view-\(screen)-key", key, "us"),
                 Figure("view-\(screen)-snapshot", changes.median, "us"),
-                // What the bytes of a frame are to be held against.
+                // The baselines for the bytes per frame.
                 Figure("view-\(screen)-key-cells", Double(cells), "cells"),
                 Figure("view-\(screen)-key-least", Double(least), "B"),
             ]
@@ -40,7 +40,8 @@ extension Measurement {
         return figures
     }
 
-    /// How many cells of the picture a change changes, and the bytes that they need at least.
+    /// Returns the number of cells that `change` modifies and the minimum bytes needed to draw
+    /// them.
     private static func changedCells(
         _ console: inout ConsoleFixture,
         _ change: (inout ConsoleFixture) -> Void
@@ -52,12 +53,12 @@ extension Measurement {
         return (cells, leastBytes(from: before, to: after))
     }
 
-    /// The median of the CPU time that `body` takes.
+    /// Returns the median CPU time of `body`.
     private static func microseconds(_ body: () -> Void) -> Double {
         (0..<rounds).map { _ in cpuSeconds(of: body) * 1e6 }.median
     }
 
-    /// With the real screen: from a changed model to bytes on the terminal.
+    /// Measures the real screen, from a model change to the bytes written to the terminal.
     private static func frameFigures() throws -> [Figure] {
         var nodes = try ConsoleFixture(screen: "nodes")
         var tasks = try ConsoleFixture(screen: "tasks")
@@ -110,19 +111,20 @@ extension Measurement {
     }
 }
 
-/// A screen on a stand-in for the terminal, and what frames on it cost.
+/// Measures the cost of frames on a screen attached to a fake terminal.
 private struct Stage {
     let terminal: TerminalStandIn
     let screen: CursesScreen
 
-    /// Waits until the screen, whose thread draws later, has written all: an empty clipboard comes
-    /// after it, and ends with a bell.
+    /// Waits until the screen's drawing thread has written everything.
+    ///
+    /// An empty clipboard sequence is queued last and ends with a bell character.
     private func settle() {
         screen.copy("")
         terminal.waitForBell()
     }
 
-    /// Medians per round: CPU microseconds and bytes.
+    /// Returns the median CPU microseconds and bytes per round.
     func measure(_ rounds: Int, _ body: () throws -> Void) throws -> (cpu: Double, bytes: Double) {
         settle()
         var cpu: [Double] = []
@@ -138,7 +140,8 @@ private struct Stage {
         return (cpu.median, bytes.median)
     }
 
-    /// The same as figures, without what waiting alone costs, and held against the least bytes.
+    /// Returns the medians as figures, minus the cost of waiting, along with the minimum byte
+    /// count.
     func figures(
         _ name: String,
         _ rounds: Int,

@@ -1,18 +1,18 @@
 import Glibc
 
-/// Runs this program again, for a measurement of its own.
+/// Runs this program in a child process to isolate a measurement.
 enum FreshProcess {
-    /// What it printed.
+    /// Returns the child's stdout.
     ///
-    /// Its standard error is ours.
+    /// The child inherits stderr.
     static func output(of arguments: [String]) throws(Unmeasurable) -> String {
         var ends: [Int32] = [-1, -1]
-        guard pipe(&ends) == 0 else { throw Unmeasurable("no pipe") }
+        guard pipe(&ends) == 0 else { throw Unmeasurable("cannot create a pipe") }
         _ = fcntl(ends[0], F_SETFD, FD_CLOEXEC)
         let process = start(arguments, output: ends[1])
         close(ends[1])
         defer { close(ends[0]) }
-        guard let process else { throw Unmeasurable("it cannot start itself again") }
+        guard let process else { throw Unmeasurable("cannot start the child process") }
         var bytes: [UInt8] = []
         var chunk = [UInt8](repeating: 0, count: 4_096)
         while case let count = read(ends[0], &chunk, chunk.count), count > 0 {
@@ -20,7 +20,9 @@ enum FreshProcess {
         }
         var status: Int32 = 0
         waitpid(process, &status, 0)
-        guard status & 0x7F == 0 else { throw Unmeasurable("ended by signal \(status & 0x7F)") }
+        guard status & 0x7F == 0 else {
+            throw Unmeasurable("terminated by signal \(status & 0x7F)")
+        }
         guard status == 0 else { throw Unmeasurable("exit code \(status >> 8)") }
         return String(decoding: bytes, as: UTF8.self)
     }

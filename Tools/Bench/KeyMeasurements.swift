@@ -2,11 +2,13 @@ import CPseudoTerminal
 import Foundation
 import TerminalKit
 
-/// From a key to the frame that answers it, as somebody before the terminal sees it.
+/// Measures the latency from a key press to the resulting frame, as the user sees it.
 extension Measurement {
     private static let presses = Extent.few(200)
 
-    /// Presses down and up in the tasks table; the title says when the frame is there.
+    /// Presses down and up in the tasks table.
+    ///
+    /// The row number in the title shows that the frame arrived.
     static func keyFigures(_ name: String, _ session: TerminalSession) throws -> [Figure] {
         try session.type(":tasks<enter>g")
         try session.see("┌─ tasks", " 1/")
@@ -29,13 +31,13 @@ extension Measurement {
                 Double(session.transcript.count) / Double(presses),
                 "B"
             ),
-            // Of one core, the cluster's own work included.
+            // Percent of one core, including the cluster's own work.
             Figure("\(name)-cpu", all / seconds * 100, "%"),
             Figure("\(name)-cpu-without-keys", idle * 100, "%"),
         ]
     }
 
-    /// From so many keys to their frames, in milliseconds.
+    /// Returns the latency of each key press in milliseconds.
     static func keyWaits(_ presses: Int, _ session: TerminalSession) throws -> [Double] {
         try (0..<presses).map { press in
             let goesDown = press.isMultiple(of: 2)
@@ -49,7 +51,7 @@ extension Measurement {
         }
     }
 
-    /// CPU seconds a second while nobody types.
+    /// Returns the CPU seconds used per second without input.
     private static func idleRate(of session: TerminalSession) -> Double {
         let process = session.terminal.processID
         let cpu = ProcessUsage.cpu(of: process)
@@ -74,8 +76,9 @@ extension Measurement {
         return Double(seen - pressed) / 1e6
     }
 
-    /// The same with 1,000 nodes and 100,000 tasks: at rest, and while an update changes about a
-    /// thousand objects a second.
+    /// Measures key latency with 1,000 nodes and 100,000 tasks.
+    ///
+    /// It measures an idle cluster and an update that changes about 1,000 objects per second.
     static func hugeFigures(_ subject: BenchSubject) throws -> [Figure] {
         let fixture = try ProgramFixture(subject)
         let file = fixture.folder.appending(path: "huge.yml")
@@ -102,8 +105,8 @@ extension Measurement {
         try session.see("[ Update ]")
         try session.type("<enter><enter>")
         try session.seeNo("[ Update ]")
-        // A thousand nodes came one by one, so that the program saves its state now: once, which is
-        // no part of what goes on.
+        // Adding 1,000 nodes one by one triggers a state save now. Wait for it, because it is not
+        // part of the steady state.
         session.watch(for: Extent.time(.seconds(20)))
         figures += try keyFigures("keys-100k-updating", session)
         return figures
@@ -111,7 +114,9 @@ extension Measurement {
 
     private static let hugeCount = Extent.many(100_000)
 
-    /// A network as large as that has addresses for all of them; a usual one has 252.
+    /// The subnet is large enough for all tasks.
+    ///
+    /// A default network has only 252 addresses.
     private static let hugeStack = """
         version: "3.7"
         services:

@@ -1,9 +1,9 @@
 import Cells
 
-/// What a change of the picture takes at least, to hold the bytes of a frame against.
+/// Returns a lower bound on the bytes needed to redraw a grid, as a baseline for real frames.
 ///
-/// A move to each run of changed cells and the signs in it; many blanks of one look are erased
-/// instead. Changes of colors are not counted, so that no program can reach it.
+/// It counts a cursor move and the characters for each run of changed cells. Long runs of identical
+/// blanks count as an erase. Color changes are not counted, so no program can reach this bound.
 func leastBytes(from old: Grid, to new: Grid) -> Int {
     GridDiff(from: old, to: new).runs.reduce(0) { sum, run in
         let move = "\u{1B}[\(run.row + 1);\(run.columns.lowerBound + 1)H".utf8.count
@@ -24,7 +24,7 @@ private func leastBytes(of row: ArraySlice<Cell>, _ columns: Range<Int>) -> Int 
             let move = isLast ? 0 : "\u{1B}[\(end - column)C".utf8.count
             bytes += min(end - column, erase + move)
         } else {
-            // The second half of a wide sign is drawn with the first.
+            // The second cell of a wide character is drawn with the first.
             bytes += (end - column) * (cell.character.map { String($0).utf8.count } ?? 0)
         }
         column = end

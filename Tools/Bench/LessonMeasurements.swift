@@ -6,7 +6,7 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// What a lesson costs on each change of its cluster: five nodes, forty tasks, a goal of four parts.
+/// Measures a lesson's cost per cluster change, with five nodes, forty tasks and a four-part goal.
 extension Measurement {
     static let lessons = [Measurement("lesson") { _ in try goalFigures() }]
 
@@ -54,7 +54,7 @@ extension Measurement {
         let count = Extent.many(10_000)
         let seconds = try cpuSeconds {
             for _ in 0..<count where !judge.judge(goal, in: snapshot).holds {
-                throw Unmeasurable("the goal does not hold")
+                throw Unmeasurable("the lesson goal is not met")
             }
         }
         return [Figure("lesson-goal-cpu", seconds / Double(count) * 1_000, "ms")]

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A hundred replicas that run for real: until they run, and what skep costs once they do.
+/// Measures the startup time of 100 real replicas, and skep's idle CPU usage once they run.
 extension Measurement {
     static let local: [Measurement] = [
         Measurement("local-process", runs: 1, needsProgram: true) { subject in
@@ -44,7 +44,8 @@ extension Measurement {
         ]
     }
 
-    /// Seconds until all run, and skep's share of a core afterwards.
+    /// Returns the seconds until all replicas run, and skep's CPU usage afterward in percent of a
+    /// core.
     private static func replicas(_ subject: BenchSubject, on engine: RawEngine?) throws -> (
         start: Double, idle: Double
     ) {
@@ -58,7 +59,9 @@ extension Measurement {
         try client.send("POST", "/services/create", spec)
         let all = Array(#""RunningTasks":\#(replicaCount),"#.utf8)
         while try client.send("GET", "/services?status=true").firstRange(of: all) == nil {
-            guard seconds < 300 else { throw Unmeasurable("the replicas do not run") }
+            guard seconds < 300 else {
+                throw Unmeasurable("timed out waiting for the replicas to run")
+            }
             usleep(50_000)
         }
         let start = seconds

@@ -1,11 +1,13 @@
-/// Something that is measured in a fresh process, a few times over.
+/// A benchmark that runs several times, each time in a new process.
 struct Measurement: Sendable {
     let name: String
-    /// How many processes; figures are the medians.
+    /// The number of runs.
+    ///
+    /// The reported figures are the medians.
     let runs: Int
-    /// Whether it needs the program's binary.
+    /// Whether the measurement needs the skep binary.
     let needsProgram: Bool
-    /// What this machine lacks for it; `nil` if nothing.
+    /// Returns the prerequisite that this machine lacks, or `nil` if the measurement can run.
     let lack: @Sendable () -> String?
     let body: @Sendable (BenchSubject) throws -> [Figure]
 
@@ -23,19 +25,19 @@ struct Measurement: Sendable {
         self.body = body
     }
 
-    /// All there is, in the order in which it is printed.
+    /// All measurements, in output order.
     static let all: [Measurement] =
         scheduling + store + raft + wholeCluster + copies + slopes + frames + usage + attaching
         + program + day + server + balancing + reach + local + lessons
 }
 
-/// What is measured.
+/// The program under test.
 struct BenchSubject: Sendable {
     /// The path of the program.
     var program: String
 }
 
-/// Why a part has no figures.
+/// The reason that a measurement failed.
 struct Unmeasurable: Error, CustomStringConvertible {
     var description: String
     init(_ description: String) { self.description = description }

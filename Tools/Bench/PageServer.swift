@@ -2,7 +2,7 @@ import Foundation
 import Glibc
 import Synchronization
 
-/// A replica that answers each connection with a small page, one after the other.
+/// A replica that serves a small page, one connection at a time.
 final class PageServer: Sendable {
     let port: Int
     private let handle: Int32
@@ -23,7 +23,7 @@ final class PageServer: Sendable {
         }
     }
 
-    /// One that nobody listens on.
+    /// Returns an unused port.
     static func freePort() throws -> Int {
         let handle = try LoopbackSocket.listen()
         defer { close(handle) }
@@ -31,9 +31,9 @@ final class PageServer: Sendable {
     }
 }
 
-/// Who asks for a page over a connection of its own.
+/// A client that opens a new connection for each request.
 enum PageClient {
-    /// Whether a whole page comes.
+    /// Returns whether a complete page was received.
     static func get(from port: Int) -> Bool {
         let handle = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         defer { close(handle) }
@@ -50,7 +50,7 @@ enum PageClient {
         return total > 20
     }
 
-    /// The same, for who has just begun to listen.
+    /// Requests a page from a server that is still starting, and sleeps briefly on failure.
     static func answers(at port: Int) -> Bool {
         if get(from: port) { return true }
         usleep(50_000)
@@ -58,16 +58,16 @@ enum PageClient {
     }
 }
 
-/// Clients that ask at the same time.
+/// Clients that send requests concurrently.
 struct PageCrowd {
     let clients: Int
-    /// Of each client.
+    /// The number of requests per client.
     let requests: Int
     let port: Int
 
-    /// How long each request took, in milliseconds.
+    /// Returns the latency of each request in milliseconds.
     ///
-    /// - Throws: that one was not answered.
+    /// - Throws: An error if any request got no response.
     func run() throws -> [Double] {
         let all = Mutex<[Double]>([])
         let failures = Mutex(0)
@@ -84,12 +84,12 @@ struct PageCrowd {
             all.withLock { $0 += own }
         }
         let failed = failures.withLock { $0 }
-        if failed > 0 { throw Unmeasurable("\(failed) requests were not answered") }
+        if failed > 0 { throw Unmeasurable("\(failed) requests got no response") }
         return all.withLock { $0 }
     }
 }
 
-/// Plain sockets on this machine's loopback.
+/// Plain sockets on the loopback interface.
 private enum LoopbackSocket {
     static func listen() throws -> Int32 {
         let handle = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)

@@ -1,12 +1,12 @@
 import CMeasure
 import Glibc
 
-/// What this process has used so far.
+/// The resource usage of this process so far.
 enum ProcessUsage {
     /// CPU seconds of all threads.
     static var cpu: Double { Double(cm_process_cpu()) / 1e9 }
 
-    /// Bytes that are allocated and not freed.
+    /// The bytes currently allocated.
     static var liveBytes: Double { Double(cm_live_bytes()) }
 
     /// The largest resident size so far, in MB of 1,000,000 bytes.
@@ -26,7 +26,8 @@ enum ProcessUsage {
         return .nan
     }
 
-    /// CPU seconds of a process, to the nanosecond; threads that have ended count, too.
+    /// Returns a process's CPU seconds with nanosecond precision, including threads that have
+    /// exited.
     static func cpu(of process: Int32) -> Double {
         var clock = clockid_t()
         var time = timespec()
@@ -45,14 +46,14 @@ enum ProcessUsage {
     }
 }
 
-/// CPU seconds that `body` takes.
+/// Returns the CPU seconds that `body` takes.
 func cpuSeconds(of body: () throws -> Void) rethrows -> Double {
     let start = ProcessUsage.cpu
     try body()
     return ProcessUsage.cpu - start
 }
 
-/// A clock that never jumps, in nanoseconds.
+/// Returns the monotonic time in nanoseconds.
 func nanosecondsNow() -> Int64 {
     var time = timespec()
     clock_gettime(CLOCK_MONOTONIC, &time)

@@ -2,7 +2,7 @@ import CPseudoTerminal
 import Foundation
 import TerminalKit
 
-/// The real program in a pseudo-terminal of 200x50, on a cluster of its own.
+/// The skep binary in a 200x50 pseudo-terminal, with its own cluster.
 final class ProgramFixture {
     private static let columns = 200
     private static let rows = 50
@@ -23,14 +23,14 @@ final class ProgramFixture {
 
     /// Starts the program on the fixture's own cluster.
     ///
-    /// - Returns: the session; the time of its start in nanoseconds.
+    /// - Returns: The session and its start time in nanoseconds.
     @discardableResult
     func start(_ arguments: [String] = []) throws -> (session: TerminalSession, began: Int64) {
         let environment = [
             "HOME": folder.path, "PATH": "/usr/bin:/bin", "TERM": "xterm-256color",
             "LANG": "C.UTF-8",
         ]
-        // An engine that is attached to keeps its cluster itself.
+        // An attached engine stores its own state, so `--state` does not apply.
         let state = folder.appending(path: "cluster").path
         let kept = arguments.first == "attach" ? [] : ["--state", state]
         let began = cpt_now()
@@ -48,14 +48,14 @@ final class ProgramFixture {
         return (session, began)
     }
 
-    /// Leaves the program as a user does.
+    /// Quits the program as a user would.
     func leave() throws {
         try session?.type(":q<enter>")
         _ = try session?.waitForEnd()
         session = nil
     }
 
-    /// Opens a new demo, and waits until its update is over.
+    /// Starts a new demo and waits until its update completes.
     func startUpdatedDemo() throws -> TerminalSession {
         let (session, _) = try start(["demo", "--seed", "7", "--speed", "\(Extent.speed)"])
         try session.see("numbers_numbers-api", "updating")
@@ -63,7 +63,7 @@ final class ProgramFixture {
         return session
     }
 
-    /// Makes an empty cluster of so many nodes and leaves the program open on it.
+    /// Creates an empty cluster with the given number of nodes and leaves the console open.
     func startEmpty(nodes: Int, _ arguments: [String] = []) throws -> TerminalSession {
         let (session, _) = try start(arguments)
         try session.see("> The demo")

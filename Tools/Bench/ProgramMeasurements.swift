@@ -1,7 +1,7 @@
 import CPseudoTerminal
 import TerminalKit
 
-/// The real program in a terminal: what its user waits for and what it costs.
+/// Measures the latency and resource usage of the skep binary in a terminal.
 extension Measurement {
     static let program: [Measurement] = [
         Measurement("start", runs: 1, needsProgram: true, body: startFigures),
@@ -20,7 +20,7 @@ extension Measurement {
         Measurement("keys-100k", runs: 1, needsProgram: true, body: hugeFigures),
     ]
 
-    /// From exec to the end of the first whole frame: a cluster that is there, and a new demo.
+    /// Measures the time from exec to the first complete frame, for a saved cluster and a new demo.
     private static func startFigures(_ subject: BenchSubject) throws -> [Figure] {
         var ready: [Double] = []
         var fresh: [Double] = []
@@ -59,7 +59,7 @@ extension Measurement {
         return Double(seen - began) / 1e6
     }
 
-    /// Thirty seconds of leaving it alone.
+    /// Measures thirty seconds without input.
     private static func idleFigures(
         _ name: String,
         _ session: TerminalSession
@@ -80,7 +80,7 @@ extension Measurement {
             Figure("\(name)-cpu", share, "%"),
             Figure("\(name)-output", Double(bytes) / seconds, "B/s"),
             Figure("\(name)-resident", resident, "MB"),
-            // What lets go of nothing grows by the clock on the wall, too.
+            // Detects leaks that grow with real time.
             Figure("\(name)-grown", ProcessUsage.residentMegabytes(of: process) - resident, "MB"),
         ]
     }

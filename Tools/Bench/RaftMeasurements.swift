@@ -1,10 +1,10 @@
 import Basics
 import RaftCore
 
-/// Raft peers alone: their messages are delivered in memory, their disks are values.
+/// Measures Raft peers in isolation, with in-memory messages and disks.
 ///
-/// A tick lets every peer tick and delivers until nothing is on its way. Elections take 10 ticks and
-/// heartbeats one; pre-votes and the check of the quorum are on.
+/// Each tick advances every peer and delivers all pending messages. The election timeout is 10
+/// ticks and the heartbeat interval is 1. Pre-vote and check-quorum are enabled.
 extension Measurement {
     static let raft: [Measurement] = [3, 5, 7].map { count in
         Measurement("raft-\(count)", runs: 5) { _ in
@@ -28,7 +28,7 @@ extension Measurement {
         return Figure("raft-\(count)-\(what)", Double(done) / seconds, "\(unit)/cpu-s")
     }
 
-    /// A leader, and nothing to do.
+    /// Measures ticks of an idle group that has a leader.
     private static func idleTicks(_ count: Int) throws -> Figure {
         var group = try RaftGroup(count)
         let ticks = Extent.many(1_000_000)
@@ -37,7 +37,9 @@ extension Measurement {
         }
     }
 
-    /// Proposals of 400 bytes, each of them applied by all before the next one is made.
+    /// Measures 400-byte proposals.
+    ///
+    /// Every peer applies each proposal before the next is made.
     private static func commits(_ count: Int) throws -> Figure {
         var group = try RaftGroup(count)
         let proposals = Extent.many(300_000)
@@ -46,7 +48,9 @@ extension Measurement {
         }
     }
 
-    /// One message of fifty is lost, and each 50 ticks the leader stops or the stopped one is revived.
+    /// Measures ticks with 2% message loss.
+    ///
+    /// Every 50 ticks, the leader stops or the stopped peer resumes.
     private static func faultyTicks(_ count: Int) throws -> Figure {
         var group = try RaftGroup(count)
         group.lossInThousand = 20
@@ -63,7 +67,9 @@ extension Measurement {
         return figure
     }
 
-    /// The leader stops, ticks pass until another one leads, and it comes back.
+    /// Measures elections.
+    ///
+    /// The leader stops, another peer is elected, and the old leader resumes.
     private static func elections(_ count: Int) throws -> Figure {
         var group = try RaftGroup(count)
         let elections = Extent.many(20_000)
@@ -78,7 +84,7 @@ extension Measurement {
     }
 }
 
-/// The peers of one group and what is between them.
+/// The peers of one Raft group and the network between them.
 private struct RaftGroup {
     typealias Peer = RaftPeer<[UInt8], Int>
 
@@ -92,7 +98,7 @@ private struct RaftGroup {
     private(set) var elections = 0
     var lossInThousand: UInt64 = 0
 
-    /// A group with a leader.
+    /// Creates a group and elects a leader.
     init(_ count: Int) throws {
         let ids = (1...count).map { RaftID(UInt64($0)) }
         var random = SeededGenerator(seed: 1)
@@ -129,7 +135,7 @@ private struct RaftGroup {
         work(leader)
         deliver()
         guard lastApplied.allSatisfy({ $0 == position.index }) else {
-            throw Unmeasurable("proposal \(number) was not applied by all")
+            throw Unmeasurable("proposal \(number) was not applied by every peer")
         }
         if (number + 1).isMultiple(of: 10_000) {
             for place in peers.indices {
@@ -139,7 +145,9 @@ private struct RaftGroup {
         }
     }
 
-    /// Lets those that stand still go on; `false` if nobody stands still.
+    /// Resumes the stopped peer.
+    ///
+    /// Returns `false` if no peer is stopped.
     mutating func reviveAll() -> Bool {
         guard let place = isUp.firstIndex(of: false) else { return false }
         isUp[place] = true

@@ -4,13 +4,13 @@ import Glibc
 import Darwin
 #endif
 
-/// One connection that is kept open, and nothing between it and the bytes.
+/// A minimal HTTP client on one persistent connection.
 ///
-/// It is to cost as little as can be: what it takes is taken from the engine that is measured.
+/// It must be cheap, because it competes for CPU with the engine under test.
 final class RawClient {
     let handle: Int32
     private let buffer = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 262_144)
-    /// What of the buffer was received and not used yet.
+    /// The range of the buffer that was received but not yet consumed.
     private var unread = 0..<0
 
     init(_ path: String) throws {
@@ -23,7 +23,7 @@ final class RawClient {
                 Glibc.connect(handle, $0, socklen_t(MemoryLayout<sockaddr_un>.size))
             }
         }
-        if result != 0 { throw Unmeasurable("nobody listens at \(path)") }
+        if result != 0 { throw Unmeasurable("cannot connect to \(path)") }
     }
 
     deinit {
@@ -31,12 +31,12 @@ final class RawClient {
         buffer.deallocate()
     }
 
-    /// Ends what another thread waits for on this connection.
+    /// Shuts down a connection to unblock the thread that is waiting on it.
     static func hangUp(_ handle: Int32) { shutdown(handle, Int32(SHUT_RDWR)) }
 
-    /// Sends a request and reads the whole answer.
+    /// Sends a request and reads the whole response.
     ///
-    /// - Returns: the content.
+    /// - Returns: The response body.
     @discardableResult
     func send(_ method: String, _ path: String, _ body: String = "") throws -> [UInt8] {
         try ask(method, path, body)
@@ -51,20 +51,20 @@ final class RawClient {
         return content
     }
 
-    /// Sends a request and reads nothing.
+    /// Sends a request without reading the response.
     func ask(_ method: String, _ path: String, _ body: String = "") throws {
         let head =
             "\(method) \(path) HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\n"
             + "Content-Length: \(body.utf8.count)\r\n\r\n"
         let bytes = Array((head + body).utf8)
         guard Glibc.send(handle, bytes, bytes.count, Int32(MSG_NOSIGNAL)) == bytes.count else {
-            throw Unmeasurable("the connection is gone")
+            throw Unmeasurable("the connection was closed")
         }
     }
 
-    /// Takes what there is, and throws it away; waits for something.
+    /// Discards the available bytes, waiting for data if there is none.
     ///
-    /// - Returns: how many bytes.
+    /// - Returns: The number of bytes discarded.
     func drain(_ maximum: Int = .max) throws -> Int {
         if unread.isEmpty { try readMore() }
         let count = min(unread.count, maximum)
@@ -119,10 +119,12 @@ final class RawClient {
         }
     }
 
-    /// Fills the buffer anew; what was in it is used.
+    /// Refills the buffer.
+    ///
+    /// Its previous contents must have been consumed.
     private func readMore() throws {
         let count = recv(handle, buffer.baseAddress, buffer.count, 0)
-        guard count > 0 else { throw Unmeasurable("the connection is gone") }
+        guard count > 0 else { throw Unmeasurable("the connection was closed") }
         unread = 0..<count
     }
 }

@@ -6,23 +6,23 @@ import Glibc
 import Darwin
 #endif
 
-/// An engine that answers at a socket of its own: skep, or a real one beside it.
+/// An engine process that listens on its own socket: either skep or a real dockerd.
 final class RawEngine {
     let name: String
     private let process = Process()
     private let folder: URL
     private let socketPath: String
-    /// The command that removes what outlives it.
+    /// The command that cleans up whatever the engine process leaves running.
     private var lastWords: [String]?
 
-    /// Starts skep on a new cluster of one node.
+    /// Starts skep on a new single-node cluster.
     static func skep(_ subject: BenchSubject) throws -> RawEngine {
         try RawEngine("skep", [subject.program]) { folder, socket in
             ["serve", "--state", folder + "/state", "--listen", "unix://" + socket]
         }
     }
 
-    /// Starts `skep local`, on an engine or with processes.
+    /// Starts `skep local` with containers on the given engine, or with processes if it is `nil`.
     static func local(_ subject: BenchSubject, on engine: RawEngine?) throws -> RawEngine {
         let local = try RawEngine("skep", [subject.program]) { folder, socket in
             ["local", "--plain", "--state", folder + "/state", "--listen", "unix://" + socket]
@@ -34,7 +34,7 @@ final class RawEngine {
         return local
     }
 
-    /// Runs a program to its end.
+    /// Runs a program and waits for it to exit.
     static func run(_ words: [String]) throws {
         let process = Process()
         process.executableURL = URL(filePath: words[0])
@@ -43,21 +43,21 @@ final class RawEngine {
         try process.run()
         process.waitUntilExit()
         guard process.terminationStatus == 0 else {
-            throw Unmeasurable("\(words.joined(separator: " ")) has failed")
+            throw Unmeasurable("\(words.joined(separator: " ")) failed")
         }
     }
 
     private static let dockerd: String? = ["/usr/bin", "/usr/sbin", "/usr/local/bin"]
         .map { $0 + "/dockerd" }.first { access($0, X_OK) == 0 }
 
-    /// Why there can be no real engine here; `nil` if there can.
+    /// The reason that a real engine cannot run on this machine, or `nil` if it can.
     static var lackForDocker: String? {
         getuid() == 0 && dockerd != nil ? nil : "a real engine needs root and dockerd"
     }
 
-    /// Starts dockerd in a network of its own, and a swarm in it.
+    /// Starts dockerd in its own network namespace and initializes a swarm.
     static func docker() throws -> RawEngine {
-        guard let path = dockerd else { throw Unmeasurable("there is no dockerd") }
+        guard let path = dockerd else { throw Unmeasurable("dockerd is not installed") }
         let engine = try RawEngine("dockerd", ["/usr/bin/env"]) { folder, socket in
             let options =
                 "--data-root \(folder)/data --exec-root \(folder)/exec --pidfile \(folder)/pid "
@@ -92,7 +92,7 @@ final class RawEngine {
             }
             usleep(100_000)
         }
-        throw Unmeasurable("\(name) does not answer")
+        throw Unmeasurable("\(name) does not respond")
     }
 
     deinit {
@@ -104,13 +104,13 @@ final class RawEngine {
 
     func connect() throws -> RawClient { try RawClient(socketPath) }
 
-    /// As `DOCKER_HOST` has it.
+    /// The address in `DOCKER_HOST` format.
     var address: String { "unix://" + socketPath }
 
     /// CPU seconds of the engine's process so far.
     var cpu: Double { ProcessUsage.cpu(of: process.processIdentifier) }
 
-    /// The same with the programs that keep its containers, but not what runs in those.
+    /// CPU seconds of the engine and its helper processes, excluding the containers' own processes.
     var wholeCPU: Double {
         let processes = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
         return processes.compactMap { Int32($0) }.reduce(0) { sum, process in
@@ -126,17 +126,17 @@ final class RawEngine {
     private static let busybox: String? = ["/bin/busybox", "/usr/bin/busybox"]
         .first { access($0, X_OK) == 0 }
 
-    /// Why it can run no containers here; `nil` if it can.
+    /// The reason that containers cannot run on this machine, or `nil` if they can.
     static var lackForContainers: String? {
         if let lack = lackForDocker { return lack }
         return busybox != nil && Measurement.docker != nil
             ? nil : "containers need the docker command, and a static busybox for their image"
     }
 
-    /// Makes an image of busybox.
+    /// Imports a BusyBox image.
     func importImage(_ name: String) throws {
         guard let busybox = Self.busybox, let docker = Measurement.docker else {
-            throw Unmeasurable("there is no image")
+            throw Unmeasurable("cannot build the image: busybox or docker is not installed")
         }
         let root = folder.path + "/root"
         let script = """

@@ -2,7 +2,7 @@ import CPseudoTerminal
 import Foundation
 import TerminalKit
 
-/// What a real engine pays for a console that looks at its containers.
+/// Measures the load that a console puts on a real engine when it accesses containers.
 extension Measurement {
     static let reach: [Measurement] = [
         Measurement(
@@ -26,7 +26,7 @@ extension Measurement {
         try session.see("tasks \(tasks)/\(tasks) running", within: .seconds(300))
         try session.type(":tasks<enter>g")
         try session.see("┌─ tasks", " 1/")
-        // Containers' keepers are never quite still, so that both are measured by turns.
+        // Container shims are never fully idle, so alternate between the two measurements.
         var plain: [Double] = []
         var measured: [Double] = []
         for _ in 0..<Extent.runs(3) {
@@ -63,7 +63,7 @@ extension Measurement {
             + #""Mode":{"Replicated":{"Replicas":\#(tasks)}}}"#
     }
 
-    /// Of one core, the engine's helpers included.
+    /// Returns the CPU usage of the engine and its helper processes, in percent of one core.
     private static func engineShare(_ engine: RawEngine, _ session: TerminalSession) -> Double {
         session.watch(for: Extent.time(.seconds(10)))
         let cpu = engine.wholeCPU

@@ -3,15 +3,17 @@ import Scheduling
 import SwarmModel
 import SwarmStore
 
-/// Placements a second on SwarmKit's own benchmark workloads, and on the same with services.
+/// Measures placements per second on SwarmKit's benchmark workloads, with and without services.
 ///
-/// From the moment the objects are in the store: the scheduler digests all creations, decides,
-/// writes each placement to the store, and a subscriber counts the changes. The debounce of 50 ms
-/// passes in the cluster's time and costs none of ours.
+/// Timing starts once the objects are in the store. The scheduler processes all creations and
+/// writes each placement to the store, and a subscriber counts the changes. The 50 ms debounce
+/// passes in cluster time and takes no real time.
 extension Measurement {
     static let scheduling: [Measurement] = oneByOne + grouped
 
-    /// Names give nodes and tasks; tasks without a spec version, each placed alone.
+    /// Workloads whose tasks have no spec version and are placed one by one.
+    ///
+    /// The names give the numbers of nodes and tasks.
     private static let oneByOne: [Measurement] = [
         placements("single", .oneByOne, 1_000, 1_000),
         placements("single", .oneByOne, 1_000, 10_000),
@@ -26,7 +28,7 @@ extension Measurement {
         placements("loners", .loners, 1_000, 100_000),
     ]
 
-    /// The same with tasks that belong to services.
+    /// Workloads whose tasks belong to services.
     private static let grouped: [Measurement] = [
         placements("grouped", .grouped, 1_000, 1_000),
         placements("grouped", .grouped, 1_000, 10_000),
@@ -63,7 +65,9 @@ extension Measurement {
         }
     }
 
-    /// What it takes to place all tasks of a workload, which is built before the clock starts.
+    /// Measures placing all tasks of a workload.
+    ///
+    /// The workload is built before timing starts.
     static func placementCost(_ workload: SchedulingWorkload) throws -> Cost {
         var store = workload.store()
         var placed = 0
@@ -74,9 +78,9 @@ extension Measurement {
         return cost
     }
 
-    /// Lets a new scheduler follow the store until all its decisions have come back.
+    /// Runs a new scheduler on the store until it has observed all of its own decisions.
     ///
-    /// - Returns: how many placements the subscriber counted.
+    /// - Returns: The number of placements that the subscriber counted.
     private static func schedule(_ store: inout Store) -> Int {
         var scheduler = Scheduler()
         var random = SeededGenerator(seed: 7)

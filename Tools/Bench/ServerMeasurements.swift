@@ -1,9 +1,9 @@
 import Foundation
 
-/// The served Engine API, beside a real engine on the same machine where there is one.
+/// Measures skep's Engine API server, compared with a real engine if one is available.
 ///
-/// Both have ten services of a thousand tasks that no node may run, so that neither starts a
-/// container. A client sends one request after the other on one connection.
+/// Both have ten services with 1,000 unschedulable tasks each, so neither starts a container. One
+/// client sends requests sequentially on a single connection.
 extension Measurement {
     static let server: [Measurement] = [
         Measurement("api-skep", runs: 1, needsProgram: true) { subject in
@@ -46,7 +46,7 @@ extension Measurement {
                 try client.send("GET", "/tasks")
             }
             + times(name + "-tasks-10k-changing", 20, engine) { round in
-                // A hundred other tasks than the last time.
+                // Change 100 tasks before each request.
                 try client.scale("many-0", to: replicas + (round.isMultiple(of: 2) ? 0 : 100))
             } body: { _ in
                 try client.send("GET", "/tasks")
@@ -60,9 +60,9 @@ extension Measurement {
         String(decoding: bytes, as: UTF8.self).ranges(of: text).count
     }
 
-    /// Requests a second, what one takes, and what it costs the engine.
+    /// Returns the request rate, the latency and the engine's CPU time per request.
     ///
-    /// `before` is done before each of them, and not measured.
+    /// `before` runs before each request and is not measured.
     private static func times(
         _ name: String,
         _ rounds: Int,
@@ -93,13 +93,13 @@ extension Measurement {
 }
 
 extension RawClient {
-    /// Scales a service, and waits until as many of its tasks are wanted.
+    /// Scales a service and waits until its desired task count matches.
     fileprivate func scale(_ name: String, to replicas: Int) throws {
         while true {
             let service = try json(try send("GET", "/services/\(name)"))
             guard var spec = service["Spec"] as? [String: Any],
                 let version = (service["Version"] as? [String: Any])?["Index"]
-            else { throw Unmeasurable("a service without a spec") }
+            else { throw Unmeasurable("the service has no spec") }
             spec["Mode"] = ["Replicated": ["Replicas": replicas]]
             let body = String(
                 decoding: try JSONSerialization.data(withJSONObject: spec),

@@ -1,9 +1,9 @@
 import Scheduling
 import SwarmModel
 
-/// What one task costs as clusters grow: it should be the same for all of them.
+/// Measures the cost per task as clusters grow, which should stay constant.
 ///
-/// The last figure of each series is the dearest size's cost over the cheapest one's.
+/// The last figure of each series is the ratio of the highest cost to the lowest.
 extension Measurement {
     static let slopes: [Measurement] = [
         slope("slope-schedule-tasks", [1_000, 10_000, 100_000, 1_000_000], times: 5) { size in
@@ -20,7 +20,7 @@ extension Measurement {
         },
     ]
 
-    /// `cost` gives the CPU seconds of one task at a size; it is measured so many times.
+    /// Measures `cost`, the CPU seconds per task at a given size, `times` times for each size.
     private static func slope(
         _ name: String,
         _ sizes: [Int],

@@ -2,9 +2,11 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// The store alone, on 10,000 nodes and 10,000 services, as SwarmKit measures its own.
+/// Measures the store alone with 10,000 nodes and 10,000 services, like SwarmKit's store
+/// benchmarks.
 ///
-/// "in one" is one transaction for all, "each" a transaction of its own with its changes taken.
+/// "in-one" figures use a single transaction. "each" figures use one transaction per operation and
+/// collect its changes.
 extension Measurement {
     static let store: [Measurement] = [
         Measurement("store", runs: 5) { _ in StoreBench().figures() }
@@ -81,11 +83,13 @@ private struct StoreBench {
             if store.service(named: "nobody\(index)") == nil { found += 1 }
         }
         let listing = Cost { found += store.nodes.count }
-        precondition(found == 4 * Self.count, "what was written is not found")
+        precondition(found == 4 * Self.count, "a written object was not found")
         return [gets, hits, misses, Figure("store-list-nodes-by-name", listing.cpu * 1e3, "ms")]
     }
 
-    /// Removed and put back: the transaction that fails leaves the copy from before.
+    /// Measures removals.
+    ///
+    /// A failed transaction is rolled back by restoring the earlier copy.
     private mutating func removals() -> [Figure] {
         let rolledBack = each("delete-node-and-roll-back-each") { store, bench, index in
             let before = store
@@ -97,11 +101,11 @@ private struct StoreBench {
         let removed = each("delete-node-in-one") { store, bench, index in
             store.remove(bench.nodes[index].id)
         }
-        precondition(store.nodeCount == 0, "what was removed is still there")
+        precondition(store.nodeCount == 0, "a removed node is still in the store")
         return [rolledBack, removed]
     }
 
-    /// CPU nanoseconds an operation.
+    /// Returns the CPU nanoseconds per operation.
     private mutating func each(
         _ name: String,
         _ body: (inout Store, StoreBench, Int) -> Void

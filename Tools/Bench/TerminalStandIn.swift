@@ -2,24 +2,26 @@ import CMeasure
 import Foundation
 import Synchronization
 
-/// A pseudo-terminal in place of this process's standard input and output, emptied by a thread.
+/// A pseudo-terminal that replaces this process's stdin and stdout and is drained by a thread.
 ///
-/// So the real screen code can be measured in this process: what it costs and what it writes.
+/// It allows measuring the CPU time and output of the real screen code in this process.
 final class TerminalStandIn: Sendable {
     private let leader: Int32
     private let standardOutput: Int32
     private let bytes = Atomic<Int>(0)
-    /// CPU nanoseconds of the thread that empties it.
+    /// CPU nanoseconds of the draining thread.
     private let drainCPU = Atomic<Int>(0)
-    /// Whether the last thing written was a bell.
+    /// Whether the last byte written was a bell character.
     private let hasRung = Atomic<Bool>(false)
 
-    /// Takes standard input and output over; ``giveBack()`` ends it.
+    /// Redirects stdin and stdout to the pseudo-terminal.
+    ///
+    /// ``giveBack()`` restores stdout.
     init(columns: Int, rows: Int) throws(Unmeasurable) {
         var kept: Int32 = -1
         leader = cm_take_terminal(Int32(columns), Int32(rows), &kept)
         standardOutput = kept
-        guard leader >= 0 else { throw Unmeasurable("there is no pseudo-terminal") }
+        guard leader >= 0 else { throw Unmeasurable("cannot open a pseudo-terminal") }
         setenv("TERM", "xterm-256color", 1)
         setenv("LANG", "C.UTF-8", 1)
         Thread.detachNewThread { [self] in drain() }
@@ -37,15 +39,15 @@ final class TerminalStandIn: Sendable {
     /// Bytes written so far.
     var written: Int { bytes.load(ordering: .relaxed) }
 
-    /// CPU seconds of this process without the thread that empties the terminal.
+    /// CPU seconds of this process, excluding the draining thread.
     var cpu: Double { ProcessUsage.cpu - Double(drainCPU.load(ordering: .relaxed)) / 1e9 }
 
-    /// Waits for a bell after all that was written.
+    /// Waits until the output ends with a bell character.
     func waitForBell() {
         while !hasRung.exchange(false, ordering: .acquiring) { usleep(3_000) }
     }
 
-    /// Standard output is the real one again.
+    /// Restores the original stdout.
     func giveBack() {
         fflush(nil)
         dup2(standardOutput, STDOUT_FILENO)

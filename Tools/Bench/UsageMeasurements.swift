@@ -4,7 +4,7 @@ import Console
 import SwarmModel
 import SwarmStore
 
-/// What columns of use cost a console of 1,000 nodes and 100,000 tasks.
+/// Measures the cost of the usage columns in a console with 1,000 nodes and 100,000 tasks.
 extension Measurement {
     static let usage: [Measurement] = [Measurement("usage") { _ in try usageFigures() }]
 
@@ -16,7 +16,7 @@ extension Measurement {
             var keys: [Double] = []
             var replies: [Double] = []
             for round in 0..<Extent.few(1_000) {
-                // As many as a console asks for in half a second.
+                // A console requests about this many readings every half second.
                 if round % 10 == 0 {
                     let reply = engines.tell(100)
                     replies.append(cpuSeconds(of: { console.hear(reply) }) * 1e6)
@@ -36,21 +36,23 @@ extension Measurement {
     }
 }
 
-/// Engines whose containers are always a little busy.
+/// Fake engines whose containers always use a little CPU.
 private struct BusyEngines {
     private let tasks: [SwarmTask]
     private var next = 0
     private var reading: UsageReading
 
     init(_ console: ConsoleFixture) throws {
-        guard let call = console.usageCall else { throw Unmeasurable("nobody asks for use") }
+        guard let call = console.usageCall else {
+            throw Unmeasurable("the console did not request usage")
+        }
         tasks = call.call.tasks(in: console.cluster.store)
         let answer: JSONValue = [
             "read": "2026-01-01T00:00:00Z", "cpu_stats": ["cpu_usage": ["total_usage": 0]],
             "memory_stats": ["usage": 30_000_000],
         ]
         guard let reading = UsageReading(answer), !tasks.isEmpty else {
-            throw Unmeasurable("no reading")
+            throw Unmeasurable("no usage reading is available")
         }
         self.reading = reading
     }

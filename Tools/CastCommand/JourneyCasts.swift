@@ -4,24 +4,24 @@ import Foundation
 import JourneyKit
 import TerminalKit
 
-/// Plays scripts and records what can be seen, for the documentation.
+/// Plays journey scripts and records the screen for the documentation.
 @main
 struct JourneyCasts: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "skep-casts",
-        abstract: "Play scripts against skep and write what is seen as asciicasts."
+        abstract: "Play journey scripts against skep and record them as asciicasts."
     )
 
-    @Option(help: "The program to play against.")
+    @Option(help: "Path of the skep binary.")
     var binary = ".build/release/skep"
 
-    @Option(help: ArgumentHelp("Where the recordings go.", valueName: "dir"))
+    @Option(help: ArgumentHelp("Output directory for the recordings.", valueName: "dir"))
     var output = ".build/casts"
 
-    @Option(help: "Pauses are shown no longer than so many seconds.")
+    @Option(help: "Maximum length of a recorded pause, in seconds.")
     var idle = 2.0
 
-    @Argument(help: "Scripts: *.journey")
+    @Argument(help: "Journey scripts (*.journey).")
     var scripts: [String]
 
     func run() throws {
@@ -32,7 +32,7 @@ struct JourneyCasts: ParsableCommand {
             let text = try TextFile.text(of: Array(Data(contentsOf: URL(filePath: script))))
             let journey = try JourneyReader.read(text)
             if journey.needsDocker, JourneyStage.docker == nil {
-                print("\(script): left out, there is no docker command")
+                print("\(script): skipped because the docker command is not installed")
                 continue
             }
             let name = URL(fileURLWithPath: script).deletingPathExtension().lastPathComponent

@@ -1,7 +1,7 @@
 import ClusterFuzzer
 import Foundation
 
-/// Has stories told by another process, as one that traps takes its process along.
+/// Runs scenarios in a child process, because a scenario that traps terminates its process.
 struct CrashSearch {
     let steps: Int
     let machines: Int?
@@ -10,9 +10,9 @@ struct CrashSearch {
     let isShrinking: Bool
     let only: ScenarioFamily?
 
-    /// Tells the stories of all seeds; after one that trapped, goes on with the next.
+    /// Runs the scenarios of all seeds, and continues with the next seed after a trap.
     ///
-    /// - Returns: whether no rule was broken and nothing trapped.
+    /// - Returns: `true` if there was no invariant violation and no trap.
     func run(_ seeds: ClosedRange<UInt64>) throws -> Bool {
         var isClean = true
         var rest: ClosedRange<UInt64>? = seeds
@@ -38,7 +38,7 @@ struct CrashSearch {
         return isClean
     }
 
-    /// Prints a story that is as short as can be and traps too.
+    /// Prints a minimized scenario that also traps.
     private func show(_ scenario: Scenario) throws {
         let file = FileManager.default.temporaryDirectory
             .appending(path: "skep-simulate-\(ProcessInfo.processInfo.processIdentifier).json")
@@ -51,13 +51,13 @@ struct CrashSearch {
             let end = try? Self.run(["--no-shrink", "--script", file.path], flaw, isQuiet: true)
             return end?.code == TrapReport.exitCode
         }
-        print("a short story that traps too; --script FILE tells it again:")
+        print("minimized scenario that also traps (replay it with --script FILE):")
         print(try ScriptFile.text(of: shrinker.shrink(scenario)))
     }
 
-    /// Runs this program once more.
+    /// Runs this program in a child process.
     ///
-    /// - Returns: how it ended, and the seed that it told when it trapped.
+    /// - Returns: The exit code, and the seed that was running if the child trapped.
     private static func run(
         _ arguments: [String],
         _ flaw: String?,

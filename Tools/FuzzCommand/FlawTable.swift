@@ -2,16 +2,16 @@ import ClusterFuzzer
 import Foundation
 import SwarmStore
 
-/// How many seeds it takes to find each of the planted bugs.
+/// Reports the number of seeds needed to find each planted bug.
 struct FlawTable {
     let steps: Int
     let seeds: ClosedRange<UInt64>
-    /// The one bug to plant; `nil` = each in turn.
+    /// The bug to plant, or `nil` to plant each bug in turn.
     let only: Flaw?
 
-    /// Prints one row of a table for each bug.
+    /// Prints one table row for each bug.
     func print() throws {
-        Swift.print("| planted bug | rule that broke | seeds until found |")
+        Swift.print("| planted bug | violated invariant | seeds until found |")
         Swift.print("|---|---|---|")
         for flaw in only.map({ [$0] }) ?? Flaw.allCases {
             Swift.print(row(for: flaw))
@@ -29,12 +29,12 @@ struct FlawTable {
             let count = seed - seeds.lowerBound + 1
             return "| `\(flaw.rawValue)` | `\(violation.rule.rawValue)` | \(count) |"
         }
-        return "| `\(flaw.rawValue)` | none | not in \(seeds.count) |"
+        return "| `\(flaw.rawValue)` | none | not found in \(seeds.count) |"
     }
 }
 
 extension Flaw {
-    /// Whether it only shows where managers are lost again and again: it is looked for in storms.
+    /// Whether the bug appears only when managers fail repeatedly, so finding it requires storms.
     fileprivate var isOfManagers: Bool {
         switch self {
         case .actsBeforeSync, .votesTwice, .forgetsVotes, .votesForOlderLogs,

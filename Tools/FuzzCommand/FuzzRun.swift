@@ -4,7 +4,7 @@ import ClusterFuzzer
 import Foundation
 import SwarmStore
 
-/// Goes through seeds, says how it gets on, and shows what it finds.
+/// Runs a range of seeds and prints the progress and any violations.
 struct FuzzRun {
     let steps: Int
     let flaw: Flaw?
@@ -12,9 +12,9 @@ struct FuzzRun {
     let isShrinking: Bool
     let only: ScenarioFamily?
 
-    /// Tells the stories of all seeds; if `machines` is given, only those of so many machines.
+    /// Runs the scenarios of all seeds, or only those with `machines` machines if it is set.
     ///
-    /// - Returns: whether no rule was broken.
+    /// - Returns: `true` if there was no invariant violation.
     func run(_ seeds: ClosedRange<UInt64>, machines: Int?) throws -> Bool {
         let start = CPUTime.now
         var virtual = 0.0
@@ -38,7 +38,7 @@ struct FuzzRun {
                 let done = Int(seed - seeds.lowerBound) + 1
                 print(
                     "\(done) of \(seeds.count) seeds, \(instants) instants, "
-                        + "\(Int(virtual / used)) virtual seconds a CPU second, "
+                        + "\(Int(virtual / used)) simulated seconds per CPU second, "
                         + "\(failing.count) failing"
                 )
                 fflush(nil)
@@ -59,9 +59,9 @@ struct FuzzRun {
         }
     }
 
-    /// Tells one story.
+    /// Runs one scenario.
     ///
-    /// - Returns: whether no rule was broken.
+    /// - Returns: `true` if there was no invariant violation.
     func run(_ scenario: Scenario, isTracing: Bool) throws -> Bool {
         TrapReport.begin(scenario.seed)
         if isTracing {
@@ -71,7 +71,7 @@ struct FuzzRun {
         }
         let told = ScenarioRun(scenario, flaw: flaw)
         guard let violation = told.violation else {
-            print("no rule was broken in \(told.instants) instants")
+            print("no invariant was violated in \(told.instants) instants")
             return true
         }
         print(violation.line)
@@ -79,11 +79,11 @@ struct FuzzRun {
         return false
     }
 
-    /// Prints a story that is as short as can be and breaks the same rule.
+    /// Prints a minimized scenario that violates the same invariant.
     private func show(_ scenario: Scenario, _ violation: Violation) throws {
         var shrinker = Shrinker(rule: violation.rule, flaw: flaw)
         let short = shrinker.shrink(scenario)
-        print("a short story that breaks the rule too; --script FILE tells it again:")
+        print("minimized scenario with the same violation (replay it with --script FILE):")
         print(try ScriptFile.text(of: short))
         if let again = ScenarioRun(short, flaw: flaw).violation { print(again.line) }
     }
@@ -103,11 +103,11 @@ enum ScenarioFamily: String, CaseIterable, ExpressibleByArgument {
 
 /// The CPU time of this process.
 enum CPUTime {
-    /// In seconds.
+    /// The CPU time in seconds.
     static var now: Double { Double(clock()) / Double(CLOCKS_PER_SEC) }
 }
 
-/// A story as a file: JSON, one step to a line.
+/// Reads and writes scenario files, which are JSON with one step per line.
 enum ScriptFile {
     static func text(of scenario: Scenario) throws -> String {
         let encoder = JSONEncoder()

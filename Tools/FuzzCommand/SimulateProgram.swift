@@ -3,39 +3,44 @@ import ClusterFuzzer
 import Foundation
 import SwarmStore
 
-/// `skep-simulate`: tells stories to simulated clusters until one breaks a rule.
+/// `skep-simulate` runs scenarios on simulated clusters and reports invariant violations.
 @main
 struct SimulateProgram: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "skep-simulate",
-        abstract: "Tries to break simulated clusters with random requests and faults."
+        abstract: "Test simulated clusters with random requests and faults."
     )
 
-    @Option(help: "How many seeds, or a range such as 100..199.")
+    @Option(help: "Number of seeds, or a range such as 100..199.")
     var seeds = "200"
-    @Option(help: "One seed only; the same seed gives the same story.")
+    @Option(help: "Run a single seed. The same seed always generates the same scenario.")
     var seed: UInt64?
-    @Option(help: "What happens in each story.")
+    @Option(help: "Number of steps in each scenario.")
     var steps = 40
-    @Option(help: "Only stories that begin with so many machines.")
+    @Option(help: "Run only scenarios that start with this number of nodes.")
     var nodes: Int?
     @Option(help: "Run only the scenarios of Swarm itself, or only those of skep's operations.")
     var only: ScenarioFamily?
 
-    @Option(help: "A story from a file instead of a seed.")
+    @Option(help: "Run a scenario from a file instead of a seed.")
     var script: String?
-    @Flag(help: "Print all that happens.")
+    @Flag(help: "Print every event.")
     var trace = false
-    @Flag(help: "Do not look for a shorter story.")
+    @Flag(help: "Do not minimize failing scenarios.")
     var noShrink = false
-    @Flag(help: "Storms only: machines and links fail without mercy; another story for each seed.")
+    @Flag(help: "Generate storm scenarios, in which machines and links fail constantly.")
     var storms = false
-    @Option(help: "Plant a bug, to see whether it is found.")
+    @Option(help: "Plant the named bug to check that the fuzzer finds it.")
     var flaw: String?
-    @Flag(help: "Plant each known bug, or that of --flaw, and print how many seeds it took.")
+    @Flag(
+        help: """
+            Plant each known bug, or the one in --flaw, and print the number of seeds needed to \
+            find it.
+            """
+    )
     var flaws = false
 
-    @Flag(help: ArgumentHelp("Told by another process that lives on.", visibility: .hidden))
+    @Flag(help: ArgumentHelp("Run as the child of a supervising process.", visibility: .hidden))
     var worker = false
 
     func run() throws {
@@ -43,7 +48,10 @@ struct SimulateProgram: ParsableCommand {
         let planted = try flaw.map { name in
             guard let flaw = Flaw(rawValue: name) else {
                 throw ValidationError(
-                    "known bugs: \(Flaw.allCases.map(\.rawValue).joined(separator: ", "))"
+                    """
+                    unknown bug; valid values: \
+                    \(Flaw.allCases.map(\.rawValue).joined(separator: ", "))
+                    """
                 )
             }
             return flaw

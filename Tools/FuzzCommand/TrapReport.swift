@@ -1,12 +1,12 @@
 import Foundation
 
-/// Says which seed was told when the process trapped, as a trap ends it without a word of the story.
+/// Reports the current seed when the process traps, because a trap does not identify the scenario.
 enum TrapReport {
-    /// What the process ends with.
+    /// The exit code after a trap.
     static let exitCode: Int32 = 3
     private static let mark: StaticString = ": the program trapped"
 
-    /// The seed that a trapped process named.
+    /// Parses the seed from the output of a process that trapped.
     static func seed(in text: String) -> UInt64? {
         let mark = "\(mark)"
         for line in text.split(separator: "\n") where line.hasSuffix(mark) {
@@ -15,12 +15,15 @@ enum TrapReport {
         return nil
     }
 
-    /// The seed that is told; written before each story, read by the signal handler only.
+    /// The current seed.
     ///
-    /// Unsafe on purpose: a handler must take no lock, and the thread that trapped wrote it itself.
+    /// It is written before each scenario and read only by the signal handler.
+    ///
+    /// It is deliberately unsafe: a signal handler must not take locks, and the thread that trapped
+    /// is also the writer.
     nonisolated(unsafe) private static var seed: UInt64 = 0
 
-    /// Has traps report the seed from now on.
+    /// Installs the signal handlers that report the seed.
     static func install() {
         for number in [SIGILL, SIGTRAP, SIGABRT, SIGSEGV, SIGBUS, SIGFPE] {
             signal(number) { _ in TrapReport.say() }
@@ -29,7 +32,7 @@ enum TrapReport {
 
     static func begin(_ seed: UInt64) { self.seed = seed }
 
-    /// Writes without allocating, and ends the process.
+    /// Writes the seed without allocating, and exits.
     private static func say() {
         write("seed ")
         var digits: (UInt64, Int) = (seed, 1)

@@ -4,7 +4,7 @@ import Foundation
 import ProgramKit
 import Theming
 
-/// Shows what has changed on the golden screens: as pictures in a page, and as rows in the terminal.
+/// Shows changes to the golden screens, rendered in an HTML page and as rows in the terminal.
 @main
 enum ScreenReview {
     private static let folder = "Tests/ConsoleTests/Screens"
@@ -25,7 +25,7 @@ enum ScreenReview {
         let theme = try ThemeLibrary().theme(named: "dark")
         let body = changes.map { $0.html(theme) }.joined(separator: "\n")
         try Data((ScreenChange.head + body).utf8).write(to: URL(filePath: page))
-        print("\(changes.count) screens have changed; \(page) shows them side by side")
+        print("\(changes.count) screens changed; open \(page) to compare them side by side")
     }
 
     private static func git(_ words: String...) throws -> String {
@@ -35,7 +35,7 @@ enum ScreenReview {
     }
 }
 
-/// A golden file: glyphs, and below them the letter of each cell's style.
+/// A golden file: the rows of glyphs, followed by a style letter for each cell.
 struct ScreenPicture {
     let rows: [String]
     let styles: [[Character]]
@@ -61,12 +61,14 @@ struct ScreenChange {
     let old: ScreenPicture
     let new: ScreenPicture
 
-    /// Those that differ.
+    /// The indexes of the rows that differ.
     var rows: [Int] {
         (0..<max(old.rows.count, new.rows.count)).filter { !old.isSame(as: new, at: $0) }
     }
 
-    /// The rows that have changed; only their colours if both lines are the same.
+    /// The changed rows as a diff.
+    ///
+    /// If both lines are identical, only their colors changed.
     var text: String {
         let lines = rows.flatMap { row in
             [("-", old), ("+", new)].compactMap { sign, picture in

@@ -16,7 +16,7 @@ extension Scenario {
     }
 }
 
-/// Draws episodes: an operation, followed by whatever interferes with it.
+/// Generates random episodes: an operation, followed by events that interfere with it.
 private struct OperationScenarioWriter {
     let machines: [MachinePlan]
     private var draw: RandomChoices

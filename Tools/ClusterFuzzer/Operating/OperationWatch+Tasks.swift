@@ -3,7 +3,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-// What a move may do to running tasks.
+// Checks the effects of a move on running tasks.
 extension OperationWatch {
     mutating func checkTasks(_ changes: StepChanges, _ findings: inout Findings) {
         for change in changes.differences.tasks {

@@ -8,7 +8,7 @@ import SwarmStore
 ///
 /// It keeps its own model of each user's spec, independent of how the operations restore one.
 struct OperationWatch {
-    /// Who sent a request, and why.
+    /// The sender and the reason of a request.
     enum Purpose {
         case client
         case clientEdit(SpecChange)
@@ -20,7 +20,7 @@ struct OperationWatch {
 
     struct Model {
         var spec: ServiceSpec
-        /// What the user's spec was when Swarm saved its previous spec.
+        /// The user's spec at the time that Swarm saved its previous spec.
         var previous: ServiceSpec?
         var lastClientWrite: Moment?
         var lastWriteWasSkeps = false
@@ -65,7 +65,7 @@ struct OperationWatch {
     mutating func note(_ action: OperatorAction) {
         switch action {
         case .maintain(_, let stopped): pinned = stopped
-        // This user wants the services moved, whatever an earlier maintenance asked for.
+        // A drain moves the services even if an earlier maintenance pinned them.
         case .drain: pinned = []
         // A new skep has to find out about changed registry credentials again.
         case .recover: for id in models.keys { models[id]?.stoppedElsewhere = 0 }
@@ -198,7 +198,7 @@ struct OperationWatch {
 
     static func isGood(_ image: String) -> Bool { SimulatedImages.isSteady(image) }
 
-    // MARK: - What skep reports
+    // MARK: - Reports
 
     mutating func check(
         _ report: SimulatedOperator.Report,

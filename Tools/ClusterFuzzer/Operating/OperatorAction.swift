@@ -1,6 +1,6 @@
 package import SwarmModel
 
-/// Something that a user does with skep in a scenario.
+/// An action that a user performs with skep in a scenario.
 package enum OperatorAction: Hashable, Codable, Sendable {
     case edit(service: String, SpecChange)
     case pause(service: String)
@@ -13,7 +13,8 @@ package enum OperatorAction: Hashable, Codable, Sendable {
     case cancel
     /// skep exits without any cleanup after it has sent this many more requests.
     case crash(afterRequests: Int)
-    /// A new skep, which knows only the cluster, finishes or cancels what it finds there.
+    /// A new skep process, which knows only the cluster state, resumes or cancels unfinished
+    /// operations.
     case recover(cancels: Bool)
 }
 

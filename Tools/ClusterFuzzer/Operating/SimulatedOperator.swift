@@ -8,7 +8,7 @@ import SwarmStore
 ///
 /// It drives the `Operations` target as the console and the subcommands do.
 struct SimulatedOperator {
-    /// One request, with what the invariants need to know about it.
+    /// A request, with the context that the invariants need.
     struct Request {
         let command: ClusterCommand
         var purpose = OperationWatch.Purpose.operation
@@ -16,7 +16,7 @@ struct SimulatedOperator {
         var job: Int?
     }
 
-    /// What skep reports to its user.
+    /// A result that skep reports to its user.
     enum Report {
         case rollbackPlanned(Service, image: String)
         case rollbackSucceeded(ServiceID)

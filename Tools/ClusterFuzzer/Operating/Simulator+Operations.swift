@@ -8,12 +8,12 @@ import SwarmWorld
 
 // Runs skep's operations inside a simulation.
 extension Simulator {
-    /// How often the user restarts skep to finish what is left after the faults have ended.
+    /// The number of times that the user restarts skep to finish operations after the faults end.
     private static let recoveryRounds = 6
 
-    /// What skep sees.
+    /// The cluster snapshot that skep sees.
     ///
-    /// Every fourth seed shows it only what the Engine API returns.
+    /// For every fourth seed, it contains only the data that the Engine API returns.
     private var snapshot: ClusterSnapshot {
         let isMirrored = scenario.seed % 4 == 1 && world.store.flaw == nil
         var snapshot = ClusterSnapshot(
@@ -29,7 +29,9 @@ extension Simulator {
         return snapshot
     }
 
-    /// Takes a step that involves skep or one of the other clients; returns whether it was one.
+    /// Takes a step that involves skep or another client.
+    ///
+    /// Returns `false` for any other step.
     mutating func takeOperationStep(_ action: ScenarioAction) -> Bool {
         switch action {
         case .operate(let action):
@@ -73,7 +75,7 @@ extension Simulator {
         nextOperationStep = user.isIdle ? nil : world.now + SimulatedOperator.interval
     }
 
-    /// Lets the user finish every operation, and checks that nothing is left.
+    /// Lets the user finish every operation, and checks that no markers remain.
     mutating func finishOperations() {
         guard hasOperations else { return }
         pass(.seconds(30))
@@ -94,7 +96,8 @@ extension Simulator {
         keep(findings)
     }
 
-    /// Does what only the user can: fixes broken images, activates nodes and forgets maintenance.
+    /// Performs the fixes that need a user: replaces broken images, activates nodes and discards
+    /// the maintenance record.
     private mutating func removeObstacles(_ record: MaintenanceRecord?) {
         if let record { take(record.removal) }
         for node in world.store.nodes where node.marker == nil {

@@ -2,12 +2,12 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Turns the names of a story into the ids of a World.
+/// Resolves the names in a scenario to the IDs in a `World`.
 struct NameBindings {
-    /// Versions that services had, by name; the oldest first.
+    /// The past versions of each service by name, oldest first.
     private var versions: [String: [UInt64]] = [:]
 
-    /// The request that a step stands for; `nil` if what it names is not there.
+    /// Returns the request for a step, or `nil` if the step names an object that does not exist.
     mutating func request(for action: ScenarioAction, in store: Store) -> ClusterCommand? {
         switch action {
         case .createService(let plan): plan.spec(in: store).map(ClusterCommand.createService)
@@ -143,7 +143,7 @@ struct NameBindings {
         return .updateCluster(version: store.cluster.meta.version, spec: spec)
     }
 
-    /// The node of that host name.
+    /// Returns the node with the given hostname.
     static func node(_ name: String, in store: Store) -> Node? {
         store.nodes.first { $0.description.hostname == name }
     }
@@ -164,7 +164,7 @@ extension MachinePlan {
 }
 
 extension ServicePlan {
-    /// The spec with ids in the place of names; `nil` if one of them is not there.
+    /// Returns the spec with names resolved to IDs, or `nil` if a named object does not exist.
     func spec(in store: Store) -> ServiceSpec? {
         var spec = self.spec
         if let node = avoidedNode.flatMap({ NameBindings.node($0, in: store) }) {

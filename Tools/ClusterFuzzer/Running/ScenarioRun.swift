@@ -2,19 +2,19 @@ import Basics
 package import SwarmStore
 import SwarmWorld
 
-/// One story told and watched, with what came of it.
+/// The result of running one scenario and checking its invariants.
 package struct ScenarioRun: Sendable {
-    /// Every story of so many is told twice.
+    /// One in this many scenarios runs twice.
     private static let repeatInterval: UInt64 = 8
 
     package let scenario: Scenario
     package let violation: Violation?
-    /// How much of the cluster's time it took, the second telling included.
+    /// The cluster time that the scenario took, including the second run.
     package let virtualTime: Duration
-    /// Moments at which something happened.
+    /// The number of instants at which something happened.
     package let instants: Int
 
-    /// Tells the story of a seed.
+    /// Runs the scenario of a seed.
     package init(seed: UInt64, steps: Int, flaw: Flaw? = nil, isStormy: Bool = false) {
         self.init(
             Scenario(seed: seed, steps: steps, isStormy: isStormy),
@@ -28,8 +28,10 @@ package struct ScenarioRun: Sendable {
         self.init(Scenario(operationsSeed: seed, steps: steps), flaw: flaw, isRepeated: false)
     }
 
-    /// Tells a story; if it `isRepeated`, once more with a World that is saved and restored half
-    /// way, which must end as the first one did, byte for byte.
+    /// Runs a scenario.
+    ///
+    /// If `isRepeated` is true, it runs again with a `World` that is saved and restored halfway.
+    /// Both runs must end in the same state, byte for byte.
     package init(_ scenario: Scenario, flaw: Flaw? = nil, isRepeated: Bool = true) {
         self.scenario = scenario
         var first = Simulator(scenario, flaw: flaw)
@@ -54,7 +56,7 @@ package struct ScenarioRun: Sendable {
             rule: .sameSeedSameStory,
             moment: second.world.now,
             step: scenario.steps.count,
-            text: "the World that was saved half way ended otherwise"
+            text: "the World that was restored halfway ended in a different state"
         )
     }
 }

@@ -1,15 +1,15 @@
 import SwarmModel
 package import SwarmStore
 
-/// Finds a short story that goes wrong as a long one does.
+/// Shrinks a failing scenario to a shorter one that fails in the same way.
 package struct Shrinker {
-    /// Stories told at most.
+    /// The maximum number of scenarios to run.
     private static let attemptsMaximum = 600
 
     private let goesWrong: (Scenario) -> Bool
     private var attempts = 0
 
-    /// Looks for a story that breaks the same rule.
+    /// Creates a shrinker that looks for a violation of the same invariant.
     package init(rule: Invariant, flaw: Flaw? = nil) {
         self.init { scenario in
             let isRepeated = rule == .sameSeedSameStory
@@ -17,10 +17,10 @@ package struct Shrinker {
         }
     }
 
-    /// Looks for a story of which somebody else says that it goes wrong in the same way.
+    /// Creates a shrinker that uses the given predicate to recognize the failure.
     package init(_ goesWrong: @escaping (Scenario) -> Bool) { self.goesWrong = goesWrong }
 
-    /// Takes steps and machines away, and waits out, as long as it still goes wrong.
+    /// Removes steps, machines and waits as long as the scenario still fails.
     package mutating func shrink(_ scenario: Scenario) -> Scenario {
         var best = scenario
         var length = max(1, best.steps.count / 2)
@@ -40,7 +40,7 @@ package struct Shrinker {
         while start < best.steps.count {
             let range = start..<min(start + length, best.steps.count)
             var shorter = best
-            // The time that a step took is kept: what follows may depend on it.
+            // Keep the time that the removed steps took, because later steps may depend on it.
             let time = best.steps[range].reduce(0) { $0 + $1.after }
             shorter.steps.removeSubrange(range)
             if range.lowerBound < shorter.steps.count {

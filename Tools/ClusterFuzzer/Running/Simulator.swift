@@ -3,19 +3,21 @@ import SwarmModel
 package import SwarmStore
 package import SwarmWorld
 
-/// Tells a story to a World and watches every instant of it.
+/// Runs a scenario on a `World` and checks the invariants at every instant.
 package struct Simulator {
-    /// How much of the cluster's time passes after the story before it must be at rest.
+    /// The cluster time allowed for convergence after the scenario ends.
     private static let healingMaximum = Duration.seconds(2_400)
     private static let healingStep = Duration.seconds(20)
-    /// Instants between two comparisons of indexes and mirrors with what they are made of.
+    /// The number of instants between audits, which compare indexes and mirrors with their sources.
     private static let auditInterval = 40
 
     package let scenario: Scenario
     package private(set) var world: World
-    /// What happened, for a reader; empty unless asked for.
+    /// A readable log of the run.
+    ///
+    /// It is empty unless tracing is enabled.
     package private(set) var trace: [String] = []
-    /// How many instants there were.
+    /// The number of instants so far.
     package private(set) var instants = 0
     let isTracing: Bool
     let hasOperations: Bool
@@ -47,11 +49,11 @@ package struct Simulator {
         watches = Watches()
     }
 
-    /// Tells the whole story, heals the cluster, and waits for rest.
+    /// Runs the whole scenario, heals the cluster and waits for it to converge.
     ///
-    /// - Parameter restoredAfter: the number of steps after which the World is saved and the saved
-    ///   one goes on; `nil` = never.
-    /// - Returns: the first rule that was broken; `nil` if none was.
+    /// - Parameter restoredAfter: The number of steps after which the `World` is saved and
+    ///   restored, or `nil` for never.
+    /// - Returns: The first invariant violation, or `nil` if there was none.
     package mutating func run(restoredAfter: Int? = nil) -> Violation? {
         for machine in scenario.nodes { take(.addNode(machine.newNode)) }
         pass(.seconds(5))
@@ -67,7 +69,7 @@ package struct Simulator {
                 if isTracing { record("step \(stepCount): \(step.action)") }
                 let via = step.via.flatMap { NameBindings.node($0, in: world.store)?.id }
                 if !takeOperationStep(step.action), !takeStep(step.action, via: via), isTracing {
-                    record("step \(stepCount) names what is not there")
+                    record("step \(stepCount) names an object that does not exist")
                 }
             }
             if stepCount == restoredAfter { saveAndRestore() }
@@ -100,7 +102,7 @@ package struct Simulator {
         instant(.request(request.id, command, via: node), at: world.now, request: request)
     }
 
-    /// Takes the power from all machines of a zone at one instant, or gives it back.
+    /// Powers all machines in a zone off or on at the same instant.
     private mutating func cutPower(of zone: String, isBack: Bool) {
         if isTracing { record("step \(stepCount): power of zone \(zone) \(isBack ? "on" : "off")") }
         for node in world.store.nodes where world.topology.zone(of: node.id) == zone {
@@ -108,7 +110,7 @@ package struct Simulator {
         }
     }
 
-    /// Sends what makes the stack's objects, and then, when they are there, its services.
+    /// Creates the stack's networks, secrets and configs first, and then its services.
     private mutating func deploy(_ text: String, as stack: String) {
         if isTracing { record("step \(stepCount): stack \(stack)\n\(text)") }
         for _ in 0..<2 {
@@ -119,7 +121,7 @@ package struct Simulator {
         }
     }
 
-    /// Lets time pass, one instant after the other.
+    /// Advances time one instant at a time.
     mutating func pass(_ time: Duration) {
         let end = world.now + time
         while violation == nil, let step = nextOperationStep, step <= end {
@@ -164,13 +166,15 @@ package struct Simulator {
         watches.check(sight, outstanding: unanswered, read: read, &findings)
         if hasOperations { operationWatch.check(sight, &findings) }
         if request == nil, let next = world.nextDeadline {
-            findings.expect(next > world.now, .timeGoesOn, "woken again at the same moment")
+            findings.expect(next > world.now, .timeGoesOn, "the next deadline is not in the future")
         }
         if !hasOperations, instants.isMultiple(of: Self.auditInterval) { audit(&findings) }
         keep(findings)
     }
 
-    /// What one manager says after the other, if it answers.
+    /// Reads the store from each manager in turn.
+    ///
+    /// Returns `nil` if the manager does not respond.
     private mutating func readFromSomeManager() -> Store? {
         let voters = world.managers.voters
         guard !voters.isEmpty else { return nil }
@@ -185,7 +189,7 @@ package struct Simulator {
             let request = outstanding.removeValue(forKey: id)
         else { return nil }
         if let job = jobs.removeValue(forKey: id) { user.receive(result, job: job, now: world.now) }
-        // One that failed later than it was sent may have been written all the same.
+        // A request that failed after a delay may still have been committed.
         if case .failure = result, request.id != sent?.id { uncertain.append(request) }
         return Answered(request: request, result: result)
     }
@@ -198,12 +202,12 @@ package struct Simulator {
             step: stepCount,
             text: first.text
         )
-        if isTracing { record("BROKEN \(first.rule.rawValue): \(first.text)") }
+        if isTracing { record("VIOLATION \(first.rule.rawValue): \(first.text)") }
     }
 
-    // MARK: - The end
+    // MARK: - Healing and final checks
 
-    /// Mends everything that can be mended and waits until nothing is left to be done.
+    /// Clears all recoverable faults and waits until the cluster converges.
     private mutating func heal() {
         if isTracing { record("healing") }
         take(.fault(.heal))
@@ -227,7 +231,7 @@ package struct Simulator {
         findings.expect(
             outstanding.isEmpty,
             .everyRequestIsAnswered,
-            "\(outstanding.count) requests were never answered"
+            "\(outstanding.count) requests never got a response"
         )
         audit(&findings)
         if !hasOperations { compareSaved(&findings) }
@@ -237,7 +241,7 @@ package struct Simulator {
     private func audit(_ findings: inout Findings) {
         FileCheck.look(at: world, isAtRest: false, &findings)
         for text in world.store.audit() { findings.record(.indexesAgree, text) }
-        // The machines are ahead of the store while the managers agree.
+        // The controllers are ahead of the store while a write waits for consensus.
         guard world.canWrite else { return }
         for text in world.auditMirrors() { findings.record(.mirrorsAgree, text) }
     }
@@ -246,7 +250,11 @@ package struct Simulator {
         guard let bytes = bytes, let restored = try? BinaryCoder.decode(World.self, from: bytes),
             let again = try? BinaryCoder.encode(restored)
         else { return findings.record(.savedIsSame, "the World cannot be saved") }
-        findings.expect(bytes == again, .savedIsSame, "saving twice gives other bytes")
+        findings.expect(
+            bytes == again,
+            .savedIsSame,
+            "saving the restored World produces different bytes"
+        )
     }
 
     private mutating func saveAndRestore() {
@@ -258,7 +266,7 @@ package struct Simulator {
         if let flaw { world.plant(flaw) }
     }
 
-    /// The whole World as bytes; `nil` if it cannot be saved.
+    /// The encoded `World`, or `nil` if it cannot be saved.
     package var bytes: [UInt8]? { try? BinaryCoder.encode(world) }
 }
 
@@ -274,7 +282,7 @@ extension Simulator {
         for answer in sight.answers {
             switch answer.result {
             case .success: break
-            case .failure(let error): record("refused: \(error.message)")
+            case .failure(let error): record("rejected: \(error.message)")
             }
         }
         for change in sight.differences.tasks { record(Self.text(change)) }
@@ -284,7 +292,7 @@ extension Simulator {
 
     private static func text(_ change: Difference<SwarmTask>) -> String {
         guard let task = change.after ?? change.before else { return "" }
-        let state = change.after.map { "\($0.state) wanted \($0.desiredState)" } ?? "deleted"
+        let state = change.after.map { "\($0.state) desired \($0.desiredState)" } ?? "deleted"
         let error = change.after?.status.error ?? ""
         let version = task.specVersion.map { "\($0)" } ?? "-"
         let node = task.nodeID.map(\.short) ?? "-"
@@ -294,7 +302,7 @@ extension Simulator {
     private static func text(_ change: Difference<Node>) -> String {
         guard let node = change.after ?? change.before else { return "" }
         let state = change.after.map { "\($0.status.state) \($0.spec.availability) \($0.role)" }
-        return "node \(node.displayName) \(node.id.short): \(state ?? "gone")"
+        return "node \(node.displayName) \(node.id.short): \(state ?? "removed")"
     }
 
     private static func text(_ change: Difference<Service>) -> String {

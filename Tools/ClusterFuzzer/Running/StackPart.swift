@@ -3,9 +3,10 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// A stack of a story: a name and the text of a Compose file.
+/// A stack in a scenario, given as a name and the text of a Compose file.
 enum StackPart {
-    /// The requests that `docker stack deploy` would send next; `[]` if the text is no stack.
+    /// Returns the requests that `docker stack deploy` would send next, or `[]` if the stack is
+    /// invalid.
     static func requests(for text: String, as name: String, in store: Store) -> [ClusterCommand] {
         let file = SourceFile(path: "compose.yml", text: text)
         guard
@@ -18,7 +19,9 @@ enum StackPart {
         return commands.map(sealed)
     }
 
-    /// Secrets come sealed into the core; here the seal is none.
+    /// The core expects encrypted secrets.
+    ///
+    /// The fuzzer marks them as sealed without encrypting them.
     private static func sealed(_ command: ClusterCommand) -> ClusterCommand {
         guard case .createSecret(var spec) = command, case .plain(let bytes) = spec.data else {
             return command

@@ -3,26 +3,26 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// What one instant of the cluster's time changed, as the watches see it.
+/// The changes made in one instant of cluster time, which are the input of the watches.
 struct StepChanges {
     let before: Store
     let after: Store
     let differences: StoreDifferences
-    /// When it was.
+    /// The time of the instant.
     let now: Moment
-    /// The request that came at this instant; `nil` if only time passed.
+    /// The request that arrived at this instant, or `nil` if only time passed.
     let request: SentRequest?
-    /// Answers that were given at this instant, with what they answer.
+    /// The responses sent at this instant, with their requests.
     let answers: [Answered]
     let leadership: Leadership
-    /// How far each manager has come, after the instant.
+    /// Each manager's applied index after the instant.
     let carriedOut: [AppliedIndex]
 
-    /// Whether another manager leads than before the instant, or none does.
+    /// Whether the leader or its term changed during the instant.
     var leaderChanged: Bool { leadership.before != leadership.after }
     var canCommit: Bool { leadership.canCommit }
 
-    /// Whether a task's node, in one of the two states, can keep it.
+    /// Returns whether the task's node could keep the task both before and after the instant.
     func hadValidNode(_ task: SwarmTask) -> Bool {
         guard let id = task.nodeID else { return true }
         guard let before = before.node(id), let after = after.node(id) else { return false }
@@ -30,7 +30,7 @@ struct StepChanges {
     }
 }
 
-/// A request that was sent, with what it was made of.
+/// A request that was sent, with its command.
 struct SentRequest {
     let id: RequestNumber
     let command: ClusterCommand
@@ -38,13 +38,13 @@ struct SentRequest {
 
 typealias RequestNumber = UInt64
 
-/// A request and its answer.
+/// A request and its response.
 struct Answered {
     let request: SentRequest
     let result: Result<CommandOutcome, EngineError>
 }
 
-/// Who led before an instant and after it.
+/// The leader before and after an instant.
 struct Leadership {
     struct LeaderTerm: Equatable {
         let leader: NodeID?
@@ -53,8 +53,8 @@ struct Leadership {
 
     let before: LeaderTerm
     let after: LeaderTerm
-    /// Whether a majority of the managers stood behind the leader all the time.
+    /// Whether the leader had a quorum throughout the instant.
     let canCommit: Bool
-    /// Whether one did at the beginning or at the end.
+    /// Whether the leader had a quorum at the start or at the end of the instant.
     let mayHaveCommitted: Bool
 }

@@ -1,20 +1,20 @@
 package import Basics
 
-/// A rule that was broken, and where.
+/// An invariant violation and the point at which it occurred.
 package struct Violation: Hashable, Sendable {
     package let rule: Invariant
     package let moment: Moment
-    /// How many steps of the story had been taken.
+    /// The number of scenario steps taken before the violation.
     package let step: Int
     package let text: String
 
-    /// One line for a reader.
+    /// A one-line description.
     package var line: String {
         "\(rule.rawValue) after step \(step) at \(moment.nanoseconds / 1_000_000) ms: \(text)"
     }
 }
 
-/// Collects what the watches find.
+/// Collects the violations that the watches find.
 struct Findings {
     private(set) var list: [(rule: Invariant, text: String)] = []
 
@@ -22,7 +22,7 @@ struct Findings {
         list.append((rule, text()))
     }
 
-    /// Notes the finding unless the rule holds.
+    /// Records a violation unless the condition holds.
     mutating func expect(
         _ holds: Bool,
         _ rule: Invariant,

@@ -2,12 +2,14 @@ import SwarmModel
 import SwarmWorld
 
 extension World {
-    /// Who leads, and since which election.
+    /// The current leader and its term.
     var reign: Leadership.LeaderTerm {
         Leadership.LeaderTerm(leader: managers.leader, term: leaderTerm ?? 0)
     }
 
-    /// Whether a leader has a majority of the managers with it, counted here and not asked.
+    /// Whether the leader can reach a majority of the managers.
+    ///
+    /// This is computed from the topology, independently of Raft.
     var canCommitByCount: Bool {
         guard let leader = managers.leader else { return false }
         let voters = managers.voters

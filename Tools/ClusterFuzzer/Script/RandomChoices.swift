@@ -1,6 +1,6 @@
 import Basics
 
-/// A generator with the questions that stories are made of.
+/// A random generator with helpers for building scenarios.
 struct RandomChoices {
     private var random: SeededGenerator
 
@@ -10,14 +10,16 @@ struct RandomChoices {
         range.lowerBound + Int(random.next() % UInt64(range.count))
     }
 
-    /// True once in `count` times.
+    /// Returns `true` with a probability of 1 in `count`.
     mutating func oneIn(_ count: Int) -> Bool { random.next() % UInt64(count) == 0 }
 
     mutating func element<Element>(_ list: [Element]) -> Element? {
         list.isEmpty ? nil : list[number(0...list.count - 1)]
     }
 
-    /// One of the weighted choices; the weights are small whole numbers.
+    /// Picks one of the choices at random.
+    ///
+    /// The weights are small integers.
     mutating func choice<Choice>(_ choices: [(Int, Choice)]) -> Choice {
         var rest = number(0...choices.reduce(0) { $0 + $1.0 } - 1)
         for (weight, choice) in choices {

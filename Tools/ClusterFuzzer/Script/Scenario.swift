@@ -1,13 +1,15 @@
 package import SwarmModel
 
-/// A story to be told to a World: a cluster, and what happens to it.
+/// A cluster and the sequence of events to run on it.
 ///
-/// Everything is named by name, never by id, so that a story from which steps were taken away is
-/// still a story. What a step names and what is not there makes the step do nothing.
+/// Steps refer to objects by name instead of ID, so a scenario stays valid when steps are removed.
+/// A step that names a missing object does nothing.
 package struct Scenario: Hashable, Codable, Sendable {
-    /// Decides every matter of chance inside the World.
+    /// The random seed of the `World`.
     package var seed: UInt64
-    /// The machines that join at the start; the first is a manager.
+    /// The machines that join at the start.
+    ///
+    /// The first is a manager.
     package var nodes: [MachinePlan]
     package var steps: [ScenarioStep]
 
@@ -22,16 +24,16 @@ package struct Scenario: Hashable, Codable, Sendable {
     }
 }
 
-/// A machine of a story.
+/// A machine in a scenario.
 package struct MachinePlan: Hashable, Codable, Sendable {
     package var name: String
     package var role: NodeRole
     package var cores: Int
     package var memoryMegabytes: Int
     package var labels: [String: String]
-    /// The data centre it stands in.
+    /// The machine's data center.
     package var zone: String
-    /// What it offers beyond CPU and memory.
+    /// The machine's generic resources.
     package var generic: [GenericResource]
 
     package init(
@@ -53,7 +55,9 @@ package struct MachinePlan: Hashable, Codable, Sendable {
     }
 }
 
-/// A service of a story: a spec whose networks, secrets and configs are still names.
+/// A service in a scenario.
+///
+/// Its networks, secrets and configs are given by name.
 package struct ServicePlan: Hashable, Codable, Sendable {
     package var spec: ServiceSpec
     package var networks: [String] = []
@@ -65,12 +69,12 @@ package struct ServicePlan: Hashable, Codable, Sendable {
     package init(spec: ServiceSpec) { self.spec = spec }
 }
 
-/// One thing that happens, some time after the one before.
+/// An action that happens some time after the previous step.
 package struct ScenarioStep: Hashable, Codable, Sendable {
-    /// Milliseconds of the cluster's time since the step before.
+    /// Milliseconds of cluster time since the previous step.
     package var after: Int
     package var action: ScenarioAction
-    /// The node whose engine is asked; `nil` = that of any manager.
+    /// The node whose engine receives the request, or `nil` for any manager.
     package var via: String?
 
     package init(after: Int, action: ScenarioAction, via: String? = nil) {
@@ -80,16 +84,16 @@ package struct ScenarioStep: Hashable, Codable, Sendable {
     }
 }
 
-/// What can happen.
+/// An action in a scenario.
 package enum ScenarioAction: Hashable, Codable, Sendable {
     case createService(ServicePlan)
     case updateService(ServicePlan)
-    /// An update that carries a version the service had before, or never had.
+    /// An update with an outdated or nonexistent version.
     case updateStale(ServicePlan)
     case scale(service: String, replicas: UInt64)
-    /// The same spec once more, with another number that makes every task dirty.
+    /// A forced update: the spec is unchanged, but every task becomes dirty.
     case force(service: String)
-    /// `docker stack deploy` of the text of a Compose file.
+    /// `docker stack deploy` with the text of a Compose file.
     case deploy(stack: String, text: String)
     case rollBack(service: String)
     case removeService(String)
@@ -114,31 +118,40 @@ package enum ScenarioAction: Hashable, Codable, Sendable {
     case removeConfig(String)
     case setHistoryLimit(Int)
 
-    /// Ends the container of the service's n-th running task, counted round and round.
+    /// Kills the container of the service's nth running task.
+    ///
+    /// The index wraps around.
     case killContainer(service: String, index: Int)
     case sendRequests(service: String, count: Int)
     case powerOff(node: String)
     case powerOn(node: String)
 
     case cut(node: String, from: String)
-    /// The power of a whole zone goes at one instant, or comes back.
+    /// Powers off a whole zone at one instant.
+    ///
+    /// `powerBack` powers it on again.
     case powerCut(zone: String)
     case powerBack(zone: String)
-    /// What the machine's disk is told is safe only so many milliseconds later; 0 = at once.
+    /// Delays the machine's disk syncs by the given milliseconds.
+    ///
+    /// 0 removes the delay.
     case slowDisk(node: String, milliseconds: Int)
-    /// The machine's clock runs so many thousandths too fast and is off by so many milliseconds.
+    /// Makes the machine's clock run `permille` thousandths too fast and shifts it by `offset`
+    /// milliseconds.
     case skewClock(node: String, permille: Int, offset: Int)
 
-    /// Cuts two zones apart.
+    /// Partitions two zones from each other.
     case partition(zone: String, from: String)
     case isolate(node: String)
-    /// Makes a link slow and bad: milliseconds, and percentages of loss and duplication.
+    /// Degrades a link.
+    ///
+    /// Latency is in milliseconds, and loss and duplication are percentages.
     case disturb(zone: String, to: String, latency: Int, loss: Int, duplication: Int)
     case mendLinks
 }
 
 extension ScenarioAction {
-    /// The zone whose power goes or comes back; `nil` for everything else.
+    /// The zone that the action powers off or on, or `nil` for other actions.
     var powerCutZone: String? {
         switch self {
         case .powerCut(let zone), .powerBack(let zone): zone

@@ -2,13 +2,14 @@ import Basics
 import SwarmModel
 
 extension Scenario {
-    /// The story of a seed.
+    /// Generates the scenario of a seed.
     ///
     /// - Parameters:
-    ///   - seed: decides the whole story.
-    ///   - steps: how many things happen; a shorter story is the beginning of a longer one.
-    ///   - isStormy: whether every other thing befalls machines and links in any case, and spares
-    ///     no manager, with links that are slow; else one story in twelve is nearly so.
+    ///   - seed: Determines the whole scenario.
+    ///   - steps: The number of steps. A shorter scenario is a prefix of a longer one.
+    ///   - isStormy: Whether to force a storm: every other step is a machine or link fault, any
+    ///     manager may fail, and links are slow. Otherwise, one scenario in twelve is nearly a
+    ///     storm.
     package init(seed: UInt64, steps: Int, isStormy: Bool = false) {
         var writer = ScenarioWriter(seed: seed, isStormy: isStormy)
         self.init(seed: seed, nodes: writer.machines(), steps: [])
@@ -16,18 +17,19 @@ extension Scenario {
     }
 }
 
-/// Makes a story up, one step after the other.
+/// Generates a scenario one step at a time.
 struct ScenarioWriter {
     private var draw: RandomChoices
     private var names = DrawnNames()
     private var counter = 0
-    /// Whether this story may take so many managers away that none leads.
+    /// Whether the scenario may take down enough managers to lose the quorum.
     private let isRough: Bool
-    /// Whether every other thing in this story befalls machines and links.
+    /// Whether every other step is a machine or link fault.
     private let isStormy: Bool
-    /// Whether it is a storm because one was asked for: links are so slow that elections overlap.
+    /// Whether the storm was requested explicitly, which makes links so slow that elections
+    /// overlap.
     private let isWild: Bool
-    /// What is to happen next in any case, the last one first.
+    /// Steps that must come next, in reverse order.
     private var followUps: [ScenarioStep] = []
 
     init(seed: UInt64, isStormy: Bool) {
@@ -103,7 +105,7 @@ struct ScenarioWriter {
         }
     }
 
-    /// The power goes while what was just asked for is being written, and comes back.
+    /// Schedules a power cut while the last request is being written, and then restores the power.
     private mutating func crashSoon() {
         let zone = draw.zone()
         followUps = [
@@ -112,7 +114,7 @@ struct ScenarioWriter {
         ]
     }
 
-    /// Something that befalls machines or links, one after the other without mercy.
+    /// Returns a random machine or link fault.
     mutating func storm() -> ScenarioAction {
         switch draw.number(0...9) {
         case 0...2: return power()
@@ -123,7 +125,7 @@ struct ScenarioWriter {
         }
     }
 
-    /// A disk that becomes slow, or a clock that goes wrong.
+    /// Returns a slow disk or a clock skew fault.
     private mutating func trouble() -> ScenarioAction {
         let node = draw.element(names.nodes) ?? "n1"
         if draw.oneIn(2) {

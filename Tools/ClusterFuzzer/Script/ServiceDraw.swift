@@ -1,7 +1,8 @@
 import Basics
 import SwarmModel
 
-/// Draws services: every field that the machines look at, in the sizes of a small cluster.
+/// Generates random services that cover every field the controllers read, sized for a small
+/// cluster.
 extension RandomChoices {
     mutating func service(named name: String, among names: DrawnNames) -> ServicePlan {
         var spec = ServiceSpec(name: name)
@@ -13,7 +14,7 @@ extension RandomChoices {
         return plan
     }
 
-    /// The same service with one or two things different.
+    /// Returns the service with one or two random changes.
     mutating func change(_ plan: ServicePlan, among names: DrawnNames) -> ServicePlan {
         var plan = plan
         for _ in 0..<number(1...2) {
@@ -34,7 +35,7 @@ extension RandomChoices {
         return plan
     }
 
-    /// A spec that the control API refuses.
+    /// Returns a spec that the control API rejects.
     mutating func invalid(_ plan: ServicePlan) -> ServicePlan {
         var plan = plan
         switch number(0...5) {
@@ -143,7 +144,7 @@ extension RandomChoices {
         return needs
     }
 
-    /// What a machine has beyond CPU and memory: some things are counted, others have names.
+    /// Returns a machine's generic resources, both discrete and named.
     mutating func generics() -> [GenericResource] {
         var offers: [GenericResource] = [.discrete(kind: "gpu", value: Int64(number(1...4)))]
         if oneIn(2) {
@@ -177,12 +178,12 @@ extension RandomChoices {
     }
 }
 
-/// The names that a story has used so far.
+/// The names that a scenario has used so far.
 struct DrawnNames {
     var nodes: [String] = []
     var networks: [String] = []
     var secrets: [String] = []
     var configs: [String] = []
-    /// The services with their newest plans, in the order of their creation.
+    /// The latest plan of each service, in creation order.
     var services: [ServicePlan] = []
 }

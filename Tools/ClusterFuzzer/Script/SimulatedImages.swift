@@ -1,30 +1,32 @@
 package import Agents
 import Basics
 
-/// The images of the stories: each does one thing that can go right or wrong.
+/// The images used in scenarios.
+///
+/// Each has one kind of good or bad behavior.
 package enum SimulatedImages {
-    /// Comes up and stays.
+    /// Starts and keeps running.
     static let steady = "steady"
-    /// Comes up late and stays.
+    /// Starts slowly and keeps running.
     static let slow = "slow"
-    /// Does not listen to the stop signal.
+    /// Ignores the stop signal.
     static let stubborn = "stubborn"
-    /// Ends well by itself soon.
+    /// Exits successfully after a few seconds.
     static let brief = "brief"
-    /// Ends badly by itself soon.
+    /// Exits with an error after a few seconds.
     static let crash = "crash"
-    /// Ends badly at once.
+    /// Exits with an error immediately.
     static let broken = "broken"
     /// Becomes unhealthy after a while.
     static let sick = "sick"
-    /// Is never healthy.
+    /// Never becomes healthy.
     static let hopeless = "hopeless"
-    /// Is never healthy, and exits with 0 when it is stopped for that.
+    /// Never becomes healthy, and exits with code 0 when it is stopped.
     static let polite = "polite"
-    /// A tag that no registry has.
+    /// A tag that does not exist in any registry.
     static let missing = "steady:gone"
 
-    /// Whether a service of that image comes to rest with all its tasks running.
+    /// Returns whether a service with this image converges with all tasks running.
     static func isSteady(_ image: String) -> Bool {
         if image == missing { return false }
         return [steady, slow, stubborn].contains { image.hasPrefix($0 + ":") }

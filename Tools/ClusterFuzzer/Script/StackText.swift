@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// Services as a Compose file, as far as a Compose file can say what the plans say.
+/// Renders service plans as a Compose file, as far as the format can express them.
 enum StackText {
     static func text(of plans: [ServicePlan]) -> String {
         var lines = ["services:"]

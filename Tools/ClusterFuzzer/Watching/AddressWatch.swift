@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Who has which address, port and subnet.
+/// Checks that addresses, ports and subnets are allocated only once.
 ///
 /// - Source: ALC-20, ALC-21, ALC-41, ALC-45.
 struct AddressWatch {
@@ -57,7 +57,7 @@ struct AddressWatch {
         findings.expect(
             other == nil,
             .addressesAreUnique,
-            "\(address.text) belongs to \(holder) and to \(other ?? "")"
+            "\(address.text) is allocated to both \(holder) and \(other ?? "")"
         )
     }
 
@@ -79,7 +79,7 @@ struct AddressWatch {
             .map { Port(transport: $0.transport, number: $0.publishedPort) }
     }
 
-    /// Few networks, seldom changed: all pairs are compared.
+    /// Compares all pairs of subnets, which is cheap because networks are few and rarely change.
     private func seeSubnets(_ store: Store, _ findings: inout Findings) {
         let networks = store.networks
         let subnets = networks.flatMap { network in
@@ -89,14 +89,14 @@ struct AddressWatch {
             findings.expect(
                 !subnets[..<index].contains { $0.overlaps(subnet) },
                 .subnetsAreApart,
-                "two networks have \(subnet)"
+                "subnet \(subnet) overlaps another network's subnet"
             )
         }
         let numbers = networks.compactMap(\.vxlanID)
         findings.expect(
             Set(numbers).count == numbers.count,
             .subnetsAreApart,
-            "two networks have one VXLAN id"
+            "two networks have the same VXLAN ID"
         )
     }
 }

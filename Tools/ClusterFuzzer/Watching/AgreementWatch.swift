@@ -1,11 +1,11 @@
 import Basics
 import SwarmWorld
 
-/// Whether the managers carry out the same entries: as many of them lead to one state.
+/// Checks that managers that have applied the same number of entries have the same state.
 ///
 /// - Source: RFT-1, RFT-4.
 struct AgreementWatch {
-    /// What the first manager came to that had carried out so many entries.
+    /// For each entry count, the state of the first manager that reached it.
     private var states: [UInt64: UInt64] = [:]
     private var seen: [NodeID: UInt64] = [:]
 
@@ -17,7 +17,10 @@ struct AgreementWatch {
             findings.expect(
                 state == report.state,
                 .managersAgree,
-                "after \(report.entries) entries, \(report.manager) is at another state than one before"
+                """
+                the state of \(report.manager) after \(report.entries) entries differs from one \
+                seen earlier
+                """
             )
         }
     }

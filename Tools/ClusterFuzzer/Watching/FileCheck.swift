@@ -4,16 +4,16 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// Which secrets and configs the nodes hold: none but those their own tasks need.
+/// Checks that nodes hold only the secrets and configs that their tasks need.
 ///
 /// - Source: DIS-33, DIS-34, SEC-7.
 enum FileCheck {
-    /// Looks at all nodes.
+    /// Checks all nodes.
     ///
     /// - Parameters:
-    ///   - world: whose nodes they are.
-    ///   - isAtRest: whether nothing is on its way any more, so that none may be missing.
-    ///   - findings: takes what is wrong.
+    ///   - world: The world that contains the nodes.
+    ///   - isAtRest: Whether the cluster has converged, in which case no file may be missing.
+    ///   - findings: Collects the violations.
     static func look(at world: World, isAtRest: Bool, _ findings: inout Findings) {
         let store = world.store
         let isAtRest = isAtRest && world.canCommitByCount
@@ -34,11 +34,11 @@ enum FileCheck {
     private static func record(_ file: String, on node: Node, _ findings: inout Findings) {
         findings.record(
             .filesWhereNeeded,
-            "\(node.displayName) holds \(file), and no task needs it"
+            "\(node.displayName) holds \(file), which no task needs"
         )
     }
 
-    /// A container that runs has all that its task was promised.
+    /// Checks that each running container has all secrets and configs of its task.
     private static func seeMissing(
         on node: Node,
         _ world: World,
@@ -54,7 +54,7 @@ enum FileCheck {
             findings.expect(
                 hasAll,
                 .filesWhereNeeded,
-                "\(task.words) runs on \(node.displayName) without its files"
+                "\(task.words) runs on \(node.displayName) without its secrets or configs"
             )
         }
     }

@@ -1,33 +1,36 @@
 import Basics
 import SwarmModel
 
-/// Generic resources, counted once more in other words than the scheduler's.
+/// Accounts for generic resources independently of the scheduler's implementation.
 ///
 /// - Source: SCH-20, ACC-3.
 enum Generics {
-    /// What is wrong with what a task was given; `nil` if nothing is.
+    /// Returns the problem with the resources assigned to a task, or `nil` if there is none.
     static func fault(of task: SwarmTask, among tasks: [SwarmTask], on node: Node) -> String? {
         let given = task.assignedGenericResources
         for want in task.spec.value.resources.reservations.generic
         where amount(of: want.kind, in: given) != amount(of: want) {
-            return "wants \(amount(of: want)) \(want.kind) and has \(given)"
+            return "requests \(amount(of: want)) \(want.kind) but has \(given)"
         }
         let offers = node.description.resources.generic
         let all = tasks.flatMap(\.assignedGenericResources)
         for kind in Set(given.map(\.kind)).sorted()
         where amount(of: kind, in: all) > amount(of: kind, in: offers) {
             return
-                "\(amount(of: kind, in: all)) \(kind) are given of \(amount(of: kind, in: offers))"
+                """
+                \(amount(of: kind, in: all)) of \(amount(of: kind, in: offers)) \(kind) are \
+                assigned
+                """
         }
         for case .named(let kind, let name) in given {
             let one = GenericResource.named(kind: kind, value: name)
-            if !offers.contains(one) { return "\(kind) \(name) is not there" }
-            if all.count(where: { $0 == one }) > 1 { return "\(kind) \(name) is given twice" }
+            if !offers.contains(one) { return "\(kind) \(name) does not exist" }
+            if all.count(where: { $0 == one }) > 1 { return "\(kind) \(name) is assigned twice" }
         }
         return nil
     }
 
-    /// Whether a node has enough left for one more task.
+    /// Returns whether a node has enough generic resources left for one more task.
     static func suffice(for task: SwarmTask, beside tasks: [SwarmTask], on node: Node) -> Bool {
         let taken = tasks.flatMap(\.assignedGenericResources)
         return task.spec.value.resources.reservations.generic.allSatisfy { want in

@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// An object that clients read and write, by its kind and name.
+/// An object that clients read and write, identified by kind and name.
 struct Register: Hashable, Comparable {
     enum Kind: Int { case service, node, network, secret, config, cluster }
 
@@ -14,7 +14,7 @@ struct Register: Hashable, Comparable {
     }
 }
 
-/// What only clients change in an object.
+/// The part of an object that only clients change.
 enum RegisterContent: Hashable {
     case service(TaskSpec, ServiceMode)
     case node(NodeSpec)
@@ -24,14 +24,14 @@ enum RegisterContent: Hashable {
     case cluster(ClusterSpec)
 }
 
-/// What one read showed of an object.
+/// The result of reading an object once.
 struct RegisterReading {
     let id: String
     let version: UInt64
     let content: RegisterContent
-    /// Whether the cluster says that it took a spec back by itself.
+    /// Whether the update status reports a rollback.
     var isRolledBack = false
-    /// Whether it has no spec to go back to any more, or never had one.
+    /// Whether the service has no previous spec.
     ///
     /// - Source: UPD-35, UPD-61.
     var hasNoPrevious = false
@@ -55,7 +55,7 @@ struct RegisterReading {
         }
     }
 
-    /// All objects that a read of a whole store shows.
+    /// Returns a reading of every object in the store.
     static func all(in store: Store) -> [(Register, RegisterReading)] {
         func read(
             _ kind: Register.Kind,
@@ -81,36 +81,38 @@ struct RegisterReading {
     }
 }
 
-/// What a request would do to one object.
+/// The effect that a request would have on one object.
 struct RegisterWrite {
     enum Kind {
         case create
-        /// Compares the version; `nil` = what is written is what was there before.
+        /// A compare-and-swap on the given version.
         case update(from: UInt64)
         case remove
     }
 
     let register: Register
     let kind: Kind
-    /// `nil` = anything that the object ever was, or what the cluster makes of it.
+    /// The content to write.
+    ///
+    /// `nil` allows any earlier content of the object, or content that the cluster derives.
     var content: RegisterContent?
-    /// The object's id, where the client knows it.
+    /// The object's ID, if the client knows it.
     var id: String?
-    /// The least version that the object had when the request was sent.
+    /// A lower bound on the object's version when the request was sent.
     var floor: UInt64 = 0
 
-    /// The version that it compares with; `nil` if it compares none.
+    /// The version that the write expects, or `nil` if it does not compare versions.
     var base: UInt64? {
         if case .update(let base) = kind { base } else { nil }
     }
 }
 
 extension RegisterWrite {
-    /// What a command would write; `nil` if it writes nothing that is watched.
+    /// Creates the write for a command, or returns `nil` if the command writes no watched object.
     ///
     /// - Parameters:
-    ///   - command: what is asked.
-    ///   - name: finds the register of an object that is known by id.
+    ///   - command: The requested command.
+    ///   - name: Looks up an object's register by ID.
     init?(_ command: ClusterCommand, name: (String) -> Register?) {
         func known(_ id: String, _ kind: Kind, _ content: RegisterContent? = nil) -> Self? {
             name(id).map { Self(register: $0, kind: kind, content: content, id: id) }

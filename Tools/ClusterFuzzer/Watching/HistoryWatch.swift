@@ -2,45 +2,46 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What clients asked, were answered and read, held against one copy that does one thing at a time.
+/// Checks that the clients' requests, responses and reads are linearizable.
 ///
-/// It knows nothing of the cluster but what a client could know. An accepted request has happened
-/// before its answer, and whoever reads later, from whatever manager, must see it or what came after
-/// it. One that failed for want of a leader may have happened or not, at any time since. Versions
-/// put the writes of an object in order, so that no order has to be searched for.
+/// It uses only information that a client has. An accepted request takes effect before its
+/// response, and every later read from any manager must see it or a later write. A request that
+/// failed for lack of a leader may take effect at any later time, or never. Versions order the
+/// writes of an object, so no search for an order is needed.
 ///
 /// - Source: STO-6, OBJ-3, OBJ-7, RFT-4, RFT-6.
 struct HistoryWatch {
-    /// What clients know of one object.
+    /// The clients' knowledge of one object.
     private struct Known {
-        /// What was read, or written by an accepted request, last; `nil` = it is not there.
+        /// The latest read or accepted write, or `nil` if the object does not exist.
         var reading: RegisterReading?
         /// No later read may show a lower version.
         var floor: UInt64 = 0
-        /// What the next read may show, once an accepted update was not read yet.
+        /// The contents that the next read may return, while an accepted update has not been read
+        /// yet.
         var expected: [RegisterContent]?
-        /// All it ever was, or was to become.
+        /// Every content that the object has had or that a request tried to write.
         var contents: [RegisterContent] = []
-        /// The versions that accepted updates compared with.
+        /// The base versions of accepted updates.
         var spent: Set<UInt64> = []
-        /// The ids of objects of that name that were removed.
+        /// The IDs of removed objects with this name.
         var removed: Set<String> = []
     }
 
     private var known: [Register: Known] = [:]
     private var registers: [String: Register] = [:]
-    /// Requests that may still have an effect, answered or not.
+    /// Requests that may still take effect, with or without a response.
     private var open: [RequestNumber: RegisterWrite] = [:]
 
-    /// Takes an instant in.
+    /// Checks one instant.
     ///
     /// - Parameters:
-    ///   - sight: what was sent and answered.
-    ///   - store: what somebody read afterwards; `nil` = nobody read.
-    ///   - findings: takes what is wrong.
+    ///   - sight: The requests and responses of the instant.
+    ///   - store: The store that a client read afterward, or `nil` if there was no read.
+    ///   - findings: Collects the violations.
     mutating func check(_ sight: StepChanges, read store: Store?, _ findings: inout Findings) {
         if let request = sight.request {
-            // Whoever asks has looked before.
+            // A client always reads before it sends a request.
             read(sight.before, &findings)
             send(request)
         }
@@ -72,7 +73,7 @@ struct HistoryWatch {
         guard let write = open[answer.request.id] else { return }
         switch answer.result {
         case .failure(let error):
-            // Who cannot reach a leader never learns what became of it.
+            // A client that cannot reach a leader never learns the outcome of its request.
             if !Self.isUncertain(error) { open[answer.request.id] = nil }
         case .success(let outcome):
             open[answer.request.id] = nil
@@ -113,7 +114,7 @@ struct HistoryWatch {
                 "an update of \(write.register.name) from version \(base) was accepted after "
                     + "\(write.floor) was known"
             )
-            // Else somebody has read what came of it already.
+            // Otherwise, a client has already read the result.
             guard base >= state.floor, state.reading != nil else { return }
             state.floor = base + 1
             state.expected = write.content.map { [$0] } ?? state.contents
@@ -147,7 +148,7 @@ struct HistoryWatch {
             findings.expect(
                 last.content == reading.content,
                 .readsAreExplained,
-                "version \(reading.version) of \(register.name) is read in two ways"
+                "two reads of \(register.name) at version \(reading.version) differ"
             )
             return
         }
@@ -155,18 +156,21 @@ struct HistoryWatch {
         findings.expect(
             !state.removed.contains(reading.id),
             .readsAreCurrent,
-            "\(register.name) is read after its removal was accepted"
+            "\(register.name) was read after its removal was accepted"
         )
         if let last = state.reading, last.id == reading.id {
             findings.expect(
                 reading.version >= state.floor,
                 .readsAreCurrent,
-                "version \(reading.version) of \(register.name) is read after \(state.floor)"
+                """
+                version \(reading.version) of \(register.name) was read after version \
+                \(state.floor)
+                """
             )
             findings.expect(
                 explains(reading, of: register, state, last),
                 .readsAreExplained,
-                "nobody wrote what is read of \(register.name) at version \(reading.version)"
+                "no write explains the content of \(register.name) at version \(reading.version)"
             )
         }
         state.reading = reading
@@ -177,7 +181,7 @@ struct HistoryWatch {
         registers[reading.id] = register
     }
 
-    /// Whether what is read is what was known, or what an open request or a rollback made of it.
+    /// Returns whether the reading matches the known content, an open request or a rollback.
     private func explains(
         _ reading: RegisterReading,
         of register: Register,
@@ -188,8 +192,8 @@ struct HistoryWatch {
         if expected.contains(reading.content) { return true }
         let isOld = state.contents.contains(reading.content)
         let updates = open.values.filter { $0.register == register && $0.base != nil }
-        // An update gives a service a spec to go back to, and only going back takes it away again;
-        // what an update of the old spec has come to since is all that the status may tell.
+        // An update sets the previous spec, and only a rollback clears it. The status alone is not
+        // enough, because it may describe a later update of the old spec.
         let wasUpdated = !state.spent.isEmpty || !updates.isEmpty
         if isOld, reading.isRolledBack || reading.hasNoPrevious && wasUpdated { return true }
         return updates.contains { write in
@@ -207,7 +211,7 @@ struct HistoryWatch {
         findings.expect(
             isAsked,
             .readsAreCurrent,
-            "\(register.name) is not read any more, and nobody removed it"
+            "\(register.name) disappeared without a remove request"
         )
         known[register]?.reading = nil
     }

@@ -1,6 +1,8 @@
-/// The rules that hold whatever happens; `docs/dev/fidelity.md` explains each.
+/// The invariants that must hold in every scenario.
+///
+/// `docs/dev/fidelity.md` explains each.
 package enum Invariant: String, Hashable, CaseIterable, Sendable {
-    // At every instant.
+    // Checked at every instant.
     case statesOnlyGrow = "states-only-grow"
     case identityIsFixed = "identity-is-fixed"
     case versionsGrow = "versions-grow"
@@ -35,7 +37,7 @@ package enum Invariant: String, Hashable, CaseIterable, Sendable {
     case oneLeaderPerTerm = "one-leader-per-term"
     case managersAgree = "managers-agree"
     case timeGoesOn = "time-goes-on"
-    // While skep's own operations run.
+    // Checked while skep's own operations run.
     case rollbackGoesBack = "rollback-goes-back"
     case userSpecIsKept = "user-spec-is-kept"
     case noMarkerIsLeft = "no-marker-is-left"
@@ -44,13 +46,13 @@ package enum Invariant: String, Hashable, CaseIterable, Sendable {
     case operationsKeepReplicas = "operations-keep-replicas"
     case maintenanceKeepsQuorum = "maintenance-keeps-quorum"
 
-    // Now and then, and at the end.
+    // Checked periodically and at the end.
     case indexesAgree = "indexes-agree"
     case mirrorsAgree = "mirrors-agree"
     case filesWhereNeeded = "files-where-needed"
     case savedIsSame = "saved-is-same"
     case sameSeedSameStory = "same-seed-same-story"
-    // At rest, once the faults are mended.
+    // Checked after the faults are cleared and the cluster has converged.
     case replicasConverge = "replicas-converge"
     case pendingIsExplained = "pending-is-explained"
     case globalOnEveryNode = "global-on-every-node"

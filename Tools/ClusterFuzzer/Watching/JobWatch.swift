@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// How often a job runs, and how often at once.
+/// Checks a job's limits on total completions and concurrent tasks.
 ///
 /// - Source: JOB-3, JOB-4.
 struct JobWatch {
@@ -21,7 +21,7 @@ struct JobWatch {
                 complete <= total && wanted <= concurrent,
                 .jobLimits,
                 "\(service.name) has \(complete) of \(total) complete, \(wanted) of \(concurrent) "
-                    + "under way"
+                    + "in progress"
             )
         }
     }

@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What may become of one object: states grow, identities stay, versions count on.
+/// Checks each object's lifecycle: states only advance, identities are fixed and versions increase.
 ///
 /// - Source: LIF-2, LIF-3, LIF-36, OBJ-3, OBJ-24.
 struct LifeWatch {
@@ -18,7 +18,7 @@ struct LifeWatch {
             compare(change.before?.meta, change.after?.meta, &findings)
         }
         for change in sight.differences.nodes {
-            // A manager's standing is looked up and never written (OBJ-34).
+            // A manager's status is looked up on read and never stored (OBJ-34).
             var before = change.before
             before?.manager = change.after?.manager
             if before == change.after { continue }
@@ -30,12 +30,12 @@ struct LifeWatch {
         findings.expect(
             after.state >= before.state,
             .statesOnlyGrow,
-            "\(after.words) was \(before.state) before"
+            "\(after.words) went back from state \(before.state)"
         )
         findings.expect(
             after.desiredState >= before.desiredState,
             .statesOnlyGrow,
-            "\(after.words) was wanted \(before.desiredState) before"
+            "\(after.words) went back from desired state \(before.desiredState)"
         )
         let isSame =
             before.serviceID == after.serviceID && before.slot == after.slot
@@ -58,7 +58,7 @@ struct LifeWatch {
         findings.expect(grows, .versionsGrow, "an object went from \(before) to \(after)")
     }
 
-    /// Nobody deletes a task that lives, unless its place is given up for good.
+    /// Checks that a live task is deleted only if its slot is permanently removed.
     private func seeRemoval(of task: SwarmTask, _ sight: StepChanges, _ findings: inout Findings) {
         guard task.isLive, task.state >= .assigned, task.desiredState < .remove,
             sight.after.service(task.serviceID) != nil,
@@ -71,7 +71,7 @@ struct LifeWatch {
             places >= replicas
                 && !others.contains { $0.isWanted && sight.before.task($0.id) != nil },
             .liveTaskKept,
-            "\(task.words) was deleted while it lived"
+            "\(task.words) was deleted while it was live"
         )
     }
 }

@@ -2,11 +2,11 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Who leads, and whether anything is written without a majority.
+/// Checks that each term has one leader and that nothing is written without a quorum.
 ///
 /// - Source: RFT-1, RFT-22.
 struct ManagerWatch {
-    /// Longer than any message takes, sent again or not.
+    /// An upper bound on message delivery time, including retransmissions.
     private static let longestWay = Duration.seconds(15)
 
     private var leaders: [UInt64: NodeID] = [:]
@@ -15,7 +15,7 @@ struct ManagerWatch {
     mutating func check(_ sight: StepChanges, _ findings: inout Findings) {
         if let leader = sight.leadership.after.leader {
             let known = leaders.updateValue(leader, forKey: sight.leadership.after.term)
-            // A leader that hands over does so within its term here.
+            // In this implementation, a leadership transfer happens within the leader's term.
             findings.expect(
                 known == nil || known == leader,
                 .oneLeaderPerTerm,
@@ -23,7 +23,7 @@ struct ManagerWatch {
             )
         }
         if sight.leadership.mayHaveCommitted { lastMajority = sight.now }
-        // What a majority has agreed on may still be on its way to the leader.
+        // Acknowledgments from an earlier majority may still be on their way to the leader.
         guard sight.now - lastMajority > Self.longestWay, sight.leadership.before.term > 0 else {
             return
         }
@@ -31,6 +31,6 @@ struct ManagerWatch {
             !sight.differences.tasks.isEmpty || !sight.differences.services.isEmpty
             || !sight.differences.networks.isEmpty || !sight.differences.secrets.isEmpty
             || !sight.differences.configs.isEmpty
-        findings.expect(!wrote, .quorumCommits, "something was written without a majority")
+        findings.expect(!wrote, .quorumCommits, "a write was committed without a quorum")
     }
 }

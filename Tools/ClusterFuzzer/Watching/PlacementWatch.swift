@@ -2,11 +2,11 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What a node has, and what its tasks take of it.
+/// Checks task placements against each node's constraints and resources.
 ///
 /// - Source: SCH-20 to SCH-24, ACC-1 to ACC-3, CON-1 to CON-10.
 struct PlacementWatch {
-    /// How long the managers may take to agree on what follows from a change.
+    /// The time that the managers may take to commit the consequences of a change.
     private static let agreeing = Duration.seconds(10)
 
     private struct Changed {
@@ -14,7 +14,7 @@ struct PlacementWatch {
         let at: Moment
     }
 
-    /// Nodes that changed and are to be looked at when the managers have agreed.
+    /// Changed nodes to check once the managers have committed the consequences.
     private var changed: [Changed] = []
 
     mutating func check(_ sight: StepChanges, _ findings: inout Findings) {
@@ -39,7 +39,8 @@ struct PlacementWatch {
         }
     }
 
-    /// A node that changed keeps no task that its service's constraints now rule out (ENF-1, ENF-3).
+    /// Checks that a changed node keeps no task that its service's constraints exclude (ENF-1,
+    /// ENF-3).
     private func seeTasks(
         on node: Node,
         since moment: Moment,
@@ -54,7 +55,7 @@ struct PlacementWatch {
             findings.expect(
                 ((try? Constraint.parse(expressions)) ?? []).allMatch(node),
                 .constraintsAreKept,
-                "\(task.words) may not be on \(node.displayName) any more"
+                "\(task.words) is no longer allowed on \(node.displayName)"
             )
         }
     }
@@ -69,9 +70,9 @@ struct PlacementWatch {
         findings.expect(
             hosts.contains { Fit.refusal(of: task, by: $0) == nil },
             .placementFits,
-            "\(task.words) was put on "
+            "\(task.words) was assigned to "
                 + (hosts.last.map { "\($0.displayName): \(Fit.refusal(of: task, by: $0) ?? "")" }
-                    ?? "a node that is gone")
+                    ?? "a node that no longer exists")
         )
         guard let host = sight.after.node(id) ?? sight.before.node(id) else { return }
         let others = sight.after.tasks(on: id).filter(\.takesRoom)
@@ -93,7 +94,7 @@ struct PlacementWatch {
             findings.record(.genericsAreGivenOnce, "\(task.words) on \(host.displayName): \(text)")
         }
         let limit = Int(clamping: task.spec.value.placement.maxReplicas)
-        // Tasks of another spec may come at the same instant and know no limit.
+        // Tasks with a different spec may be assigned at the same instant and have no limit.
         let same = others.count { other in
             other.serviceID == task.serviceID && other.desiredState <= .complete
                 && (other.specVersion == task.specVersion
@@ -102,12 +103,12 @@ struct PlacementWatch {
         findings.expect(
             limit == 0 || same <= limit,
             .replicasPerNode,
-            "\(task.words) makes \(same) of its service on \(host.displayName), not \(limit)"
+            "\(task.words) is replica \(same) on \(host.displayName), but the limit is \(limit)"
         )
     }
 }
 
-/// Whether a node suits a task: the filters once more, in other words than the scheduler's.
+/// Reimplements the scheduler's filters to check independently whether a node suits a task.
 enum Fit {
     struct Room: Hashable {
         var nanoCPUs: Int64
@@ -119,19 +120,21 @@ enum Fit {
         let number: UInt32
     }
 
-    /// Why a node cannot have a task, whatever else it has; `nil` if it can.
+    /// Returns the reason that a node cannot run a task regardless of its load, or `nil` if it can.
     static func refusal(of task: SwarmTask, by node: Node) -> String? {
-        if node.status.state != .ready { return "it is \(node.status.state)" }
-        if node.spec.availability != .active { return "it is set to \(node.spec.availability)" }
+        if node.status.state != .ready { return "the node is \(node.status.state)" }
+        if node.spec.availability != .active { return "availability is \(node.spec.availability)" }
         let placement = task.spec.value.placement
         let constraints = (try? Constraint.parse(placement.constraints)) ?? []
-        if let unmet = constraints.first(where: { !$0.matches(node) }) { return "not \(unmet)" }
+        if let unmet = constraints.first(where: { !$0.matches(node) }) {
+            return "constraint \(unmet) is not satisfied"
+        }
         let platform = node.description.platform
         let suits = placement.platforms.contains {
             ($0.os.isEmpty || $0.os == platform.os)
                 && ($0.architecture.isEmpty || $0.architecture == platform.architecture)
         }
-        return placement.platforms.isEmpty || suits ? nil : "another platform"
+        return placement.platforms.isEmpty || suits ? nil : "unsupported platform"
     }
 
     static func reserves(_ task: SwarmTask) -> Bool {
@@ -139,7 +142,7 @@ enum Fit {
         return wanted.nanoCPUs > 0 || wanted.memoryBytes > 0
     }
 
-    /// What is left of a node beside those tasks.
+    /// Returns the node's resources that the given tasks leave unreserved.
     static func room(on node: Node, beside tasks: [SwarmTask]) -> Room {
         tasks.reduce(
             into: Room(
@@ -159,7 +162,7 @@ enum Fit {
             .map { HostPort(transport: $0.transport, number: $0.publishedPort) }
     }
 
-    /// Why a node does not take one more task; `nil` if it would.
+    /// Returns the reason that a node cannot accept one more task, or `nil` if it can.
     static func refusal(of task: SwarmTask, by node: Node, in store: Store) -> String? {
         if let refusal = refusal(of: task, by: node) { return refusal }
         let others = store.tasks(on: node.id).filter { $0.takesRoom && $0.id != task.id }
@@ -167,13 +170,15 @@ enum Fit {
         let wanted = task.spec.value.resources.reservations
         if reserves(task), wanted.nanoCPUs > room.nanoCPUs || wanted.memoryBytes > room.memoryBytes
         {
-            return "no room"
+            return "insufficient resources"
         }
-        if !Generics.suffice(for: task, beside: others, on: node) { return "no generic resources" }
+        if !Generics.suffice(for: task, beside: others, on: node) {
+            return "insufficient generic resources"
+        }
         let taken = Set(others.flatMap(hostPorts))
         if hostPorts(of: task).contains(where: taken.contains) { return "a port is in use" }
         let limit = Int(clamping: task.spec.value.placement.maxReplicas)
         let same = others.count { $0.serviceID == task.serviceID && $0.desiredState <= .complete }
-        return limit > 0 && same >= limit ? "enough replicas" : nil
+        return limit > 0 && same >= limit ? "max replicas per node reached" : nil
     }
 }

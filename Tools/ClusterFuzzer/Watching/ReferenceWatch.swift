@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What points at what: nothing points at what is gone, and what is gone leaves nothing behind.
+/// Checks that no object refers to a removed object, and that removals leave nothing behind.
 ///
 /// - Source: REP-2, GLB-7, LIF-21, SEC-5, VAL-62.
 struct ReferenceWatch {
@@ -16,8 +16,8 @@ struct ReferenceWatch {
         let services =
             hasRemovals
             ? sight.after.services : sight.differences.services.compactMap(\.after)
-        // A network that is gone when a service asks for it is not missed: the engine looks for it
-        // before it asks, and it may go in between.
+        // A service may refer to a network that was removed earlier. The engine looks up the
+        // network before it sends the request, and the network can be removed in between.
         let gone = sight.differences.networks.compactMap { $0.after == nil ? $0.before?.id : nil }
         for service in services { seeNeeds(of: service, sight.after, gone, &findings) }
         guard sight.canCommit, !sight.leaderChanged else { return }
@@ -33,7 +33,7 @@ struct ReferenceWatch {
         _ findings: inout Findings
     ) {
         switch service.updateStatus?.state {
-        // A rollback does not ask whether what the earlier spec needs is still there (UPD-60).
+        // A rollback does not check that the objects in the previous spec still exist (UPD-60).
         case .rollbackStarted, .rollbackPaused, .rollbackCompleted: return
         case nil, .updating, .paused, .completed: break
         }
@@ -42,7 +42,11 @@ struct ReferenceWatch {
             task.networks.allSatisfy { !gone.contains($0.target) }
             && task.container.secrets.allSatisfy { store.secret($0.id) != nil }
             && task.container.configs.allSatisfy { store.config($0.id) != nil }
-        findings.expect(isMet, .referencesHold, "\(service.name) needs an object that is gone")
+        findings.expect(
+            isMet,
+            .referencesHold,
+            "\(service.name) refers to an object that no longer exists"
+        )
     }
 
     private func seeNode(of task: SwarmTask, _ store: Store, _ findings: inout Findings) {
@@ -50,7 +54,7 @@ struct ReferenceWatch {
         findings.expect(
             store.node(node) != nil,
             .referencesHold,
-            "\(task.words) is on a node that is gone"
+            "\(task.words) is on a node that no longer exists"
         )
     }
 }

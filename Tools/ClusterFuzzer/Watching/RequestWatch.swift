@@ -2,8 +2,9 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What clients asked for, against what the cluster made of it: each object is a register that only
-/// requests write, and its version is what they are compared by.
+/// Checks the cluster's changes against the clients' requests.
+///
+/// Each object is a register that only requests write, using compare-and-swap on its version.
 ///
 /// - Source: OBJ-3, OBJ-4, UPD-35, VAL-40, VAL-41.
 struct RequestWatch {
@@ -16,7 +17,7 @@ struct RequestWatch {
         for answer in sight.answers { seeAnswer(answer, sight, &findings) }
     }
 
-    // MARK: - Nothing changes by itself
+    // MARK: - Every change has a request
 
     private func seeServices(
         _ sight: StepChanges,
@@ -38,7 +39,7 @@ struct RequestWatch {
             case (nil, nil): continue
             }
             let name = (change.after ?? change.before)?.name ?? ""
-            findings.expect(isAsked, .requestsOnly, "nobody asked for the change of \(name)")
+            findings.expect(isAsked, .requestsOnly, "\(name) changed without a request")
         }
     }
 
@@ -84,7 +85,7 @@ struct RequestWatch {
             case (nil, nil): continue
             }
             let name = (change.after ?? change.before)?.displayName ?? ""
-            findings.expect(isAsked, .requestsOnly, "nobody asked for the change of node \(name)")
+            findings.expect(isAsked, .requestsOnly, "node \(name) changed without a request")
         }
     }
 
@@ -94,7 +95,7 @@ struct RequestWatch {
         _ findings: inout Findings
     ) {
         func expect(_ isAsked: Bool, _ name: String) {
-            findings.expect(isAsked, .requestsOnly, "nobody asked for the change of \(name)")
+            findings.expect(isAsked, .requestsOnly, "\(name) changed without a request")
         }
         let isFirstNode = sight.before.nodeCount == 0
         for change in sight.differences.networks {
@@ -120,23 +121,24 @@ struct RequestWatch {
         }
     }
 
-    // MARK: - Answers are true
+    // MARK: - Responses match the store
 
     private func seeAnswer(_ answer: Answered, _ sight: StepChanges, _ findings: inout Findings) {
         let isAtOnce = sight.request?.id == answer.request.id
         switch answer.result {
         case .success:
             findings.expect(
-                // What waited for a leader is carried out at once; the last of it counts.
+                // Requests that waited for a leader are applied together, so only the last one is
+                // visible.
                 sight.answers.count > 1 || Self.isDone(answer.request.command, sight.after),
                 .acceptedIsWritten,
-                "accepted, but not there: \(answer.request.command)"
+                "accepted but not stored: \(answer.request.command)"
             )
         case .failure(let error):
             findings.expect(
                 !isAtOnce || !Self.isSpecChanged(sight),
                 .refusedChangesNothing,
-                "refused with \"\(error.message)\", and something changed"
+                "a request was rejected with \"\(error.message)\", but the store changed"
             )
         }
         guard isAtOnce, let (current, sent) = Self.versions(answer.request.command, sight.before)
@@ -146,15 +148,21 @@ struct RequestWatch {
             findings.expect(
                 current == sent,
                 .versionIsCompared,
-                "version \(sent) was accepted for \(current)"
+                "version \(sent) was accepted, but the current version is \(current)"
             )
         case .failure(.outOfSequence):
-            findings.expect(current != sent, .versionIsCompared, "version \(sent) was refused")
+            findings.expect(
+                current != sent,
+                .versionIsCompared,
+                "the current version \(sent) was rejected"
+            )
         case .failure: break
         }
     }
 
-    /// Whether anything was written that an operator wants; what nodes report may come any time.
+    /// Returns whether any desired state changed.
+    ///
+    /// Status reports are ignored, because they can arrive at any time.
     private static func isSpecChanged(_ sight: StepChanges) -> Bool {
         let differences = sight.differences
         return !differences.networks.isEmpty || !differences.secrets.isEmpty
@@ -164,7 +172,7 @@ struct RequestWatch {
             || sight.before.cluster != sight.after.cluster
     }
 
-    /// Whether the store has what was accepted.
+    /// Returns whether the store reflects the accepted command.
     private static func isDone(_ command: ClusterCommand, _ store: Store) -> Bool {
         switch command {
         case .createService(let spec): store.service(named: spec.name) != nil
@@ -186,7 +194,7 @@ struct RequestWatch {
         }
     }
 
-    /// The version an object has and the one a request was sent with.
+    /// Returns the object's current version and the version in the request.
     private static func versions(
         _ command: ClusterCommand,
         _ store: Store

@@ -4,11 +4,11 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// What must be so once faults are mended and nothing is asked any more.
+/// Checks the conditions that must hold once faults are cleared and requests have stopped.
 ///
 /// - Source: REP-20, GLB-1, JOB-3, NSN-1, NOD-1, UPD-50, LIF-30.
 struct RestCheck {
-    /// What is younger is still on its way.
+    /// Tasks younger than this are still being processed.
     private static let settling = Duration.seconds(1)
 
     func look(
@@ -16,7 +16,7 @@ struct RestCheck {
         _ watches: Watches,
         _ findings: inout Findings
     ) {
-        // Managers that left for good cannot be mended.
+        // A quorum cannot be restored if its managers left permanently.
         guard world.canCommitByCount else { return }
         let store = world.store
         for node in store.nodes { look(atContainersOf: node, world, &findings) }
@@ -53,12 +53,12 @@ struct RestCheck {
         case .replicatedJob(_, let total): look(at: service, total: Int(total), store, &findings)
         case .replicated, .global, .globalJob: break
         }
-        // Nothing ends the update of a global service of which no task is left to update (GLB-3).
+        // The update of a global service never ends if no task is left to update (GLB-3).
         if isSteady, service.isReplicated { lookAtUpdate(of: service, tasks, store, &findings) }
         if !service.spec.mode.isJob { lookAtHistory(of: service, world, watches, &findings) }
     }
 
-    // MARK: - One service
+    // MARK: - Services
 
     private func look(
         at service: Service,
@@ -74,7 +74,7 @@ struct RestCheck {
             if wanted.contains(where: { $0.state == .running && $0.desiredState == .running }) {
                 filled += 1
             } else if wanted.contains(where: { $0.state <= .pending }) {
-                filled += 1  // Looked at by itself.
+                filled += 1  // Pending tasks are checked separately.
             }
         }
         findings.expect(
@@ -86,7 +86,7 @@ struct RestCheck {
         )
     }
 
-    /// Whether the policy may have left a place with nothing but ended tasks.
+    /// Returns whether the restart policy may have left a slot with only terminated tasks.
     private static func mayBeGivenUp(_ tasks: [SwarmTask], _ service: Service) -> Bool {
         tasks.contains { task in
             let policy = task.spec.value.restart
@@ -100,7 +100,8 @@ struct RestCheck {
         _ watches: Watches,
         _ findings: inout Findings
     ) {
-        // Under a short history, the reaper may take what was about to be replaced (LIF-33, GLB-8).
+        // With a low history limit, the reaper may delete a task before it is replaced (LIF-33,
+        // GLB-8).
         let mayBeReaped = watches.historyLimits.lowest < 5
         for node in store.nodes {
             let tasks = store.tasks(of: service.id, in: .node(node.id))
@@ -109,7 +110,7 @@ struct RestCheck {
                 (try? Constraint.parse(service.spec.task.placement.constraints)) ?? []
             let suits = node.acceptsNewTasks && constraints.allMatch(node)
             if suits {
-                // With start-first the new one may wait beside the old one.
+                // With start-first, the new task may wait alongside the old one.
                 let isThere = wanted.contains { $0.state == .running || $0.state <= .pending }
                 findings.expect(
                     isThere
@@ -123,7 +124,7 @@ struct RestCheck {
                 findings.expect(
                     wanted.allSatisfy { $0.state == .pending },
                     .globalOnEveryNode,
-                    "\(service.name) is still wanted on \(node.displayName)"
+                    "\(service.name) still has a desired task on \(node.displayName)"
                 )
             }
         }
@@ -139,7 +140,8 @@ struct RestCheck {
         let tasks = store.tasks(of: service.id)
             .filter { $0.jobIteration == service.jobStatus?.iteration }
         let complete = tasks.count { $0.state == .complete }
-        // What waits is looked at by itself; a job does not replace what is on a silent node.
+        // Pending tasks are checked separately. A job does not replace tasks on an unreachable
+        // node.
         let isWaiting = tasks.contains {
             $0.isWanted && ($0.state <= .pending || Self.isOnSilentNode($0, store))
         }
@@ -159,8 +161,8 @@ struct RestCheck {
         let isUnderWay =
             service.updateStatus?.state == .updating
             || service.updateStatus?.state == .rollbackStarted
-        // The update waits for a task that waits for a node, even if it is not wanted any more, and
-        // for one on a node that does not answer.
+        // An update waits for pending tasks, even those that are no longer desired, and for tasks
+        // on unreachable nodes.
         let isWaiting =
             tasks.contains {
                 $0.state <= .pending || $0.isLive && Self.isOnSilentNode($0, store)
@@ -168,7 +170,7 @@ struct RestCheck {
         findings.expect(
             !isUnderWay || isWaiting,
             .updatesEnd,
-            "\(service.name) is still \(service.updateStatus?.message ?? "")"
+            "the update of \(service.name) did not end: \(service.updateStatus?.message ?? "")"
         )
     }
 
@@ -187,14 +189,15 @@ struct RestCheck {
             findings.expect(
                 tasks.count <= max(limit, living),
                 .historyIsLimited,
-                "\(service.name) keeps \(tasks.count) tasks in a place, not \(limit)"
+                "\(service.name) keeps \(tasks.count) tasks in a slot, but the limit is \(limit)"
             )
         }
     }
 
-    // MARK: - Waiting tasks, drained nodes
+    // MARK: - Pending tasks and drained nodes
 
-    /// A task waits because no node takes it, and says so.
+    /// Checks that a task is pending only if no node can accept it, and that its error reports
+    /// this.
     private func look(
         atWaiting task: SwarmTask,
         _ store: Store,
@@ -209,7 +212,7 @@ struct RestCheck {
             )
             return
         }
-        // A task that was there before its service's spec changed is let lie (NSN-3).
+        // A task created before its service's spec changed is left pending (NSN-3).
         guard task.meta.createdAt > watches.specChanges.last(of: task.serviceID),
             task.specVersion == store.service(task.serviceID)?.specVersion
         else { return }
@@ -218,7 +221,7 @@ struct RestCheck {
             findings.expect(
                 Fit.refusal(of: task, by: node, in: store) != nil && !task.status.error.isEmpty,
                 .pendingIsExplained,
-                "\(task.words) waits on \(node.displayName): \"\(task.status.error)\""
+                "\(task.words) is pending on \(node.displayName): \"\(task.status.error)\""
             )
             return
         }
@@ -226,16 +229,16 @@ struct RestCheck {
         findings.expect(
             taker == nil,
             .pendingIsExplained,
-            "\(task.words) waits, but \(taker?.displayName ?? "") would take it"
+            "\(task.words) is pending, but \(taker?.displayName ?? "") could run it"
         )
         findings.expect(
             task.status.error.hasPrefix("no suitable node"),
             .pendingIsExplained,
-            "\(task.words) waits and says \"\(task.status.error)\""
+            "\(task.words) is pending with the error \"\(task.status.error)\""
         )
     }
 
-    /// What the store says of a node's tasks is what its engine has.
+    /// Checks that a node's tasks in the store match the containers on its engine.
     private func look(atContainersOf node: Node, _ world: World, _ findings: inout Findings) {
         guard node.status.state == .ready else { return }
         let containers = world.agents.containers(on: node.id, now: world.now)
@@ -255,12 +258,12 @@ struct RestCheck {
             findings.expect(
                 meets,
                 .constraintsAreKept,
-                "\(task.words) may not be on \(node.displayName)"
+                "\(task.words) is not allowed on \(node.displayName)"
             )
         }
     }
 
-    /// Jobs run to their end where they are.
+    /// Checks that a drained node has no tasks, except job tasks, which run to completion.
     private func look(atDrained node: Node, _ store: Store, _ findings: inout Findings) {
         guard node.status.state == .ready else { return }
         for task in store.tasks(on: node.id)
@@ -269,7 +272,9 @@ struct RestCheck {
         }
     }
 
-    /// Whether a port that the task's service wants belongs to another one; a rollback does not ask.
+    /// Returns whether another service publishes a port that the task's service needs.
+    ///
+    /// A rollback can cause this, because it does not check ports.
     private static func lacksPort(_ task: SwarmTask, _ store: Store) -> Bool {
         let wanted = store.service(task.serviceID)?.spec.endpoint?.ports ?? []
         return store.services.contains { other in
@@ -284,7 +289,8 @@ struct RestCheck {
         }
     }
 
-    /// Whether a network of the task's went while its service was asked for.
+    /// Returns whether one of the task's networks was removed while its service was being
+    /// requested.
     private static func lacksNetwork(_ task: SwarmTask, _ store: Store) -> Bool {
         task.spec.value.networks.contains { store.network($0.target) == nil }
     }

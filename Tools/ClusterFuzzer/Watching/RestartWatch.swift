@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// When and how often an ended task is replaced.
+/// Checks restart delays and the number of restart attempts.
 ///
 /// - Source: RST-5, RST-10 to RST-16, NOD-1.
 struct RestartWatch {
@@ -16,9 +16,9 @@ struct RestartWatch {
         let place: TaskSlot
     }
 
-    /// Replacements that may not be started yet.
+    /// Replacement tasks that must not start yet.
     private var held: [TaskID: Held] = [:]
-    /// When the replacements of each place were made since the service's spec last changed.
+    /// The creation times of each slot's replacement tasks since the service's spec last changed.
     private var made: [Place: [Moment]] = [:]
 
     mutating func check(_ sight: StepChanges, _ findings: inout Findings) {
@@ -77,17 +77,17 @@ struct RestartWatch {
         if !isLeaving, delay > .zero, task.isWanted {
             let place = sight.after.tasks(of: task.serviceID, in: task.place)
             if Self.fillsAnew(task, after: ended, in: place, of: service, sight) { return }
-            // An update may have made another one for the same place.
+            // An update may have created another task in the same slot.
             let isHeld = place.contains {
                 $0.desiredState == .ready && sight.before.task($0.id) == nil
             }
             findings.expect(
                 isHeld,
                 .restartDelay,
-                "\(task.words) replaces \(ended.words) at once, not after \(delay)"
+                "\(task.words) replaces \(ended.words) without the delay of \(delay)"
             )
             guard task.desiredState == .ready else { return }
-            // An update keeps the clean one of two and starts it at once.
+            // If a slot has two tasks, an update keeps the clean one and starts it immediately.
             let isAlone = !place.contains { other in
                 other.id != task.id && other.id != ended.id
                     && (other.isWanted
@@ -98,12 +98,13 @@ struct RestartWatch {
         }
     }
 
-    /// Whether an update or the reconciler had to fill the place whose task was given up for good.
+    /// Returns whether an update or the reconciler had to refill a slot whose task is not
+    /// restarted.
     ///
-    /// That takes a policy by which the task is not restarted, and something else by which the place
-    /// counts: a task of another spec that is still wanted, or, if none is wanted, that was seen
-    /// last, as it may be after an update that started the new task first. A new leader looks at
-    /// both at one instant. A rollback fills what was given up in any case.
+    /// This requires a policy that does not restart the task, and another task that makes the slot
+    /// count. That task has a different spec and is either still desired or, if no task is desired,
+    /// the most recent one, as can happen after a start-first update. A new leader handles both at
+    /// the same instant. A rollback always refills an abandoned slot.
     ///
     /// - Source: REP-10, REP-11, REP-13, UPD-4, UPD-7, INI-2.
     private static func fillsAnew(
@@ -132,7 +133,8 @@ struct RestartWatch {
         return last?.specVersion != task.specVersion
     }
 
-    /// The shortest delay of those in its place that were given up at this instant.
+    /// Returns the shortest restart delay among the slot's tasks that were shut down at this
+    /// instant.
     private static func delay(before task: SwarmTask, _ sight: StepChanges) -> Duration {
         sight.after.tasks(of: task.serviceID, in: task.place)
             .filter { $0.desiredState > .complete }
@@ -151,13 +153,13 @@ struct RestartWatch {
         guard let policy = task.spec.value.restart, policy.maxAttempts > 0,
             service.spec.mode != .globalJob
         else { return }
-        // With two tasks in a place, whose replacement this is cannot be told.
+        // With two tasks in a slot, it is unclear which of them this task replaces.
         let isAlone = sight.after.tasks(of: service.id, in: task.place)
             .count { $0.id != task.id && sight.before.task($0.id)?.desiredState != $0.desiredState }
         guard isAlone == 1 else { return }
         let place = Place(service: service.id, place: task.place)
         var moments = made[place, default: []]
-        // Of those before, the ones count that the window reaches back to from the end (RST-15).
+        // Count the earlier restarts within the window that ends when the task ended (RST-15).
         let end = ended.status.appliedAt ?? (ended.isDead ? sight.now : ended.status.timestamp)
         let counting = moments.filter { moment in
             guard let window = policy.window, window > .zero else { return true }
@@ -172,8 +174,9 @@ struct RestartWatch {
         )
     }
 
-    /// The task of the same place and spec that was wanted until now and has been given up for this
-    /// one; `nil` if the task fills an empty place, or an update made it.
+    /// Returns the task with the same slot and spec that was just shut down in favor of this task.
+    ///
+    /// Returns `nil` if this task fills an empty slot or was created by an update.
     private static func replaced(by task: SwarmTask, _ sight: StepChanges) -> SwarmTask? {
         guard sight.after.service(task.serviceID)?.spec.mode != .globalJob else { return nil }
         return sight.after.tasks(of: task.serviceID, in: task.place).last { other in

@@ -2,15 +2,15 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// How many tasks one place has.
+/// Checks the number of tasks in each slot.
 ///
 /// - Source: OBJ-23, RST-20, UPD-22 to UPD-24.
 struct SlotWatch {
-    /// Services one of whose specs ever started the new task first.
+    /// Services that have ever had a start-first spec.
     private var startFirst: Set<ServiceID> = []
-    /// Services one of whose policies may give a place up.
+    /// Services that have ever had a restart policy that can abandon a slot.
     private var mayGiveUp: Set<ServiceID> = []
-    /// For each task that is held back, the one before it that was wanted until then.
+    /// The previously desired task in the slot, for each task that is waiting to start.
     private var predecessors: [TaskID: TaskID] = [:]
     private static let patience = Duration.seconds(60)
 
@@ -20,9 +20,9 @@ struct SlotWatch {
         let node: NodeID?
     }
 
-    /// How often an update of the service may have begun.
+    /// An upper bound on the number of updates that each service has started.
     private var rounds: [ServiceID: Int] = [:]
-    /// The round in which a place last had one wanted task at most.
+    /// The last round in which each slot had at most one desired task.
     private var singleRounds: [Place: Int] = [:]
     private var reigns = 0
     private var lastReign = Moment.zero
@@ -65,7 +65,9 @@ struct SlotWatch {
         }
     }
 
-    /// One task that is wanted; with start-first, one more for each update that came upon it.
+    /// Checks that a slot has one desired task.
+    ///
+    /// With start-first, each overlapping update may add one.
     private mutating func seeCrowd(
         around task: SwarmTask,
         _ sight: StepChanges,
@@ -76,7 +78,7 @@ struct SlotWatch {
             place: task.place,
             node: task.jobIteration == nil ? nil : task.nodeID
         )
-        // One that ended and is still wanted is about to be replaced.
+        // A task that has terminated but is still desired is about to be replaced.
         let wanted = Self.place(of: task, in: sight.after)
             .filter { $0.desiredState <= .complete && $0.state != .complete }
         let round = rounds[task.serviceID, default: 0] + reigns
@@ -84,8 +86,9 @@ struct SlotWatch {
             singleRounds[place] = round
             return
         }
-        // Those the update planned for may have been replaced twice when it comes to them; and a
-        // place that was given up is filled without a look at who else has filled it.
+        // The tasks that an update planned to replace may have been replaced twice by the time it
+        // reaches them. An abandoned slot is also refilled without checking whether it was already
+        // refilled.
         let updates = 2 + round - (singleRounds[place] ?? 0)
         let isLoose = startFirst.contains(task.serviceID) || mayGiveUp.contains(task.serviceID)
         let most = isLoose ? 1 + updates : 1
@@ -106,7 +109,8 @@ struct SlotWatch {
         predecessors[task.id] = last.id
     }
 
-    /// A task that was held back waits for the one before it, unless that cannot answer.
+    /// Checks that a delayed task waits for its predecessor to stop, unless the predecessor is
+    /// unreachable.
     private mutating func seeStart(
         of task: SwarmTask,
         _ sight: StepChanges,
@@ -125,7 +129,9 @@ struct SlotWatch {
         )
     }
 
-    /// The tasks of a place, oldest first; a global job's place is its node.
+    /// Returns the tasks in a slot, oldest first.
+    ///
+    /// For a global job, the slot is the node.
     private static func place(of task: SwarmTask, in store: Store) -> [SwarmTask] {
         store.tasks(of: task.serviceID, in: task.place).filter {
             $0.jobIteration == task.jobIteration

@@ -2,18 +2,18 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// How many slots an update has in work, and whether it stops when too many failed.
+/// Checks an update's parallelism, and that it stops when too many tasks fail.
 ///
 /// - Source: UPD-20, UPD-30 to UPD-38, UPD-50.
 struct UpdateWatch {
-    /// Clocks are compared with this much tolerance: reports are written on a beat.
+    /// The tolerance for comparing times, because status reports are written in periodic batches.
     private static let tolerance = Duration.milliseconds(400)
 
     private struct Made {
         let isReplacement: Bool
         var startedAt: Moment?
         var endedAt: Moment?
-        /// Deleted: that may have been its end, or not.
+        /// Whether the task was deleted, in which case it may or may not have failed.
         var isGone = false
     }
 
@@ -22,12 +22,12 @@ struct UpdateWatch {
         let config: UpdateConfig
         /// Whether updates and rollbacks both start the new task first.
         let startsFirst: Bool
-        /// Places that certainly are to be replaced, and those that may be.
+        /// The minimum and maximum number of slots that must be replaced.
         let dirtyPlaces: ClosedRange<Int>
         var working: Set<TaskID> = []
         var made: [TaskID: Made] = [:]
 
-        /// How long failures are watched for after the last slot.
+        /// How long failures are monitored after the last slot is updated.
         var lastWatch: Duration {
             let monitor = config.effectiveMonitor
             return config.delay >= monitor ? config.delay + .seconds(1) : monitor
@@ -35,9 +35,12 @@ struct UpdateWatch {
     }
 
     private var runs: [ServiceID: Run] = [:]
-    /// When a node last changed: a global service is made right there at once, update or not.
+    /// The time of each node's last change.
+    ///
+    /// Global services are reconciled on a changed node immediately, even during an update.
     private var nodeChanges: [NodeID: Moment] = [:]
-    /// Longer than the managers take to agree on what follows from a node's change.
+    /// An upper bound on the time that the managers take to commit the consequences of a node
+    /// change.
     private static let agreeing = Duration.seconds(10)
 
     mutating func check(_ sight: StepChanges, _ findings: inout Findings) {
@@ -50,7 +53,8 @@ struct UpdateWatch {
         }
         for change in sight.differences.services { seeVerdict(change, sight, &findings) }
         for change in sight.differences.services { follow(change, sight) }
-        // Slots that are done with come first: others may be taken in their stead at once.
+        // Process finished slots first, because the updater may start other slots at the same
+        // instant.
         for change in sight.differences.tasks where change.before != nil {
             follow(change, sight, &findings)
         }
@@ -68,8 +72,9 @@ struct UpdateWatch {
         }
         guard change.before?.specVersion != after.specVersion else { return }
         let isRollback = after.updateStatus?.state == .rollbackStarted
-        // If the spec is the same, the updater goes on with its own copy of the service (UPD-12), or
-        // a new one begins if it was through: that cannot be told from outside.
+        // If the spec is unchanged, the updater continues with its own copy of the service
+        // (UPD-12), or a new updater starts if it had finished. The two cases look the same from
+        // outside.
         if change.before?.spec == after.spec {
             runs[after.id] = nil
             return
@@ -89,7 +94,7 @@ struct UpdateWatch {
             }
             if isDirty { certain += 1 } else { clean += 1 }
         }
-        // Fewer replicas: of the places that stay, few may be dirty.
+        // After scaling down, few of the remaining slots may be dirty.
         if let replicas = after.spec.mode.replicas {
             certain = max(0, min(certain, Int(replicas) - clean))
         }
@@ -142,7 +147,7 @@ struct UpdateWatch {
     ) {
         let place = sight.after.tasks(of: task.serviceID, in: task.place)
             .filter { $0.id != task.id }
-        // Only an update replaces what lives on a node that can keep it.
+        // Only an update replaces a live task on a valid node.
         let others = place.filter { sight.before.task($0.id)?.desiredState ?? .remove <= .running }
         let isReplacement =
             others.contains { $0.specVersion != task.specVersion }
@@ -155,17 +160,17 @@ struct UpdateWatch {
         findings.expect(
             !run.startsFirst || !task.isWanted || others.contains(where: \.isWanted),
             .startFirstKeepsOld,
-            "\(task.words) is made, and its place has no other any more"
+            "\(task.words) was created after the old task in its slot was shut down"
         )
         findings.expect(
             run.config.parallelism == 0 || run.working.count <= run.config.parallelism,
             .updateParallelism,
-            "\(task.serviceName) has \(run.working.count) slots in work, not "
-                + "\(run.config.parallelism)"
+            "\(task.serviceName) is updating \(run.working.count) slots, but the "
+                + "parallelism is \(run.config.parallelism)"
         )
     }
 
-    // MARK: - Verdicts
+    // MARK: - Outcomes
 
     private func seeVerdict(
         _ change: Difference<Service>,
@@ -187,7 +192,7 @@ struct UpdateWatch {
         }
     }
 
-    /// It stopped: at least one task too many must have failed.
+    /// Checks that a stopped update exceeded its failure ratio.
     private func seeStop(
         _ run: Run,
         of service: Service,
@@ -209,15 +214,16 @@ struct UpdateWatch {
         findings.expect(
             ratio > run.config.maxFailureRatio,
             .updateFailures,
-            "\(service.name) was stopped after \(failures) failures of "
-                + "\(run.dirtyPlaces.lowerBound), ratio \(run.config.maxFailureRatio)"
+            "the update of \(service.name) stopped after \(failures) of "
+                + "\(run.dirtyPlaces.lowerBound) tasks failed, with max ratio "
+                + "\(run.config.maxFailureRatio)"
         )
     }
 
-    /// It went through: not too many can have failed while somebody looked.
+    /// Checks that a completed update stayed within its failure ratio during monitoring.
     ///
-    /// What fails while the last slots are in work is looked at, and its age measured, only when
-    /// they are through (UPD-31).
+    /// Failures that occur while the last slots are updating are examined, and their age measured,
+    /// only after those slots finish (UPD-31).
     private func seeCompletion(
         _ run: Run,
         of service: Service,
@@ -235,8 +241,9 @@ struct UpdateWatch {
         findings.expect(
             ratio <= config.maxFailureRatio,
             .updateFailures,
-            "\(service.name) was completed with \(failures) failures of "
-                + "\(run.dirtyPlaces.upperBound), ratio \(config.maxFailureRatio)"
+            "the update of \(service.name) completed after \(failures) of "
+                + "\(run.dirtyPlaces.upperBound) tasks failed, with max ratio "
+                + "\(config.maxFailureRatio)"
         )
     }
 }

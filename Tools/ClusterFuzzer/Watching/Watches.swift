@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// All that watch every instant.
+/// All watches that run at every instant.
 struct Watches {
     private var lives = LifeWatch()
     private var slots = SlotWatch()
@@ -16,7 +16,7 @@ struct Watches {
     private var managers = ManagerWatch()
     private var agreement = AgreementWatch()
     private var history = HistoryWatch()
-    /// The most tasks that any place of a service may have been allowed to keep.
+    /// An upper bound on the number of tasks that each service's slots may keep.
     private(set) var historyLimits = HistoryLimits()
     private(set) var specChanges = SpecChanges()
 
@@ -43,15 +43,16 @@ struct Watches {
     }
 }
 
-/// The highest limits that held, as a limit that sinks is not applied to what is there already.
+/// Tracks the highest history limits so far, because lowering a limit does not affect existing
+/// tasks.
 struct HistoryLimits {
     private var cluster = 0
-    /// The lowest limit that held.
+    /// The lowest limit so far.
     private(set) var lowest = Int.max
     private var attempts: [ServiceID: Int] = [:]
-    /// Services that had a policy by which a place may be given up.
+    /// Services that have had a restart policy that can abandon a slot.
     private(set) var mayGiveUp: Set<ServiceID> = []
-    /// Whether all histories are kept, or a leader forgot what was to be cut.
+    /// Whether history was unlimited, or a leader change lost track of the slots to trim.
     private(set) var isUnknown = false
 
     mutating func check(_ sight: StepChanges) {
@@ -75,7 +76,7 @@ struct HistoryLimits {
     }
 }
 
-/// When services got another spec last.
+/// The time of each service's last spec change.
 struct SpecChanges {
     private var moments: [ServiceID: Moment] = [:]
 
@@ -86,18 +87,18 @@ struct SpecChanges {
         }
     }
 
-    /// Before the beginning if the spec is still the first one.
+    /// Returns the time of the last spec change, or a negative time if the spec never changed.
     func last(of service: ServiceID) -> Moment {
         moments[service] ?? Moment(nanoseconds: -1)
     }
 }
 
 extension SwarmTask {
-    /// Alive and wanted to run.
+    /// Whether the task is live and desired to run.
     var isWanted: Bool { isLive && desiredState <= .complete }
-    /// Whether it takes room on its node.
+    /// Whether the task uses resources on its node.
     var takesRoom: Bool { nodeID != nil && state >= .assigned && state <= .running }
 
-    /// A few words for a reader.
-    var words: String { "\(rowName) (\(id.short), \(state), wanted \(desiredState))" }
+    /// A short description for messages.
+    var words: String { "\(rowName) (\(id.short), \(state), desired \(desiredState))" }
 }
