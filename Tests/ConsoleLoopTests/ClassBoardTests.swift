@@ -19,7 +19,7 @@ import Testing
         )
     }
 
-    @Test func `each learner has a line, and keys are about the chosen one`() {
+    @Test func `shows one row per learner and applies keys to the selected learner`() {
         var board = ClassBoard()
         let size = Size(columns: 80, rows: 24)
         #expect(board.view(size: size, at: Self.now).text.contains("nobody is here yet"))
@@ -30,7 +30,7 @@ import Testing
         let grid = board.view(size: size, at: Self.now)
         #expect(grid.text.contains("mina  ●··  secrets 1/3, for 2 min"))
         #expect(grid.text.contains("joon  ···  secrets 0/3, for 7 min"))
-        // Who has reached nothing for long stands out.
+        // A learner with no recent progress is highlighted.
         #expect(grid[3, 1].slot == .warn)
         #expect(board.press(.enter) == .open(board.learners[0]))
         #expect(board.press(.down) == nil)
@@ -38,7 +38,7 @@ import Testing
         #expect(board.press(.escape) == .quit)
     }
 
-    @Test func `what learners of other machines type is there whole, in any width`() {
+    @Test func `shows the full join command for remote learners at any width`() {
         var board = ClassBoard()
         board.invitation = "skep learn 1 --join tcp://192.168.1.5:7443 --code abc-def --as NAME"
         board.learners = [Self.learner("mina", step: 1, minutes: 2)]
@@ -48,7 +48,7 @@ import Testing
         let narrow = board.view(size: Size(columns: 40, rows: 12), at: Self.now).text
         let lines = narrow.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
         let typed = lines.drop { !$0.hasPrefix("skep") }.prefix(3).joined(separator: " ")
-        // A shell takes them as one line.
+        // A shell reads the wrapped lines as one command.
         #expect(typed.replacing(" \\", with: "") == board.invitation)
         #expect(narrow.contains("mina"))
     }

@@ -8,7 +8,7 @@ import SwarmStore
 import Synchronization
 import Testing
 
-/// The loop against a cluster and a terminal that are both only values.
+/// Tests the event loop with a fake cluster and a fake terminal.
 @Suite struct ConsoleLoopTests {
     private struct FakeCluster: ClusterSession {
         let source: AsyncStream<ClusterSnapshot>
@@ -89,7 +89,7 @@ import Testing
         func save(_ text: String, to place: SaveDestination) -> SaveOutcome { .written("x") }
     }
 
-    @Test func `keys typed into the terminal end the run and restore the terminal`() async throws {
+    @Test func `quits on typed keys and restores the terminal`() async throws {
         let (snapshots, feed) = AsyncStream.makeStream(of: ClusterSnapshot.self)
         let screen = RecordingScreen(size: Size(columns: 80, rows: 24))
         let environment = NoDesk()
@@ -116,7 +116,7 @@ import Testing
         }
     }
 
-    @Test func `clusters that were opened in tabs are let go of, each once`() async throws {
+    @Test func `closes each cluster opened in a tab exactly once`() async throws {
         let (snapshots, feed) = AsyncStream.makeStream(of: ClusterSnapshot.self)
         let ends = Recorder<String>()
         func start(_ name: String) -> ConsoleStart {
@@ -159,7 +159,7 @@ import Testing
         func showed(_ grid: Grid, theme: String) { seen.record("frame \(theme)") }
     }
 
-    @Test func `who looks on is told what comes, is typed and is shown`() async {
+    @Test func `notifies an observer of snapshots, keys and frames`() async {
         let (snapshots, feed) = AsyncStream.makeStream(of: ClusterSnapshot.self)
         let screen = RecordingScreen(size: Size(columns: 80, rows: 24))
         let watcher = Watcher()
@@ -176,7 +176,7 @@ import Testing
         feed.finish()
     }
 
-    @Test func `who looks on at a tab is told what is typed while it has the keys`() async {
+    @Test func `sends keys to a tab's observer only while that tab has focus`() async {
         let (snapshots, feed) = AsyncStream.makeStream(of: ClusterSnapshot.self)
         let screen = RecordingScreen(size: Size(columns: 80, rows: 24))
         let watchers = [Watcher(), Watcher()]
@@ -196,7 +196,7 @@ import Testing
         feed.finish()
     }
 
-    @Test func `a terminal that goes away ends the run`() async {
+    @Test func `exits when the terminal closes`() async {
         let (snapshots, feed) = AsyncStream.makeStream(of: ClusterSnapshot.self)
         let screen = RecordingScreen(size: Size(columns: 40, rows: 12))
         screen.send(.endOfInput)

@@ -7,7 +7,7 @@ import Testing
 
 @testable import ConsoleLoop
 
-/// What waits for the console.
+/// Tests the console's queue of pending messages.
 @Suite struct InboxTests {
     private func line(_ text: String) -> LogLine {
         LogLine(moment: .zero, task: TaskID(digits: .zero), node: nil, text: text)
@@ -23,7 +23,7 @@ import Testing
         }
     }
 
-    @Test func `log lines that wait are one message for each stream, in order`() {
+    @Test func `merges pending log lines into one message per stream, in order`() {
         let inbox = Inbox()
         let (one, two) = (LogStreamID(number: 1), LogStreamID(number: 2))
         for word in ["a", "b", "c"] { inbox.post(.logLines(one, [line(word)], ended: false)) }
@@ -31,12 +31,12 @@ import Testing
         inbox.post(.logLines(one, [line("d")], ended: false))
         inbox.post(.logLines(one, [], ended: true))
         #expect(waiting(inbox) == ["none 1 a b c", "none 2 x", "none 1 d", "none 1  end"])
-        // What was taken is not added to.
+        // New lines are not merged into a message that was already dequeued.
         inbox.post(.logLines(one, [line("e")], ended: false))
         #expect(waiting(inbox) == ["none 1 e"])
     }
 
-    @Test func `a key that is pressed between log lines keeps its place`() {
+    @Test func `preserves the order of an input event between log lines`() {
         let inbox = Inbox()
         let stream = LogStreamID(number: 1)
         inbox.post(.logLines(stream, [line("a")], ended: false))

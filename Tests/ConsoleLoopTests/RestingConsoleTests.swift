@@ -8,13 +8,13 @@ import Testing
 
 @testable import ConsoleLoop
 
-/// Keys that are dealt with while the loop sleeps.
+/// Tests keys that are handled while the event loop sleeps.
 @Suite struct RestingConsoleTests {
     private let screen = RecordingScreen(size: Size(columns: 80, rows: 24))
     private let now = WallTime(nanoseconds: 1_000)
     private let down = Key.character("j")
 
-    /// A console on a list of three services, lent on some terms.
+    /// Returns an idle console that lists three services and handles keys under `terms`.
     private func resting(on terms: RestingConsole.Terms?) -> RestingConsole {
         var random = SeededGenerator(seed: 1)
         var store = Store(cluster: Cluster(id: ClusterID(using: &random)))
@@ -39,7 +39,7 @@ import Testing
         return resting
     }
 
-    @Test func `a step is shown at once, and the loop gets the console back with it`() {
+    @Test func `draws a cursor move immediately and returns the updated state to the loop`() {
         let resting = resting(on: RestingConsole.Terms(handled: 4, wake: nil))
         #expect(resting.press(down, after: 4, at: now))
         #expect(screen.frames.last?.text.contains("services 2/3") == true)
@@ -49,7 +49,7 @@ import Testing
         #expect(!resting.press(down, after: 4, at: now), "the loop has it now")
     }
 
-    @Test func `a key overtakes no event, no wake and no frame that is owed`() {
+    @Test func `does not handle a key ahead of a pending event, timer or frame`() {
         let terms = RestingConsole.Terms(handled: 4, wake: now + .seconds(1))
         #expect(!resting(on: terms).press(down, after: 5, at: now))
         #expect(!resting(on: terms).press(down, after: 4, at: now + .seconds(1)))

@@ -11,35 +11,35 @@ import Testing
         return answer
     }
 
-    @Test func `enter begins the demo`() throws {
+    @Test func `enter starts the demo`() throws {
         #expect(try answer(to: "<enter>") == .demo)
     }
 
-    @Test func `a number of nodes can be typed`() throws {
+    @Test func `accepts a typed node count`() throws {
         #expect(try answer(to: "j<enter>") == .empty(nodes: 5))
         #expect(try answer(to: "j<backspace>12<enter>") == .empty(nodes: 12))
     }
 
     @Test(arguments: ["j<backspace><enter>", "j<backspace>0<enter>", "j999<enter>"])
-    func `a number that cannot be is not taken`(keys: String) throws {
+    func `rejects an invalid node count`(keys: String) throws {
         #expect(try answer(to: keys) == nil)
     }
 
-    @Test func `a real engine can be chosen`() throws {
+    @Test func `offers to attach to a real engine`() throws {
         #expect(try answer(to: "jj<enter>") == .attach)
     }
 
-    @Test func `real replicas can be chosen`() throws {
+    @Test func `offers to run real replicas`() throws {
         #expect(try answer(to: "jjj<enter>") == .local)
     }
 
     @Test(arguments: ["q", "<esc>", "^c", "k<enter>"])
-    func `there are ways out`(keys: String) throws {
+    func `quits on q, esc, ctrl-c or the last menu item`(keys: String) throws {
         #expect(try answer(to: keys) == .quit)
     }
 
     @Test(arguments: [(1, 1), (10, 3), (40, 12), (80, 24), (200, 50)])
-    func `it draws at every size`(columns: Int, rows: Int) {
+    func `renders at every size`(columns: Int, rows: Int) {
         let size = Size(columns: columns, rows: rows)
         let grid = Welcome().view(size: size)
         #expect(grid.size == size)

@@ -2,9 +2,9 @@ import Foundation
 import ProgramKit
 import Testing
 
-/// docker commands, told to a real swarm and to skep's: they must be answered alike.
+/// Sends Docker commands to a real swarm and to skep, and checks that the output matches.
 ///
-/// Skipped, and said to be, where no dockerd can be started.
+/// The suite is skipped, with a message, where dockerd cannot be started.
 @Suite(
     .enabled(
         if: Lab.obstacle == nil,
@@ -15,16 +15,16 @@ struct ContractTests {
     private static let folder = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "Scripts")
 
-    /// A script and a docker program that reads it.
+    /// A script and the Docker client that runs it.
     struct Case: CustomTestStringConvertible, Sendable {
         let script: String
         let client: String
         var testDescription: String { "\(script) with \(client)" }
     }
 
-    /// Every script with the docker that is found first; those of the chapters with each that is.
+    /// Every script with the first Docker client found, and the chapter scripts with every client.
     ///
-    /// Those of several machines wait longest, and come first.
+    /// Multi-machine scripts take longest, so they run first.
     static let cases: [Case] = {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
         let scripts = names.filter { $0.hasSuffix(".contract") }
@@ -42,14 +42,16 @@ struct ContractTests {
         return (try? ContractScript(name: script, text))?.nodes ?? 1
     }
 
-    /// Whether a script is to be told: each, unless some are named.
+    /// Returns whether to run a script.
+    ///
+    /// All scripts run unless `SKEP_CONTRACT_SCRIPTS` names some.
     private static func isChosen(_ script: String) -> Bool {
         let chosen = ProcessInfo.processInfo.environment["SKEP_CONTRACT_SCRIPTS"]?
             .split(separator: ",").map(String.init)
         return chosen?.contains(script) ?? true
     }
 
-    /// The docker programs of this machine that are not one and the same.
+    /// The distinct Docker clients on this machine.
     static let clients: [String] = {
         if let chosen = ProcessInfo.processInfo.environment["SKEP_CONTRACT_CLIENT"] {
             return [chosen]
@@ -64,7 +66,8 @@ struct ContractTests {
     }()
 
     @Test(.timeLimit(.minutes(30)), arguments: cases)
-    func `API-12 a script is answered as by a real engine`(_ item: Case) async throws {
+    func `API-12 a script gets the same responses as from a real engine`(_ item: Case) async throws
+    {
         try await Self.tell(item)
     }
 
@@ -73,12 +76,12 @@ struct ContractTests {
         .enabled(if: Installed.hasDockerPy, "SKIPPED: python3 with docker-py is not installed"),
         .enabled(if: isChosen(sdk), "SKIPPED: only some scripts were asked for")
     )
-    func `API-11 API-12 docker-py is answered as by a real engine`() async throws {
+    func `API-11 API-12 docker-py gets the same responses as from a real engine`() async throws {
         let client = try #require(Self.clients.first)
         try await Self.tell(Case(script: Self.sdk, client: client))
     }
 
-    /// Tells one script to both.
+    /// Runs one script against the real swarm and skep.
     private static func tell(_ item: Case) async throws {
         let file = folder.appending(path: item.script + ".contract")
         let text = try String(contentsOf: file, encoding: .utf8)
@@ -94,10 +97,10 @@ struct ContractTests {
         try await run.run()
     }
 
-    /// The script that speaks to the engines through docker-py.
+    /// The script that calls the engines through docker-py.
     private static let sdk = "sdk"
 
-    @Test func `API-12 the register names only scripts that there are`() throws {
+    @Test func `API-12 the table of known differences names only existing scripts`() throws {
         let page = try String(
             contentsOf: ShellRun.root.appending(path: "docs/dev/fidelity.md"),
             encoding: .utf8

@@ -1,6 +1,6 @@
 import Testing
 
-/// What is taken out of answers, and what stays.
+/// Tests which parts of the output are masked and which are kept.
 @Suite struct NormalizerTests {
     @Test(arguments: [
         ("a0257a7063ed   web.1.q1w2e3r4t5y6u7i8o9p0a1s2d", "<short>  web.1.<id>"),
@@ -24,11 +24,11 @@ import Testing
         ("image-gallery accesslog-net", "image-gallery accesslog-net"),
         ("1/1 2/3 80->8010", "1/1 2/3 80->8010"),
     ])
-    func `API-12 what differs by nature is taken out`(line: String, left: String) {
+    func `API-12 masks values that always differ`(line: String, left: String) {
         #expect(Normalizer.line(line) == left)
     }
 
-    @Test func `API-12 of a progress display the end counts`() throws {
+    @Test func `API-12 compares only the final state of a progress display`() throws {
         let text = """
             5nm64ikkgnn16x3t4ghy6s2p3
             job progress: waiting for tasks
@@ -52,7 +52,7 @@ import Testing
         )
     }
 
-    @Test func `API-12 a sorted answer is compared without its order`() throws {
+    @Test func `API-12 ignores line order in sorted output`() throws {
         let script = try ContractScript(name: "a", "sorted: $ docker x")
         guard case .command(let command) = script.steps.first else {
             Issue.record("no command")
@@ -62,9 +62,9 @@ import Testing
     }
 }
 
-/// The format of the scripts.
+/// Tests the script format.
 @Suite struct ContractScriptTests {
-    @Test func `API-12 a script has commands, machines and words about both`() throws {
+    @Test func `API-12 parses commands, machines and modifiers`() throws {
         let script = try ContractScript(
             name: "a",
             """
@@ -102,14 +102,14 @@ import Testing
     }
 
     @Test(arguments: ["docker ps", "often: $ docker ps", "set: $ docker ps", "power up node1"])
-    func `API-12 a script with a mistake is refused with its line`(text: String) {
+    func `API-12 rejects an invalid script with the line number`(text: String) {
         #expect(throws: ContractScript.Mistake.self) {
             try ContractScript(name: "a", "\n" + text)
         }
     }
 }
 
-/// How known differences are taken out, and what becomes of those that are gone.
+/// Tests how known differences are removed, and what happens when they no longer occur.
 @Suite struct KnownDifferencesTests {
     private static let page = """
         ### Held by the contract suite
@@ -123,13 +123,13 @@ import Testing
         | x | a | `1` | `2` | Not of this table. |
         """
 
-    @Test func `API-12 the register is read`() {
+    @Test func `API-12 parses the table of known differences`() {
         let rows = KnownDifferences(page: Self.page).of("a")
         #expect(rows.map(\.name) == ["version", "noise"])
         #expect(KnownDifferences(page: Self.page).of("b").map(\.skep) == ["simulated"])
     }
 
-    @Test func `API-12 a known difference is taken out and noted`() {
+    @Test func `API-12 removes and records a known difference`() {
         let rows = KnownDifferences(page: Self.page).of("a")
         let found = Comparison(
             real: ["node1 Ready 20.10.24+dfsg1", "WARNING: no swap"],
@@ -140,7 +140,7 @@ import Testing
         #expect(found.met == ["version", "noise"])
     }
 
-    @Test func `API-12 another difference beside a known one is seen`() {
+    @Test func `API-12 detects a new difference next to a known one`() {
         let rows = KnownDifferences(page: Self.page).of("a")
         let found = Comparison(
             real: ["node1 Ready 20.10.24+dfsg1"],
@@ -151,7 +151,7 @@ import Testing
         #expect(found.report.contains("- node1 Ready"))
     }
 
-    @Test func `API-12 a difference that only one side shows is another one`() {
+    @Test func `API-12 does not accept a known difference that matches only one side`() {
         let rows = KnownDifferences(page: Self.page).of("a")
         let found = Comparison(real: ["20.10.24"], skep: ["20.10.25"], known: rows)
         #expect(!found.isSame)
@@ -164,7 +164,7 @@ import Testing
         Findings(all: places.map { .init(place: $0, text: "\($0)") })
     }
 
-    @Test func `API-12 only what differs again fails`() {
+    @Test func `API-12 fails only on differences that repeat`() {
         let verdict = Self.found(.line(3), .row("x"), .line(7))
             .weighed(against: Self.found(.line(2), .line(3), .row("x")))
         #expect(verdict.repeated.map(\.place) == [.line(3), .row("x")])
@@ -172,7 +172,7 @@ import Testing
         #expect(Self.found().weighed(against: Self.found(.line(2))).repeated.isEmpty)
     }
 
-    @Test func `API-12 a telling that broke off excuses nothing`() {
+    @Test func `API-12 an aborted run does not clear a difference`() {
         let brokeOff = Self.found(.line(2), .machines)
         let after = Self.found(.line(5)).weighed(against: brokeOff)
         #expect(after.repeated.map(\.place) == [.line(5)])
@@ -183,7 +183,7 @@ import Testing
         #expect(Self.found().weighed(against: brokeOff).repeated.isEmpty)
     }
 
-    @Test func `API-12 what could not be told a second time is no failure`() {
+    @Test func `API-12 a difference that the second run did not reach is not a failure`() {
         let first = Self.found(.line(2), .line(5))
         var second = Self.found(.line(2))
         second.stop = .timeIsUp(told: 2, steps: 9)

@@ -5,9 +5,9 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Private images on a real swarm: skep and the docker command do the same, and workers can pull.
+/// Tests private images on a real swarm: skep behaves like the Docker CLI, and workers can pull.
 ///
-/// Skipped, and said to be, where there is no dockerd or no registry to be started.
+/// The suite is skipped, with a message, where dockerd or the registry cannot be started.
 @Suite(
     .serialized,
     .enabled(
@@ -19,7 +19,7 @@ struct RegistryTests {
     private static let image = PrivateRegistry.host + "/team/web:1"
     private static let all = RequestOptions(sendsRegistryAuth: true, resolvesImage: true)
 
-    /// A manager and a worker, with a registry and a session of somebody who is logged in.
+    /// A manager, a worker, a registry and a session that is logged in to the registry.
     private struct Stage {
         let lab: Lab
         let registry: PrivateRegistry
@@ -41,7 +41,7 @@ struct RegistryTests {
             )
         }
 
-        /// Waits until docker prints what is wanted.
+        /// Waits until Docker's output satisfies the condition.
         func await(
             _ words: String,
             _ isWanted: (String) -> Bool
@@ -66,7 +66,7 @@ struct RegistryTests {
             Set(try await docker("service ps -q \(service)").split(separator: "\n"))
         }
 
-        /// The image and the platforms of a service, as docker tells them.
+        /// Returns a service's image and platforms as Docker reports them.
         func image(_ service: String) async throws -> String {
             let format =
                 "{{.Spec.TaskTemplate.ContainerSpec.Image}} "
@@ -84,9 +84,10 @@ struct RegistryTests {
             }
         }
 
-        /// Changes a service's image by skep, as `:image SERVICE IMAGE --with-registry-auth` does.
+        /// Changes a service's image with skep, as `:image SERVICE IMAGE --with-registry-auth`
+        /// does.
         func update(_ name: String, to image: String) async throws -> CommandOutcome {
-            // What docker has just changed the session may not have read yet.
+            // The session may not have seen Docker's latest change yet.
             for _ in 0..<100 {
                 let service = try await service(name)
                 var spec = service.spec
@@ -149,7 +150,7 @@ struct RegistryTests {
     }
 
     @Test(.timeLimit(.minutes(15)))
-    func `workers pull private images, and a moved tag rolls out, as with docker`() async throws {
+    func `workers pull private images and a moved tag rolls out, as with Docker`() async throws {
         try await Self.withStage { stage in
             let first = try await stage.registry.push("nginx:latest", as: Self.image)
             let outcome = try await stage.session.perform(
@@ -167,12 +168,12 @@ struct RegistryTests {
             #expect(try await stage.image("ours").hasPrefix(first + " "))
             #expect(try await stage.image("ours") == stage.image("theirs"))
 
-            // Asked for again while the tag has not moved, by either: the same tasks run on.
+            // While the tag has not moved, an update by either client keeps the same tasks.
             let before = try await stage.tasks("theirs").union(stage.tasks("ours"))
             #expect(try await stage.update("theirs", to: Self.image).warnings == [])
             let update = "service update -q --with-registry-auth --image \(Self.image)"
             try await stage.docker("\(update) ours")
-            // Who has begun another replica has looked at the spec.
+            // A new replica proves that the orchestrator has processed the spec.
             for name in ["ours", "theirs"] {
                 try await stage.docker("service scale -d \(name)=2")
                 try await stage.awaitRunning(name, 2)
@@ -180,7 +181,7 @@ struct RegistryTests {
             let after = try await stage.tasks("theirs").union(stage.tasks("ours"))
             #expect(before.isSubset(of: after) && after.count == before.count + 2)
 
-            // The tag moves.
+            // Move the tag to another image.
             let second = try await stage.registry.push("diamol/numbers-web:v1", as: Self.image)
             #expect(first != second)
             #expect(try await stage.update("ours", to: Self.image).warnings == [])
@@ -196,7 +197,7 @@ struct RegistryTests {
     }
 
     @Test(.timeLimit(.minutes(15)))
-    func `a registry that refuses, or is down, is told of in docker's words`() async throws {
+    func `reports a registry that denies access or is down with Docker's message`() async throws {
         try await Self.withStage { stage in
             _ = try await stage.registry.push("nginx:latest", as: Self.image)
             let stranger = try await stage.session(password: "wrong")
@@ -224,7 +225,7 @@ struct RegistryTests {
             let warning = try #require(outcome.warnings.first)
             let sentences = try #require(warning.split(separator: " (").first)
             #expect(words.contains(sentences))
-            // The worker's own way to the registry is open, and it has the credentials.
+            // The worker can still reach the registry and has the credentials.
             try await stage.awaitRunning("alone")
             #expect(try await stage.image("alone").hasPrefix(Self.image + " "))
         }

@@ -4,9 +4,12 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// Shells in simulated containers, and consoles on a cluster that another skep serves.
+    /// Tests shells in simulated containers, and consoles attached to a cluster that another skep
+    /// serves.
     @Suite struct AttachStoryTests {
-        @Test func `a shell in a simulated container has the terminal, and gives it back`() throws {
+        @Test func `a shell in a simulated container takes over the terminal and returns it`()
+            throws
+        {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.command("tasks gallery_accesslog")
@@ -23,7 +26,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `attach takes its options, wherever they stand`() throws {
+        @Test func `attach accepts options in any position`() throws {
             let home = try Home()
             let socket = "unix://\(home.folder.path)/engine.sock"
             let served = try Skep.quietCluster(["--listen", socket], in: home)
@@ -50,7 +53,7 @@ extension EndToEndTests {
             try served.leave()
         }
 
-        @Test func `a deployment whose cluster falls silent is stopped, and goes on where it was`()
+        @Test func `stops a deployment when the cluster hangs and resumes it afterward`()
             throws
         {
             let home = try Home()
@@ -75,8 +78,9 @@ extension EndToEndTests {
             try skep.see("Not carried out:")
             try skep.see("Creating service shop_web")
             served.terminal.send(signal: SIGCONT)
-            // A cluster that wakes up does what it was asked before the new plan, after it, or never. If it comes
-            // between the plan and its first step, that step finds it done, and the next plan knows.
+            // The resumed cluster may apply the earlier request before the new plan, after it, or
+            // never. If the request lands between the plan and its first step, that step finds its
+            // work done and the next plan accounts for it.
             for _ in 0..<2 where !skep.picture.contains("stack shop is deployed") {
                 try skep.type("r")
                 try skep.see("enter carries it out")

@@ -3,14 +3,14 @@ import ProgramKit
 import Testing
 
 extension EndToEndTests {
-    /// `make bench` takes too long to be run often: here each figure is tried on small clusters.
+    /// Runs each benchmark on small clusters, because `make bench` is too slow to run often.
     @Suite struct BenchTests {
-        /// The tools are no part of the package when only some tests are.
+        /// The package omits the tools when it builds only some of the tests.
         private static let isBuilt =
             (ProcessInfo.processInfo.environment["SKEP_TESTS"] ?? "").isEmpty
 
         @Test(.enabled(if: isBuilt, "SKIPPED: skep-bench is not built where SKEP_TESTS is set"))
-        func `each figure of the manual can be taken`() async throws {
+        func `every benchmark in the manual runs`() async throws {
             let bench = [Installed.built("skep-bench"), "--quick", Skep.binary]
             let answer = try await Command(bench, patience: 600).run()
             #expect(answer.code == 0, "\(answer.errors)")

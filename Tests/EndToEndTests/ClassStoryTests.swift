@@ -5,9 +5,9 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// A trainer, a learner, and somebody whom nobody has invited: three programs that share a port only.
+    /// Tests a trainer, a learner and an uninvited user as three processes that share only a port.
     @Suite struct ClassStoryTests {
-        /// A class on loopback, and the words of the line that its board shows.
+        /// Starts a class on loopback and returns the arguments of the join command on its board.
         private func trainer(in home: Home) throws -> (TerminalSession, words: [String]) {
             let board = try Skep.start(
                 ["learn", "--class", "class", "--listen", "tcp://127.0.0.1:0"],
@@ -28,7 +28,7 @@ extension EndToEndTests {
             return try Skep.start(["learn", "5", "--as", name] + way, in: home)
         }
 
-        @Test func `a trainer sees learners of other machines, and nobody else`() throws {
+        @Test func `a trainer sees remote learners but not uninvited users`() throws {
             let (desk, elsewhere, home) = (try Home(), try Home(), try Home())
             let (board, line) = try trainer(in: desk)
             let (other, otherLine) = try trainer(in: elsewhere)
@@ -36,7 +36,7 @@ extension EndToEndTests {
             try mina.see("your trainer sees how far you are")
             try board.see("mina", "ports 0/")
 
-            // Whoever has the code of another class is told so, and learns all the same.
+            // A learner with another class's code gets an error but can still take the lesson.
             var wrong = otherLine
             wrong[try #require(wrong.firstIndex(of: "--join")) + 1] =
                 line[try #require(line.firstIndex(of: "--join")) + 1]
@@ -48,7 +48,7 @@ extension EndToEndTests {
             try other.type("q")
             #expect(try other.waitForEnd() == .exited(0))
 
-            // The learner's cluster is looked at, and the learner's side lets nobody do more.
+            // The trainer can view the learner's cluster, and the learner's side rejects changes.
             let folder = desk.folder.appending(path: "class").path
             let socket = try #require(
                 FileManager.default.contentsOfDirectory(atPath: folder)
@@ -79,7 +79,7 @@ extension EndToEndTests {
             (["--join", "tcp://127.0.0.1", "--code", "abc"], "tcp://HOST:PORT"),
             (["--join", "/tmp", "--code", "abc"], "--code goes with --join tcp://HOST:PORT"),
         ])
-        func `what cannot work is said before a lesson begins`(
+        func `reports invalid options before the lesson starts`(
             words: [String],
             reason: String
         ) throws {

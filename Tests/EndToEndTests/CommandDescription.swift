@@ -1,7 +1,7 @@
 import Foundation
 import ProgramKit
 
-/// A command of the program's with its subcommands and flags, as the argument parser describes it.
+/// A skep command with its subcommands and flags, as the argument parser describes it.
 struct CommandDescription: Decodable {
     struct Argument: Decodable {
         struct Name: Decodable {
@@ -18,7 +18,7 @@ struct CommandDescription: Decodable {
     let subcommands: [CommandDescription]?
     let arguments: [Argument]?
 
-    /// All that the program takes.
+    /// Returns skep's full command tree.
     static func ofSkep() throws -> CommandDescription {
         struct Dump: Decodable { let command: CommandDescription }
         let answer = try Command(
@@ -30,13 +30,14 @@ struct CommandDescription: Decodable {
 
     private var flags: [String] { (arguments ?? []).flatMap { $0.names ?? [] }.map(\.flag) }
 
-    /// The command, each of its flags, and the same of all its subcommands, a line each.
+    /// One line each for the command and its flags, followed by the lines of all subcommands.
     var lines: [String] {
         let path = ((superCommands ?? []) + [commandName]).joined(separator: " ")
         return [path] + flags.map { "\(path) \($0)" } + (subcommands ?? []).flatMap(\.lines)
     }
 
-    /// Which of the words after this command's name is no subcommand or flag; `nil` if all are.
+    /// Returns the first argument that is not a known subcommand or flag, or `nil` if there is
+    /// none.
     func stranger(among words: ArraySlice<String>) -> String? {
         if let first = words.first, let subcommands, !subcommands.isEmpty, !first.hasPrefix("-") {
             guard let next = subcommands.first(where: { $0.commandName == first }) else {

@@ -4,7 +4,7 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// The program without a screen.
+    /// Tests the non-interactive commands.
     @Suite struct CommandLineTests {
         @Test func `--version prints one line`() throws {
             let (text, ending) = try Skep.output(["--version"], in: Home())
@@ -12,7 +12,7 @@ extension EndToEndTests {
             #expect(text.contains(/skep \d+\.\d+\.\d+/))
         }
 
-        @Test func `--help names the commands and options`() throws {
+        @Test func `--help lists the commands and options`() throws {
             let (text, ending) = try Skep.output(["--help"], in: Home())
             #expect(ending == .exited(0))
             for word in ["demo", "theme", "--theme", "--read-only", "--state", "--speed", "--seed"]
@@ -22,13 +22,13 @@ extension EndToEndTests {
         }
 
         @Test(arguments: [["--bogus"], ["nonsense"], ["--speed", "0"], ["--speed", "fast"]])
-        func `wrong arguments are refused with the right ones`(arguments: [String]) throws {
+        func `rejects invalid arguments and prints the usage`(arguments: [String]) throws {
             let (text, ending) = try Skep.output(arguments, in: Home())
             #expect(ending == .exited(64))
             #expect(text.contains("sage: skep"))
         }
 
-        @Test func `a shell completes commands, options and the themes there are`() throws {
+        @Test func `shell completion offers commands, options and installed themes`() throws {
             let home = try Home()
             let (script, ending) = try Skep.output(
                 ["--generate-completion-script", "bash"],
@@ -57,7 +57,7 @@ extension EndToEndTests {
             _ = try shell.waitForEnd()
         }
 
-        @Test func `config keys lists each id with the keys that it has now`() throws {
+        @Test func `config keys lists each action ID with its current keys`() throws {
             let home = try Home()
             try home.write("keys:\n  node.drain: D\n", to: "config/skep/config.yml")
             let shell = try Skep.start(
@@ -71,7 +71,7 @@ extension EndToEndTests {
             #expect(lines.contains { $0.prefix(2) == ["node.pause", "c"] })
         }
 
-        @Test func `theme list names the themes, and theme check finds them fine`() throws {
+        @Test func `theme list shows the themes, and theme check accepts them`() throws {
             let home = try Home()
             let list = try Skep.output(["theme", "list"], in: home)
             #expect(list.ending == .exited(0))
@@ -83,7 +83,7 @@ extension EndToEndTests {
             }
         }
 
-        @Test func `theme check names file and line of what is wrong`() throws {
+        @Test func `theme check reports the file and line of each error`() throws {
             let home = try Home()
             let file = try home.write(
                 """
@@ -103,7 +103,7 @@ extension EndToEndTests {
             #expect(text.contains("border"))
         }
 
-        @Test func `a theme of the user's is found by its name`() throws {
+        @Test func `finds a user's theme by name`() throws {
             let home = try Home()
             try home.write(
                 """
@@ -121,7 +121,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `an unknown theme is refused before anything is created`() throws {
+        @Test func `rejects an unknown theme before creating any state`() throws {
             let home = try Home()
             let (text, ending) = try Skep.output(
                 ["demo", "--theme", "nosuch", "--state", home.state],

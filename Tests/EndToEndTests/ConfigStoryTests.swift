@@ -4,9 +4,9 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// What lies in the user's folders, while the program runs and from one run to the next.
+    /// Tests the files in the user's directories, both at run time and across restarts.
     @Suite struct ConfigStoryTests {
-        @Test func `a configuration and a theme are taken over while the console runs`() throws {
+        @Test func `reloads the configuration and theme while the console runs`() throws {
             let home = try Home()
             try home.write("aliases:\n  first: nodes\n", to: "config/skep/config.yml")
             let skep = try Skep.quietCluster(in: home)
@@ -18,7 +18,7 @@ extension EndToEndTests {
             try skep.see("┌─ 서비스")
             try home.write("language: ko\nteme: dark\n", to: "config/skep/config.yml")
             try skep.see("config.yml:2", "teme")
-            // The one before holds.
+            // The previous configuration stays in effect.
             try skep.type(":second<enter>")
             try skep.see("대시보드 › 서비스")
             try home.write("language: en\n", to: "config/skep/config.yml")
@@ -26,7 +26,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `the environment chooses the language`() throws {
+        @Test func `the environment selects the language`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home, changes: ["LANG": "ko_KR.UTF-8"])
             try skep.see("┌─ 서비스")
@@ -34,7 +34,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `the order of a table is there again after a restart`() throws {
+        @Test func `restores a table's sort order after a restart`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.open("services")
@@ -54,7 +54,7 @@ extension EndToEndTests {
             try damaged.leave()
         }
 
-        /// A plugin that hangs, has a child that does, too, and heeds no signal.
+        /// A plugin that hangs along with its child process and ignores signals.
         private static let stubborn = """
             plugins:
               hang:
@@ -69,7 +69,7 @@ extension EndToEndTests {
                 .compactMap { pid_t($0) }
         }
 
-        @Test func `a plugin that heeds no signal neither holds the console up nor outlives it`()
+        @Test func `a plugin that ignores signals neither blocks the console nor outlives it`()
             throws
         {
             let home = try Home()

@@ -4,19 +4,19 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// The docker lines of a learner's notes about Swarm, typed at the console's prompt.
+    /// Types the Docker commands from a learner's Swarm notes at the console's prompt.
     @Suite struct DockerNotesTests {
-        /// What a line is expected to come to.
+        /// The expected result of a command.
         enum Outcome {
-            /// It answers at once, with these words.
+            /// The command immediately prints these texts.
             case says([String])
-            /// It asks first; the button, and words of the answer.
+            /// The command asks for confirmation with this button, then prints these texts.
             case asksFirst(String, [String])
-            /// It asks, and answers with a message only.
+            /// The command asks for confirmation and responds only with a message.
             case asksAlone(String, String)
-            /// It shows a plan, and then asks.
+            /// The command shows a plan and then asks for confirmation.
             case plans
-            /// A shell takes the terminal; lines for it, which all find something.
+            /// The command opens a shell, in which each of these lookups must succeed.
             case opensShell([String])
 
             static func answers(_ words: String...) -> Outcome { .says(words) }
@@ -27,7 +27,8 @@ extension EndToEndTests {
 
         typealias Step = (line: String, outcome: Outcome)
 
-        /// Chapter 12: a service is created, updated and rolled back; others meet on a network.
+        /// Chapter 12: creates, updates and rolls back a service, and connects other services over
+        /// a network.
         private static let services: [Step] = [
             ("docker swarm init", .answers("already part of a swarm", "docker node ls")),
             (
@@ -95,7 +96,7 @@ extension EndToEndTests {
             ),
         ]
 
-        /// Chapter 13: a stack gets replicas, a config, a secret, and a volume on a labelled node.
+        /// Chapter 13: adds replicas, a config, a secret and a volume on a labeled node to a stack.
         private static let stacks: [Step] = [
             ("cd ./ch13/exercises", .answers()),
             ("docker stack deploy -c ./todo-list/v1.yml todo", .plans),
@@ -133,7 +134,8 @@ extension EndToEndTests {
             ("docker stack ps todo", .answers("diamol/postgres:11.6")),
         ]
 
-        /// What joins the files of chapter 14, of which there are more with each step.
+        /// Returns the command that merges chapter 14's Compose files, whose number grows with each
+        /// step.
         private static func joined(_ files: String, _ options: String = "") -> Step {
             let names = files.split(separator: " ").map { "-f ./numbers/\($0).yml " }.joined()
             return ("docker-compose \(names)\(options)config > stack.yml", .answers())
@@ -145,7 +147,8 @@ extension EndToEndTests {
             .answers("Name:", "UpdateConfig:", "RollbackConfig:")
         )
 
-        /// Chapter 14: a stack is updated, badly too, and nodes are drained, leave and rise.
+        /// Chapter 14: updates a stack, including a bad release, and drains, removes and promotes
+        /// nodes.
         private static let updates: [Step] = [
             ("cd ../../ch14/exercises", .answers()),
             joined("docker-compose prod"),
@@ -179,13 +182,13 @@ extension EndToEndTests {
             ("docker node update --availability drain node5", .asks("Drain", "node5")),
             ("docker node update --availability drain node3", .asks("Drain", "node3")),
             ("docker swarm leave --force", .asks("Leave", "Node left the swarm.")),
-            // The others elect a leader meanwhile.
+            // The remaining managers elect a leader meanwhile.
             ("docker node update --availability active node5", .asks("Activate", "node5")),
             ("docker node promote node5", .asks("Promote", "promoted to a manager")),
             ("docker node ls", .answers("Unreachable", "node5")),
         ]
 
-        /// The same with a shell's signs, which have a stack deployed and removed in their midst.
+        /// Commands that deploy and remove a stack inside shell pipelines and lists.
         private static let chained: [Step] = [
             (
                 "docker-compose -f ./numbers/docker-compose.yml config "
@@ -198,7 +201,7 @@ extension EndToEndTests {
             ),
         ]
 
-        @Test func `the lines of a learner's notes do what they say`() throws {
+        @Test func `the commands in a learner's notes work as described`() throws {
             let home = try Home()
             for (folder, chapter) in [("todo-list", "ch13"), ("numbers", "ch14")] {
                 let place = home.folder.appending(path: "\(chapter)/exercises")
@@ -242,7 +245,7 @@ extension EndToEndTests {
                     skep.send(Array("exit\r".utf8))
                     try see([], under: "docker container exec", in: skep)
                 }
-                // Without a leader, the next lines would wait for one, and give up.
+                // Without a leader, the next commands would time out waiting for one.
                 if line.contains("swarm leave") { try skep.see("2 reachable", "leader node") }
             }
             try skep.leave()
@@ -252,14 +255,14 @@ extension EndToEndTests {
             skep.send(Array(":\(line)\r".utf8))
         }
 
-        /// Waits until a line has ended, and all these words stand under it.
+        /// Waits until a command has finished and its output contains all of `words`.
         private func see(_ words: [String], under line: String, in skep: TerminalSession) throws {
             try skep.wait(for: "\(words) under \(line)") { screen in
                 let rows = screen.lines.map { $0.trimming("│ ") }
                 guard let start = rows.lastIndex(where: { $0.hasPrefix("$ ") }),
                     rows[start].hasPrefix("$ " + line.prefix(60)), !rows[start...].contains("…")
                 else { return false }
-                // The line itself, which may take several rows, is no part of its answer.
+                // Skip the echoed command, which can span several rows.
                 let typed = ("$ " + line).filter { $0 != " " }
                 let answer = rows[start...].joined().filter { $0 != " " }.dropFirst(typed.count)
                 return words.allSatisfy { answer.contains($0.filter { $0 != " " }) }

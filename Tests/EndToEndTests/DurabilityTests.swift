@@ -4,9 +4,9 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// What was confirmed on the screen is there again, whatever happened to the program.
+    /// Tests that confirmed changes persist however the program exits.
     @Suite struct DurabilityTests {
-        @Test func `kill -9 at any moment loses nothing that was confirmed`() throws {
+        @Test func `kill -9 at any moment loses no confirmed change`() throws {
             let home = try Home()
             var random = SeededChoice(seed: 11)
             var confirmed = Confirmed()
@@ -46,7 +46,7 @@ extension EndToEndTests {
             try again.leave()
         }
 
-        @Test func `a demo that was killed still tells what it did`() throws {
+        @Test func `a killed demo keeps its operations log`() throws {
             let home = try Home()
             let skep = try Skep.demo(in: home)
             skep.terminal.send(signal: SIGKILL)
@@ -59,7 +59,7 @@ extension EndToEndTests {
             try again.leave()
         }
 
-        @Test func `a second program is told to leave the cluster alone`() throws {
+        @Test func `rejects a second process on the same cluster`() throws {
             let home = try Home()
             let first = try Skep.quietCluster(in: home)
             let (text, ending) = try Skep.output(["--state", home.state], in: home)
@@ -76,7 +76,7 @@ extension EndToEndTests {
         }
 
         @Test
-        func `a cluster that is asked for once more in its own console stays closed to others`()
+        func `keeps the cluster locked after its own console tries to open it again`()
             throws
         {
             let home = try Home()
@@ -88,7 +88,7 @@ extension EndToEndTests {
             try skep.see("node1")
             try skep.command("attach local")
             try skep.see("this cluster is open here already")
-            // Who deletes the lock file, taking it for a leftover, gets no further.
+            // Deleting the lock file as if it were stale does not bypass the lock.
             try FileManager.default.removeItem(atPath: state + "/lock")
             let (text, ending) = try Skep.output([], in: home)
             #expect(ending == .exited(1))
@@ -105,7 +105,7 @@ extension EndToEndTests {
             try again.leave()
         }
 
-        @Test func `no secret is readable in the state folder`() throws {
+        @Test func `no secret is readable in the state directory`() throws {
             let home = try Home()
             let file = try home.write(
                 """
@@ -142,7 +142,7 @@ extension EndToEndTests {
     }
 }
 
-/// Numbers that look random and are the same each time.
+/// A deterministic pseudorandom number generator.
 private struct SeededChoice {
     private var state: UInt64
 
@@ -154,15 +154,15 @@ private struct SeededChoice {
     }
 }
 
-/// How many replicas the screen has confirmed, and what was asked for after that.
+/// The replica counts that the screen has confirmed, and any later unconfirmed request.
 private struct Confirmed {
     private static let services = ["gallery_accesslog", "gallery_image-gallery", "gallery_iotd"]
 
     private var replicas = ["gallery_accesslog": 3, "gallery_image-gallery": 2, "gallery_iotd": 5]
-    /// Asked for just before the end: may have come to pass or not.
+    /// A request made just before the exit, which may or may not have been applied.
     private var open: (service: String, replicas: Int)?
 
-    /// Waits until the services table shows all that was confirmed.
+    /// Waits until the services table shows every confirmed count.
     mutating func expect(on skep: TerminalSession) throws {
         for service in Self.services {
             let known = replicas[service] ?? 0
@@ -186,7 +186,7 @@ private struct Confirmed {
         open = nil
     }
 
-    /// Scales a service and does not wait.
+    /// Scales a service without waiting.
     mutating func beginChange(on skep: TerminalSession, _ random: inout SeededChoice) throws {
         let service = Self.services[random.next(below: Self.services.count)]
         let count = 1 + random.next(below: 9)
@@ -199,7 +199,7 @@ private struct Confirmed {
 }
 
 extension TerminalPicture {
-    /// How many replicas of a service are wanted, as the services table says.
+    /// Returns a service's desired replica count from the services table.
     fileprivate func wanted(_ service: String) -> Int? {
         guard let row = row(with: ["│" + service + " "]),
             let match = text(ofRow: row).firstMatch(of: #/\d+\/(\d+) /#)
@@ -207,7 +207,7 @@ extension TerminalPicture {
         return Int(match.1)
     }
 
-    /// Which tasks there are and where, as the tasks table says.
+    /// The running tasks and their nodes from the tasks table.
     fileprivate var taskRows: [String] {
         lines.filter { $0.contains("running") }.map { line in
             let words = line.split(separator: " ")

@@ -3,10 +3,10 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// What is seen at first, in every kind of terminal.
+    /// Tests the first frame in every kind of terminal.
     @Suite struct FirstFrameTests {
         @Test(arguments: [TerminalSize.small, .ordinary, .large])
-        func `the demo shows its cluster at once`(size: TerminalSize) throws {
+        func `the demo shows its cluster immediately`(size: TerminalSize) throws {
             let home = try Home()
             let skep = try Skep.demo(in: home, size: size)
             try skep.see("SIMULATED", "survives 1 loss")
@@ -19,7 +19,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `the first start asks what to begin with`() throws {
+        @Test func `the first run shows the welcome menu`() throws {
             let home = try Home()
             let skep = try Skep.start(["--state", home.state], in: home)
             try skep.see("There is no cluster of yours")
@@ -34,7 +34,7 @@ extension EndToEndTests {
             try again.leave()
         }
 
-        @Test func `whoever begins nothing leaves nothing behind`() throws {
+        @Test func `quitting the welcome menu creates no state`() throws {
             let home = try Home()
             let skep = try Skep.start(["--state", home.state], in: home)
             try skep.see("> The demo")
@@ -43,7 +43,7 @@ extension EndToEndTests {
             #expect(!home.holdsCluster)
         }
 
-        @Test func `without a locale the lines are ASCII and the words the same`() throws {
+        @Test func `shows the same text with ASCII lines when there is no locale`() throws {
             let home = try Home()
             for locale in ["C", "POSIX", "xx_XX.nonsense"] {
                 let skep = try Skep.quietCluster(in: home, changes: ["LANG": locale])
@@ -53,7 +53,7 @@ extension EndToEndTests {
             }
         }
 
-        @Test func `NO_COLOR keeps all colours away`() throws {
+        @Test func `NO_COLOR disables all colors`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home, changes: ["NO_COLOR": "1"])
             try skep.open("nodes")
@@ -66,7 +66,7 @@ extension EndToEndTests {
         }
 
         @Test(arguments: ["vt100", "xterm", "linux", "screen-256color", "tmux-256color"])
-        func `other terminals show the same`(term: String) throws {
+        func `other terminal types show the same content`(term: String) throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home, changes: ["TERM": term])
             try skep.see("numbers_numbers-api", "6/6")
@@ -74,7 +74,7 @@ extension EndToEndTests {
         }
     }
 
-    /// Where there can be no screen, the program says why and what to do.
+    /// Tests that skep reports the cause and a fix when it cannot use the terminal.
     @Suite struct NoScreenTests {
         @Test(
             arguments: [
@@ -82,7 +82,7 @@ extension EndToEndTests {
                 ("nonsense", "terminfo does not know"), ("dumb", "cannot place its cursor"),
             ] as [(String?, String)]
         )
-        func `a terminal that cannot serve is named, with the remedy`(
+        func `reports an unsupported terminal and a fix`(
             term: String?,
             words: String
         ) throws {
@@ -97,7 +97,7 @@ extension EndToEndTests {
             #expect(text.contains("export TERM=xterm-256color"))
         }
 
-        @Test func `standard input must be a terminal`() throws {
+        @Test func `stdin must be a terminal`() throws {
             let home = try Home()
             let skep = try Skep.start(
                 ["demo", "--state", home.state],
@@ -109,7 +109,7 @@ extension EndToEndTests {
             #expect(!skep.picture.isAlternate)
         }
 
-        @Test func `a state folder that cannot be used is named`() throws {
+        @Test func `names an unusable state directory in the error`() throws {
             let home = try Home()
             let file = try home.write("not a folder", to: "file")
             for path in [file, "\(file)/below", "/proc/none"] {

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A user's home for one test: settings and clusters of its own, gone afterwards.
+/// A temporary home directory that holds one test's settings and clusters.
 final class Home: Sendable {
     let folder: URL
 
@@ -12,12 +12,12 @@ final class Home: Sendable {
 
     deinit { try? FileManager.default.removeItem(at: folder) }
 
-    /// Where a cluster is kept that a test names with `--state`.
+    /// The state directory that a test passes to `--state`.
     var state: String { folder.appending(path: "cluster").path }
 
     var holdsCluster: Bool { FileManager.default.fileExists(atPath: state) }
 
-    /// Writes a file and says where it is.
+    /// Writes a file and returns its path.
     @discardableResult
     func write(_ text: String, to name: String) throws -> String {
         let file = folder.appending(path: name)
@@ -29,7 +29,7 @@ final class Home: Sendable {
         return file.path
     }
 
-    /// What the program's environment is: nothing of the machine's but the path.
+    /// The program's environment, which shares only the search path with the host.
     var environment: [String: String] {
         [
             "HOME": folder.path,
@@ -39,7 +39,7 @@ final class Home: Sendable {
             "PS1": "ready> ",
             "XDG_STATE_HOME": folder.appending(path: "state").path,
             "XDG_CONFIG_HOME": folder.appending(path: "config").path,
-            // A crash is to be seen as one at once, not to be analysed for seconds.
+            // A crash must be visible immediately, without seconds spent on a backtrace.
             "SWIFT_BACKTRACE": "enable=no",
         ]
     }

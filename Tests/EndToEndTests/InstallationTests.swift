@@ -3,7 +3,7 @@ import ProgramKit
 import Testing
 
 extension EndToEndTests {
-    /// What belongs to an installed program.
+    /// Tests the man pages, completions and Docker plugin of an installation.
     @Suite struct InstallationTests {
         private let home: Home
 
@@ -13,7 +13,7 @@ extension EndToEndTests {
             try Command(words, environment: home.environment).runHere()
         }
 
-        @Test func `every command has a manual page, and skep prints it`() throws {
+        @Test func `every command has a man page that skep can print`() throws {
             let folder = home.folder.appending(path: "man")
             try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
             #expect(try run(Skep.binary, "man", "--write-to", folder.path).code == 0)
@@ -28,13 +28,13 @@ extension EndToEndTests {
         }
 
         @Test(arguments: ["bash", "zsh", "fish"])
-        func `completions come for each shell`(shell: String) throws {
+        func `generates completions for each shell`(shell: String) throws {
             let script = try run(Skep.binary, "completions", shell).output
             #expect(script.contains("skep") && script.contains("attach"))
         }
 
-        /// The words are those that docker's own command gives to a plugin.
-        @Test func `docker finds its plugin, whose options are docker's`() throws {
+        /// The arguments are the ones that the Docker CLI passes to a plugin.
+        @Test func `works as a Docker CLI plugin and accepts Docker's options`() throws {
             let plugin = home.folder.appending(path: "docker-skep").path
             try FileManager.default.createSymbolicLink(
                 atPath: plugin,

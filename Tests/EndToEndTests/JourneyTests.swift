@@ -3,12 +3,12 @@ import JourneyKit
 import Testing
 
 extension EndToEndTests {
-    /// The scripts in `Journeys/`, each played in a terminal.
+    /// Runs each script in `Journeys/` in a terminal.
     @Suite struct JourneyTests {
         private static let folder = URL(filePath: #filePath).deletingLastPathComponent()
             .appending(path: "../../Journeys").standardized
 
-        /// All scripts; those that need a docker command only where there is one.
+        /// All scripts, except those that need the Docker CLI if it is not installed.
         static let names: [String] = {
             let files = try? FileManager.default.contentsOfDirectory(atPath: folder.path)
             return (files ?? []).filter { $0.hasSuffix(".journey") }.sorted().filter { name in
@@ -18,10 +18,10 @@ extension EndToEndTests {
             }
         }()
 
-        @Test func `there are scripts`() { #expect(Self.names.count >= 12) }
+        @Test func `finds the journey scripts`() { #expect(Self.names.count >= 12) }
 
         @Test(arguments: names)
-        func `a journey goes as its script says`(name: String) throws {
+        func `each journey runs as scripted`(name: String) throws {
             let text = try String(contentsOf: Self.folder.appending(path: name), encoding: .utf8)
             let journey = try JourneyReader.read(text)
             let stage = try JourneyStage(binary: Skep.binary) { path in
@@ -30,7 +30,7 @@ extension EndToEndTests {
             try JourneyPlayer(journey, on: stage).play()
         }
 
-        @Test func `a script that waits in vain says where, for what, and what it saw instead`()
+        @Test func `a failed script reports the line, the expected text and the actual screen`()
             throws
         {
             let journey = try JourneyReader.read(

@@ -2,8 +2,8 @@ import Foundation
 import ProgramKit
 import Testing
 
-/// Every lesson that comes with the program, gone through by it: each solution by docker's lines and by
-/// keys, each wrong turn, and what comes after the closing question.
+/// Has skep check every bundled lesson: each solution as Docker commands and as keys, each wrong
+/// turn, and the outcome of the final question.
 @Suite struct LessonPlayTests {
     private static let folder = URL(filePath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
@@ -14,7 +14,7 @@ import Testing
         .filter { $0.hasSuffix(".yml") }.sorted() ?? []
 
     @Test(arguments: files)
-    func `a lesson can be learned as it says`(file: String) async throws {
+    func `each lesson can be completed as written`(file: String) async throws {
         let answer = try await Command(
             [Skep.binary, "learn", "--check", Self.folder.appending(path: file).path],
             environment: Home().environment,
@@ -23,5 +23,5 @@ import Testing
         #expect(answer.code == 0, "\(answer.output)\(answer.errors)")
     }
 
-    @Test func `there are lessons`() { #expect(Self.files.count > 20) }
+    @Test func `finds the lessons`() { #expect(Self.files.count > 20) }
 }

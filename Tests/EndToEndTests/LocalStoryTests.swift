@@ -4,7 +4,7 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// Replicas that run for real outlive the program, and are gone when their cluster is.
+    /// Tests that real replicas outlive skep and are removed with their cluster.
     @Suite struct LocalStoryTests {
         private func open(in home: Home) throws -> TerminalSession {
             let skep = try Skep.start(["local", "--nodes", "1"], in: home)
@@ -13,7 +13,7 @@ extension EndToEndTests {
             return skep
         }
 
-        @Test func `a console that attaches is told that the replicas are real`() throws {
+        @Test func `an attached console shows that the replicas are real`() throws {
             let home = try Home()
             let address = "unix://" + home.folder.appending(path: "local.sock").path
             defer { _ = try? Skep.output(["local", "down"], in: home) }
@@ -27,7 +27,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `what a service runs goes on without skep, and ends with its cluster`() throws {
+        @Test func `a service keeps running without skep and stops with its cluster`() throws {
             let home = try Home()
             let note = home.folder.appending(path: "pid").path
             defer { _ = try? Skep.output(["local", "down"], in: home) }

@@ -1,11 +1,11 @@
 import Foundation
 
-/// The manual's pages, and what they tell their readers to type.
+/// The manual's pages and the commands that they contain.
 enum Manual {
     static let root = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "../..").standardized
 
-    /// Something to type: a line of a block without its remark, or a piece of code in a sentence.
+    /// Text to type: a line of a code block without its comment, or an inline code span.
     struct Line: Sendable, CustomStringConvertible {
         let page: String
         let number: Int
@@ -13,12 +13,12 @@ enum Manual {
         let isInSentence: Bool
 
         var words: [String] { text.split(separator: " ").map { String($0) } }
-        /// Whether it only names a command, which then need not have all that it takes.
+        /// Whether the text only names a command, in which case it may omit required arguments.
         var isName: Bool { isInSentence && !text.contains(" ") }
         var description: String { "\(page):\(number): \(text)" }
     }
 
-    /// What users read, but for the page that the program writes.
+    /// Returns the user documentation pages, except the generated key reference.
     static func pages() throws -> [String] {
         let docs = try FileManager.default.contentsOfDirectory(
             atPath: root.appending(path: "docs").path
@@ -31,7 +31,7 @@ enum Manual {
         try String(contentsOf: root.appending(path: page), encoding: .utf8)
     }
 
-    /// All pieces of code on all pages, in their order.
+    /// Returns the code on all pages, in order.
     static func lines() throws -> [Line] {
         try pages().flatMap { page in try lines(in: text(of: page), of: page) }
     }
@@ -60,7 +60,7 @@ enum Manual {
         return lines
     }
 
-    /// What stands in the first block of a page that is in this language.
+    /// Returns the content of a page's first code block in the given language.
     static func block(in language: String, of page: String) throws -> String? {
         let parts = try text(of: page).components(separatedBy: "```\(language)\n")
         return parts.dropFirst().first?.components(separatedBy: "```").first

@@ -4,9 +4,9 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// What the manual tells its readers to type does something.
+    /// Tests that the commands in the manual work.
     @Suite struct ManualTests {
-        /// What cannot be typed in a demo where nothing is wrong, and why.
+        /// Commands that cannot be run in a healthy demo, with the reason.
         private static let elsewhere = [
             ":q": "It ends the console, as the test does at its end.",
             ":exec todo_todo-web.1": "The shell has the terminal to itself; see AttachStoryTests.",
@@ -30,10 +30,10 @@ extension EndToEndTests {
             ":learn 3": "It opens a cluster of its own; see LessonPlayTests.",
         ]
 
-        /// Where commands are typed that are about what is on the screen; others need no place.
+        /// The screen to open first for commands that act on the current screen.
         private static let places = [":fields": ":logs numbers_numbers-api"]
 
-        /// A demo with all that the pages speak of.
+        /// Opens a demo that has every object that the pages mention.
         private func openDemo(in home: Home) throws -> TerminalSession {
             let files = FileManager.default
             let states = home.folder.appending(path: "state")
@@ -49,7 +49,7 @@ extension EndToEndTests {
             return try Skep.demo(in: home, size: .large)
         }
 
-        @Test func `the console takes every command of the pages`() throws {
+        @Test func `the console accepts every command in the manual`() throws {
             let home = try Home()
             let skep = try openDemo(in: home)
             let lines = try Manual.lines().filter { $0.text.contains(/^:[a-z]/) }
@@ -60,10 +60,10 @@ extension EndToEndTests {
                 guard let objection = try skep.objection(to: line.text, typedOn: place) else {
                     continue
                 }
-                // A message may still be there when the next command is typed.
+                // An earlier message may still be visible when the next command is typed.
                 guard objections.insert(objection).inserted else { continue }
                 if line.isName, objection.contains("usage: ") { continue }
-                // A busy machine answers its simulated nodes' questions late; no command is to blame.
+                // On a busy machine, simulated nodes respond late. The command is not the cause.
                 if objection.contains("no answer for") { continue }
                 Issue.record("\(line)\n\(objection)")
             }
@@ -73,7 +73,7 @@ extension EndToEndTests {
             #expect(unused == [], "no page has these")
         }
 
-        @Test func `a command that cannot be carried out is told from one that can`() throws {
+        @Test func `distinguishes a rejected command from an accepted one`() throws {
             let home = try Home()
             let skep = try openDemo(in: home)
             for (command, reason) in [
@@ -89,16 +89,16 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `the program has every subcommand and flag of the pages`() throws {
+        @Test func `skep has every subcommand and flag in the manual`() throws {
             let program = try CommandDescription.ofSkep()
             let lines = try Manual.lines().filter { $0.text.contains(/^skep( [a-z-]|$)/) }
             #expect(lines.count > 20, "pages that say nothing")
             for line in lines {
                 var words = line.words.dropFirst().prefix { !["|", ">"].contains($0) }
-                // A container's own command has flags of its own.
+                // The command that runs in the container has its own flags.
                 if words.first == "exec" { words = words.prefix(1) }
-                // What follows `--` is what `skep record` starts skep with; for `skep maintenance`
-                // it is a program of the user's own.
+                // After `--`, `skep record` takes skep's arguments and `skep maintenance` takes a
+                // user's program.
                 let parts = words.split(separator: "--")
                 for part in parts.prefix(words.first == "maintenance" ? 1 : parts.count) {
                     if let stranger = program.stranger(among: part) {
@@ -108,7 +108,7 @@ extension EndToEndTests {
             }
         }
 
-        @Test func `links lead to pages that are there`() throws {
+        @Test func `links point to existing pages`() throws {
             for page in try Manual.pages() {
                 let folder = Manual.root.appending(path: page).deletingLastPathComponent()
                 let text = try Manual.text(of: page)
@@ -124,20 +124,21 @@ extension EndToEndTests {
 }
 
 extension TerminalSession {
-    /// What stands on a page until its answer has come.
+    /// The placeholders that a page shows while it is loading.
     private static let unfinished = [
         "loading …", "asking …", "registries …", "scheduler …", "on the way …", "working it out …",
     ]
 
-    /// Types a command on a screen, which another command opens, and waits for the answer.
+    /// Opens a screen, types a command on it, and waits for the result.
     ///
-    /// - Returns: what is said against it; `nil` if it is done, or a box asks whether to do it.
+    /// - Returns: The error text, or `nil` if the command succeeded or opened a confirmation
+    ///   dialog.
     fileprivate func objection(to command: String, typedOn place: String) throws -> String? {
         try type("<esc>")
         send(Array("\(place)\r\(command)".utf8))
         try wait(for: command) { $0.lines.last?.hasPrefix(command) == true }
         send([13])
-        // While it is typed, its usage may stand some way behind it.
+        // While a command is being typed, its usage may appear to its right.
         try wait(for: "an answer to \(command)") { picture in
             let line = picture.lines.last ?? ""
             return line != command && !line.hasPrefix(command + "   ")
@@ -152,13 +153,13 @@ extension TerminalSession {
 
     private static func objection(to command: String, in picture: TerminalPicture) -> String? {
         let lines = picture.lines
-        // What is refused stays in the prompt, with the reason behind it or above.
+        // A rejected command stays at the prompt, with the reason after or above it.
         if lines.last?.hasPrefix(command) == true { return lines.suffix(4).joined(separator: "\n") }
-        // The newest message stands at the end of the frame.
+        // The newest message is at the bottom of the frame.
         if let message = lines.dropLast().last, message.contains(#/ [✗▲] /#) { return message }
-        // That something would go wrong is an answer to `whatif`.
+        // For `whatif`, a predicted failure is a valid result.
         let isForecast = lines.contains { $0.contains("─ what if") }
-        // A page or a box begins a line with it, or a page has it as an answer.
+        // An error appears at the start of a line in a page or dialog, or as a page's result.
         return lines.first { line in
             isForecast
                 ? line.contains(#/│✗ It is refused/#)

@@ -3,9 +3,9 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// Names, requests and broken links, as a user of the demo meets them.
+    /// Tests DNS names, requests and broken links in the demo.
     @Suite struct NetworkStoryTests {
-        @Test func `a name stands for an address, and requests go round behind it`() throws {
+        @Test func `a name resolves to a virtual IP that load balances requests`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.command("lookup numbers-api from numbers_numbers-web")
@@ -30,7 +30,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `a network's tasks have their addresses`() throws {
+        @Test func `lists a network's tasks with their addresses`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.open("networks")

@@ -3,9 +3,9 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// Nodes are drained, promoted, demoted and lost, by keys and by commands.
+    /// Tests draining, promoting, demoting and losing nodes, by key and by command.
     @Suite struct NodeStoryTests {
-        @Test func `esc leaves a box without doing anything`() throws {
+        @Test func `esc closes a dialog without changing anything`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.open("nodes")
@@ -40,7 +40,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `the leader can be demoted; another one takes over`() throws {
+        @Test func `demoting the leader makes another manager take over`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(["--speed", "4"], in: home)
             try skep.open("nodes")
@@ -55,7 +55,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `a demotion that would lose the quorum is refused`() throws {
+        @Test func `rejects a demotion that would lose quorum`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(["--speed", "4"], in: home)
             try skep.open("nodes")
@@ -78,7 +78,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `a machine that loses its power loses its tasks to the others`() throws {
+        @Test func `tasks move to other nodes when a node loses power`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(["--speed", "8"], in: home)
             try skep.open("nodes")
@@ -95,7 +95,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `a simulated machine joins`() throws {
+        @Test func `a simulated node joins the swarm`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(["--speed", "4"], in: home)
             try skep.open("nodes")

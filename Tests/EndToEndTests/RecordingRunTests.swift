@@ -4,9 +4,9 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// Recordings as files, and what is wrong with them.
+    /// Tests recording files and their errors.
     @Suite struct RecordingRunTests {
-        @Test func `what is no recording is refused before the screen is touched`() throws {
+        @Test func `rejects a file that is not a recording before opening the screen`() throws {
             let home = try Home()
             let file = try home.write("services: {}\n", to: "web.yml")
             let (text, ending) = try Skep.output(["replay", file], in: home)
@@ -17,7 +17,7 @@ extension EndToEndTests {
             #expect(missing.text.contains("No such file"))
         }
 
-        @Test func `a console that never opened leaves no recording`() throws {
+        @Test func `a console that fails to open leaves no recording`() throws {
             let home = try Home()
             let file = home.folder.appending(path: "a.skep").path
             let (text, ending) = try Skep.output(
@@ -29,7 +29,7 @@ extension EndToEndTests {
             #expect(!FileManager.default.fileExists(atPath: file))
         }
 
-        @Test func `a file that is there is not recorded over`() throws {
+        @Test func `does not record over an existing file`() throws {
             let home = try Home()
             let file = try home.write("mine", to: "a.skep")
             let (text, ending) = try Skep.output(
@@ -42,7 +42,7 @@ extension EndToEndTests {
             #expect(try String(contentsOfFile: file, encoding: .utf8) == "mine")
         }
 
-        @Test func `an asciicast of a recording is not written over a file that is there`() throws {
+        @Test func `does not write an asciicast over an existing file`() throws {
             let home = try Home()
             let file = try home.write("mine", to: "a.skep")
             let (text, ending) = try Skep.output(["replay", "--cast", file, file], in: home)
@@ -51,7 +51,7 @@ extension EndToEndTests {
             #expect(try String(contentsOfFile: file, encoding: .utf8) == "mine")
         }
 
-        @Test func `a console that was killed leaves a recording that can be shown`() throws {
+        @Test func `a killed console leaves a playable recording`() throws {
             let home = try Home()
             let file = home.folder.appending(path: "a.skep").path
             try Skep.copyQuietCluster(to: home.state)
@@ -73,7 +73,7 @@ extension EndToEndTests {
             try replayed.leave()
         }
 
-        @Test func `each tab's cluster has a recording of its own, and all are shown in tabs`()
+        @Test func `records each tab's cluster separately and replays them in tabs`()
             throws
         {
             let home = try Home()
@@ -96,7 +96,7 @@ extension EndToEndTests {
             #expect(both.text.contains("one recording at a time"))
         }
 
-        @Test func `attach takes the options of a console, and none of a cluster's`() throws {
+        @Test func `attach accepts console options but rejects cluster options`() throws {
             let home = try Home()
             let theme = try Skep.output(
                 ["attach", "unix:///nosuch.sock", "--state", home.state],

@@ -3,11 +3,11 @@ import ProgramKit
 import Testing
 
 extension EndToEndTests {
-    /// What people have written against a release keeps working.
+    /// Tests that scripts and configuration written for a release keep working.
     ///
-    /// Its interfaces are recorded, and none of them may be gone; new ones are no matter.
-    /// The lists were written by the released program, by its `--experimental-dump-help` and `config keys`, and taken from
-    /// its own pages of commands and routes.
+    /// The release's interfaces are recorded and must all still exist. Additions are allowed. The
+    /// lists come from the released binary's `--experimental-dump-help` and `config keys`, and from
+    /// its command and route reference pages.
     @Suite struct ReleasedInterfaceTests {
         private static let release = URL(filePath: #filePath).deletingLastPathComponent()
             .appending(path: "Released/0.1.0")
@@ -31,19 +31,19 @@ extension EndToEndTests {
             try Command([Skep.binary] + arguments, environment: Home().environment).runHere()
         }
 
-        @Test func `subcommands and flags are all there`() throws {
+        @Test func `all released subcommands and flags still exist`() throws {
             let lines = try CommandDescription.ofSkep().lines
             #expect(try recorded("flags.txt").subtracting(lines) == [])
         }
 
-        @Test func `actions that keys can be given to are all there`() throws {
+        @Test func `all released key actions still exist`() throws {
             let ids = try run("config", "keys").output.split(separator: "\n").compactMap { line in
                 line.split(separator: " ").first.map { String($0) }
             }
             #expect(try recorded("actions.txt").subtracting(ids) == [])
         }
 
-        @Test func `commands of the prompt are all there`() throws {
+        @Test func `all released prompt commands still exist`() throws {
             let page = try page("keys.md")
             let start = try #require(page.range(of: "## Commands after `:`")).upperBound
             let usages = page[start...].matches(of: /\| `(.*?)` \|/)
@@ -54,7 +54,7 @@ extension EndToEndTests {
             #expect(gone == [])
         }
 
-        @Test func `routes of the served API are all there`() throws {
+        @Test func `all released API routes still exist`() throws {
             var path = ""
             var routes: Set<String> = []
             for line in try page("dev/openapi.yaml").split(separator: "\n") {
@@ -67,7 +67,7 @@ extension EndToEndTests {
         }
 
         @Test(arguments: [["config", "check", "config.yml"], ["theme", "check", "theme.toml"]])
-        func `a configuration and a theme with all that they could say are fine`(
+        func `accepts a configuration and a theme that use every released setting`(
             words: [String]
         ) throws {
             let file = Self.release.appending(path: words[2]).path

@@ -4,9 +4,9 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// Looking around: logs, filters, help, the command line, themes, sizes.
+    /// Tests logs, filters, help, the prompt, themes and terminal sizes.
     @Suite struct ScreenTests {
-        @Test func `a service's logs are followed, held and searched`() throws {
+        @Test func `follows, freezes and searches a service's logs`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(["--speed", "8"], in: home)
             try skep.open("services")
@@ -34,7 +34,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `a table goes to the file that is named`() throws {
+        @Test func `exports a table to the named file`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             let path = home.folder.appending(path: "services.csv").path
@@ -46,7 +46,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `a file that is there is written over only when that is meant`() throws {
+        @Test func `overwrites an existing file only when forced`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             let path = try home.write("mine", to: "services.csv")
@@ -88,7 +88,7 @@ extension EndToEndTests {
         }
 
         @Test(arguments: ["?", "<f1>"])
-        func `help names the keys of the screen`(key: String) throws {
+        func `help lists the screen's keys`(key: String) throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.open("nodes")
@@ -100,7 +100,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `every kind of object is described in words and as JSON`() throws {
+        @Test func `shows every kind of object as a description and as JSON`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             for (screen, json) in [
@@ -119,7 +119,8 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `the command line completes, remembers, and says what it does not know`() throws
+        @Test func `the prompt completes input, keeps a history and reports unknown commands`()
+            throws
         {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
@@ -144,7 +145,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `another theme is put in place at once`() throws {
+        @Test func `applies a new theme immediately`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             skep.settle()
@@ -159,7 +160,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `any size is drawn, and the way back is whole`() throws {
+        @Test func `renders at any size and recovers after resizing back`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.open("nodes")
@@ -179,7 +180,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `pasted text goes into inputs only`() throws {
+        @Test func `pasted text goes only to input fields`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.open("nodes")
@@ -194,7 +195,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `q and esc never leave the program from a screen`() throws {
+        @Test func `q and esc never quit from a screen`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.open("nodes")
@@ -210,7 +211,7 @@ extension EndToEndTests {
 }
 
 extension TerminalPicture {
-    /// How many lines the title of a log says that it holds.
+    /// The line count shown in a log's title.
     fileprivate var logLineCount: Int? {
         lines.lazy.compactMap { $0.firstMatch(of: /logs .* (\d+) lines/) }.first
             .flatMap { Int($0.1) }

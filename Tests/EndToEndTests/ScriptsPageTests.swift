@@ -5,7 +5,7 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// What `docs/scripts.md` tells scripts and pipelines to run, run in its order on one cluster.
+    /// Runs the commands in `docs/scripts.md` in order on one cluster.
     @Suite struct ScriptsPageTests {
         private static let stack = """
             x-quick: &quick {monitor: 1s}
@@ -14,7 +14,8 @@ extension EndToEndTests {
               api: {image: "api:1.0", deploy: {update_config: *quick}}
             """
 
-        /// The shell's part of a line, if it calls skep: without what a pipeline's file has around it.
+        /// Returns the shell command on a line if it calls skep, without the surrounding pipeline
+        /// file syntax.
         private static func command(in line: String) -> String? {
             let marks = ["- run: ", "- ", "ExecStart=/usr/bin/"]
             let mark = marks.first { line.hasPrefix($0) } ?? ""
@@ -22,7 +23,7 @@ extension EndToEndTests {
             return command.hasPrefix("skep ") ? String(command) : nil
         }
 
-        /// A served cluster, and what runs a line of a shell against it.
+        /// A served cluster and a way to run shell commands against it.
         private struct Pipeline {
             let home: Home
             let server: TerminalSession
@@ -54,7 +55,7 @@ extension EndToEndTests {
             }
         }
 
-        @Test func `every command of the page does what it says`() throws {
+        @Test func `every command on the page works as described`() throws {
             let pipeline = try Pipeline()
             try pipeline.home.write(Self.stack, to: "stack.yml")
             let lines = try Manual.lines().filter {
@@ -70,7 +71,7 @@ extension EndToEndTests {
             try pipeline.end()
         }
 
-        @Test func `exit codes are those of the page`() throws {
+        @Test func `exit codes match the page`() throws {
             let pipeline = try Pipeline()
             try pipeline.home.write(Self.stack, to: "stack.yml")
             let stuck = Self.stack.replacing(
@@ -106,9 +107,9 @@ extension EndToEndTests {
             try pipeline.end()
         }
 
-        @Test func `a deployment that fails says why, to people and to programs`() throws {
+        @Test func `a failed deployment reports the cause as text and as JSON`() throws {
             let pipeline = try Pipeline()
-            // The container ends after a second, which must not be long for Swarm.
+            // The container exits after one second, which must fall within the monitor period.
             let good = Self.stack.replacing("replicas: 2", with: "replicas: 1")
                 .replacing("monitor: 1s", with: "monitor: 3s")
             try pipeline.home.write(good, to: "good.yml")

@@ -3,11 +3,11 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// Services are scaled, updated, rolled back and removed.
+    /// Tests scaling, updating, rolling back and removing services.
     @Suite struct ServiceStoryTests {
         private static let api = "numbers_numbers-api"
 
-        @Test func `the demo's update is seen to sweep over all slots`() throws {
+        @Test func `shows the demo's update progressing through all slots`() throws {
             let home = try Home()
             let skep = try Skep.demo(["--speed", "5"], in: home)
             try skep.see(Self.api, "updating")
@@ -25,7 +25,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `a number of replicas that is none is refused in the box`() throws {
+        @Test func `the dialog rejects an invalid replica count`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.open("services")
@@ -40,7 +40,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `^l goes back to the previous spec, field by field`() throws {
+        @Test func `^l rolls back to the previous spec and shows each field`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(["--speed", "10"], in: home)
             try skep.open("services")
@@ -61,7 +61,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `^d removes a service, after asking`() throws {
+        @Test func `^d removes a service after confirmation`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(["--speed", "4"], in: home)
             try skep.open("services")
@@ -93,7 +93,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `--read-only refuses every change, and says so`() throws {
+        @Test func `--read-only rejects every change and gives the reason`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(["--read-only"], in: home)
             try skep.open("services")

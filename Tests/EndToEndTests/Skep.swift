@@ -4,20 +4,20 @@ import ProgramKit
 import TerminalKit
 import Testing
 
-/// The program, as users get it.
+/// Runs the built skep binary as a user does.
 enum Skep {
     static let binary = Installed.skep
 
     /// Starts the program in a terminal.
     ///
     /// - Parameters:
-    ///   - arguments: the command line.
-    ///   - home: whose settings and clusters it uses.
-    ///   - size: the terminal's.
-    ///   - changes: variables to set, or to unset with `nil`.
-    ///   - input: a file instead of the terminal as standard input.
-    /// - Returns: the program, started, and its terminal.
-    /// - Throws: what kept it from starting.
+    ///   - arguments: The command-line arguments.
+    ///   - home: The home directory with the settings and clusters to use.
+    ///   - size: The terminal size.
+    ///   - changes: Environment variables to set, or to unset with `nil`.
+    ///   - input: A file to use as stdin instead of the terminal.
+    /// - Returns: The running program and its terminal.
+    /// - Throws: An error if the program cannot be started.
     static func start(
         _ arguments: [String] = [],
         in home: Home,
@@ -37,7 +37,7 @@ enum Skep {
         return try TerminalSession(program, columns: size.columns, rows: size.rows)
     }
 
-    /// Opens a new demo and waits for its first picture.
+    /// Opens a new demo and waits for its first frame.
     static func demo(
         _ arguments: [String] = [],
         in home: Home,
@@ -52,7 +52,7 @@ enum Skep {
         return session
     }
 
-    /// Opens a copy of the demo's cluster in which nothing happens by itself.
+    /// Opens an idle copy of the demo cluster.
     static func quietCluster(
         _ arguments: [String] = [],
         in home: Home,
@@ -72,14 +72,16 @@ enum Skep {
         return session
     }
 
-    /// Copies the demo's cluster, in which nothing happens by itself.
+    /// Copies the idle demo cluster to `path`.
     static func copyQuietCluster(to path: String) throws {
         try FileManager.default.copyItem(atPath: template.get().state, toPath: path)
-        // Nobody has asked anything of it yet, as far as its operation log goes.
+        // The copy starts with an empty operations log.
         try FileManager.default.removeItem(atPath: path + "/deeds.json")
     }
 
-    /// A demo that was left before its update began; made once.
+    /// A demo that was closed before its update started.
+    ///
+    /// It is created once.
     private static let template: Result<Home, any Error> = Result {
         let home = try Home()
         let session = try demo(in: home)
@@ -88,12 +90,12 @@ enum Skep {
         return home
     }
 
-    /// Statics are never released, so their home must be removed by hand.
+    /// Removes the template's home directory, because static values are never deinitialized.
     private static func discardTemplate() {
         try? FileManager.default.removeItem(at: template.get().folder)
     }
 
-    /// What the program prints without a screen of its own, and how it ends.
+    /// Runs a non-interactive command and returns its output and exit status.
     static func output(
         _ arguments: [String],
         in home: Home,
@@ -106,7 +108,7 @@ enum Skep {
     }
 }
 
-/// How large the terminal is.
+/// The size of a terminal.
 struct TerminalSize: CustomTestStringConvertible, Sendable {
     let columns: Int
     let rows: Int
@@ -118,5 +120,7 @@ struct TerminalSize: CustomTestStringConvertible, Sendable {
     var testDescription: String { "\(columns)x\(rows)" }
 }
 
-/// Everything that runs the real program: one at a time, since it shares the processors.
+/// All tests that run the real binary.
+///
+/// They run serially because they share the CPUs.
 @Suite(.serialized) struct EndToEndTests {}

@@ -4,9 +4,9 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// However the program ends or pauses, the terminal is the user's again.
+    /// Tests that the terminal is restored however the program exits or is suspended.
     @Suite struct TerminalCareTests {
-        /// What a shell needs of its terminal.
+        /// Checks that the terminal is in the state that a shell needs.
         private func expectRestored(
             _ skep: TerminalSession,
             sourceLocation: SourceLocation = #_sourceLocation
@@ -19,7 +19,7 @@ extension EndToEndTests {
             #expect(!skep.picture.hasApplicationCursor, sourceLocation: sourceLocation)
         }
 
-        @Test func `the console takes the terminal, and :q gives it back`() throws {
+        @Test func `the console takes over the terminal, and :q restores it`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             #expect(!skep.terminal.attributes.echoes)
@@ -28,7 +28,7 @@ extension EndToEndTests {
             expectRestored(skep)
         }
 
-        @Test func `^c quits too`() throws {
+        @Test func `^c also quits`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             try skep.type("^c")
@@ -39,7 +39,7 @@ extension EndToEndTests {
         @Test(arguments: [
             SIGTERM, SIGHUP, SIGINT, SIGQUIT, SIGSEGV, SIGABRT, SIGILL, SIGTRAP, SIGBUS, SIGFPE,
         ])
-        func `a signal ends the program, not the terminal`(signal: Int32) throws {
+        func `a fatal signal ends the program and restores the terminal`(signal: Int32) throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             skep.terminal.send(signal: signal)
@@ -51,7 +51,7 @@ extension EndToEndTests {
             try again.leave()
         }
 
-        @Test func `writing to somebody who has gone does not end the program`() throws {
+        @Test func `SIGPIPE does not end the program`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             skep.terminal.send(signal: SIGPIPE)
@@ -59,7 +59,7 @@ extension EndToEndTests {
             try skep.leave()
         }
 
-        @Test func `a closed window ends the program`() throws {
+        @Test func `closing the window ends the program`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(in: home)
             skep.terminal.hangUp()
@@ -67,7 +67,7 @@ extension EndToEndTests {
             try Skep.quietCluster(in: home).see("nodes 5/5 ready")
         }
 
-        @Test func `what is told line by line ends well with its reader, and badly on a full disk`()
+        @Test func `plain output exits cleanly when its reader closes and fails on a full disk`()
             throws
         {
             let home = try Home()
@@ -83,7 +83,7 @@ extension EndToEndTests {
             _ = try shell.waitForEnd()
         }
 
-        @Test func `:suspend goes back to the shell, and fg comes back`() throws {
+        @Test func `:suspend returns to the shell, and fg resumes`() throws {
             let home = try Home()
             let shell = try Skep.shell(in: home)
             try shell.type("\(Skep.binary) demo --seed 7 --state \(home.state)<enter>")
@@ -107,7 +107,7 @@ extension EndToEndTests {
             #expect(shell.terminal.attributes == shell.terminal.attributesBefore)
         }
 
-        @Test func `a terminal that changed its size meanwhile is filled after fg`() throws {
+        @Test func `redraws after fg if the terminal was resized meanwhile`() throws {
             let home = try Home()
             let shell = try Skep.shell(in: home)
             try shell.type("\(Skep.binary) demo --seed 7 --state \(home.state)<enter>")
@@ -124,7 +124,7 @@ extension EndToEndTests {
             }
         }
 
-        @Test func `the cluster's time stands still while the program is not running`() throws {
+        @Test func `the cluster's clock stops while the program is not running`() throws {
             let home = try Home()
             let skep = try Skep.quietCluster(["--speed", "4"], in: home)
             try skep.command("scale gallery_accesslog 5")
@@ -138,7 +138,7 @@ extension EndToEndTests {
 }
 
 extension Skep {
-    /// An interactive shell with job control.
+    /// Starts an interactive shell with job control.
     fileprivate static func shell(in home: Home) throws -> TerminalSession {
         let program = PseudoTerminal.Program(
             path: "/bin/sh",

@@ -4,7 +4,7 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// Lessons that a trainer has written.
+    /// Tests lessons written by a trainer.
     @Suite struct TrainerStoryTests {
         private static let lesson = """
             title: Our own configs
@@ -45,7 +45,7 @@ extension EndToEndTests {
             ("scale web=0", "scale web=2", "own.yml:11: scale: wrong turn 1 is not recognized"),
             ("wait 10s", "docker service rm none", "own.yml:5: start: "),
         ])
-        func `what shows only when it is played is told with its line`(
+        func `reports errors that appear only at run time with their line`(
             right: String,
             wrong: String,
             complaint: String
@@ -57,7 +57,7 @@ extension EndToEndTests {
             #expect(answer.ending == .exited(1))
         }
 
-        @Test func `two courses do not share what was reached of a lesson of one name`() throws {
+        @Test func `two courses do not share progress for lessons with the same name`() throws {
             let home = try Home()
             let other = Self.lesson.replacing("Our own", with: "Their")
             for (folder, text) in [("ours", Self.lesson), ("theirs", other)] {

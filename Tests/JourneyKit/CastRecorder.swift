@@ -4,8 +4,8 @@ import Foundation
 
 /// Records a script as an asciicast, with its captions below the screen.
 ///
-/// A script is played as fast as the program is. So that people can follow, the recording counts a
-/// while for each key, and for each caption as long as it takes to read; nobody waits for that.
+/// A script runs as fast as the program allows. To keep the recording readable, the recorder adds
+/// time for each key and for reading each caption, without actually waiting.
 package final class CastRecorder: JourneyWatcher {
     private static let keyTime = Duration.milliseconds(90)
     private static let enterTime = Duration.milliseconds(500)
@@ -20,7 +20,7 @@ package final class CastRecorder: JourneyWatcher {
     private var sequence = OpenSequence()
     private var caption: String
     private var size = (columns: 0, rows: 0)
-    /// When the last thing happened, on the wall and in the recording.
+    /// The time of the last event, in real time and in the recording.
     private var last: Int64?
     package private(set) var length = Duration.zero
 
@@ -30,7 +30,7 @@ package final class CastRecorder: JourneyWatcher {
         caption = title
     }
 
-    /// The whole file.
+    /// The content of the asciicast file.
     package var text: String {
         let end = Asciicast.line(.output(""), at: length + .seconds(2))
         return (header?.header ?? "") + lines.joined() + end
@@ -39,7 +39,7 @@ package final class CastRecorder: JourneyWatcher {
     package func began(columns: Int, rows: Int) {
         size = (columns, rows)
         if header == nil {
-            // One row more than the program has, for the captions.
+            // Add one row below the program for the captions.
             var header = Asciicast(columns: columns, rows: rows + 1)
             header.title = title
             header.idleLimit = idle
@@ -53,7 +53,8 @@ package final class CastRecorder: JourneyWatcher {
     package func wrote(_ bytes: ArraySlice<UInt8>) {
         pass()
         for byte in bytes { sequence.take(byte) }
-        // What was written may end in the middle of a sequence: the caption waits for its end.
+        // The output may end inside an escape sequence, so the caption waits until the sequence
+        // ends.
         add(.output(pieces.feed(bytes) + (sequence.isOpen ? "" : drawnCaption)))
     }
 
@@ -69,7 +70,7 @@ package final class CastRecorder: JourneyWatcher {
         length += key == [13] ? Self.enterTime : Self.keyTime
     }
 
-    /// Counts what has really passed, up to what a player would show of it.
+    /// Adds the elapsed real time, capped at the player's idle limit.
     private func pass() {
         let now = cpt_now()
         if let last {
@@ -80,7 +81,7 @@ package final class CastRecorder: JourneyWatcher {
 
     private func add(_ event: Asciicast.Event) { lines.append(Asciicast.line(event, at: length)) }
 
-    /// The caption in the row below the program's; the cursor goes back to where it was.
+    /// The sequence that draws the caption below the program's rows and restores the cursor.
     private var drawnCaption: String {
         let words = caption.prefix(max(0, size.columns - 2))
         let line =
@@ -89,7 +90,7 @@ package final class CastRecorder: JourneyWatcher {
     }
 }
 
-/// Whether an escape sequence has begun and not ended.
+/// Tracks whether the output is inside an escape sequence.
 struct OpenSequence {
     private enum State {
         case none, begun, parameters, text, oneMore

@@ -1,13 +1,13 @@
 import Foundation
 import TerminalKit
 
-/// The demo's cluster, left before its update began, to be copied as often as it is needed.
+/// The demo cluster, saved before its update starts, for tests to copy.
 package final class DemoTemplate {
     private let stage: JourneyStage
 
-    /// Opens the demo once and leaves it again.
+    /// Opens the demo once and quits.
     ///
-    /// - Throws: what kept it from opening.
+    /// - Throws: An error if the demo cannot be opened.
     package init(binary: String) throws {
         stage = try JourneyStage(binary: binary) { _ in }
         let session = try TerminalSession(
@@ -25,7 +25,7 @@ package final class DemoTemplate {
 }
 
 extension Journey {
-    /// Whether it can be played only where there is a docker command.
+    /// Whether the journey requires the Docker CLI.
     package var needsDocker: Bool {
         steps.contains {
             if case .docker = $0.action { return true }

@@ -1,8 +1,8 @@
-/// A script of what a user of the console does and sees, one line a step.
+/// A script of a console user's actions and expected screens, with one step per line.
 ///
-/// The same file is a test, a recording for the documentation, and reads as a description.
+/// The same file serves as a test, a recording for the documentation, and a readable description.
 package struct Journey: Hashable, Sendable {
-    /// The first line's comment.
+    /// The comment on the first line.
     package var title: String
     package var steps: [JourneyStep]
 
@@ -14,7 +14,7 @@ package struct Journey: Hashable, Sendable {
 
 /// One line of a script.
 package struct JourneyStep: Hashable, Sendable {
-    /// Where it stands in the file, from 1.
+    /// The 1-based line number in the file.
     package var line: Int
     package var action: JourneyDeed
 
@@ -24,48 +24,51 @@ package struct JourneyStep: Hashable, Sendable {
     }
 }
 
-/// What a step does, or waits for.
+/// The action that a step performs or the condition that it waits for.
 ///
-/// Nothing waits for time to pass: a script goes on when what it names can be seen.
+/// No step sleeps. A script continues as soon as the expected text is visible.
 package enum JourneyDeed: Hashable, Sendable {
-    /// A comment: what is about to be seen, in words for people.
+    /// A comment that describes the next part of the script to viewers.
     case caption(String)
-    /// The terminal's size from here on.
+    /// Sets the terminal size for the following steps.
     case size(columns: Int, rows: Int)
-    /// Puts the demo's cluster, at rest and before its update, into a folder.
+    /// Copies the idle demo cluster, before its update, into a directory.
     case cluster(String)
     /// Writes a file with the indented lines that follow.
     case file(name: String, text: String)
-    /// Starts skep with a screen; `serve` starts one without, and waits until it answers.
+    /// `start` runs skep with a screen.
+    ///
+    /// `serve` runs it without one and waits until it responds.
     case start([String])
     case serve(name: String, arguments: [String])
-    /// Ends an engine that is served.
+    /// Stops a served engine.
     case stop(String)
-    /// Types keys, as `jj<enter>^d:q<esc>`.
+    /// Types a key sequence such as `jj<enter>^d:q<esc>`.
     case keys(String)
-    /// Goes to the row of a table that begins with a name.
+    /// Selects the table row that starts with a name.
     case select(String)
-    /// Replaces what is in a box's input.
+    /// Replaces the content of a dialog's input field.
     case fill(String)
-    /// Brings a box's button into focus and presses it.
+    /// Focuses a dialog's button and presses it.
     case agree(String)
-    /// Waits until a row of the screen has all these words; `wait-not` until none has.
+    /// Waits until a screen row contains all these texts, or with `wait-not` until no row does.
     case wait([String])
     case waitNot([String])
-    /// The same without waiting: it must be so, or not be so, in this frame.
+    /// Checks the same conditions on the current frame without waiting.
     case expect([String])
     case expectNot([String])
-    /// Runs a docker command at the served engine; it must succeed, or must not.
+    /// Runs a Docker command against the served engine and checks whether it succeeds.
     case docker([String], succeeds: Bool)
-    /// What the last docker command must have printed in one line, or nowhere.
+    /// Checks that one line of the last Docker command's output contains these texts, or that no
+    /// line does.
     case output([String], isThere: Bool)
-    /// Leaves the console by its command line, and waits for a clean end.
+    /// Quits the console from the prompt and waits for a clean exit.
     case quit
-    /// Waits for the program's end, with this exit code.
+    /// Waits for the program to exit with this code.
     case end(code: Int)
 }
 
-/// Why a script cannot be read.
+/// An error in parsing a script.
 package struct JourneyProblem: Error, Hashable, Sendable, CustomStringConvertible {
     package let line: Int
     package let message: String

@@ -1,15 +1,15 @@
 import TerminalKit
 
-/// Who looks on while a script is played, to record it.
+/// Observes a running script in order to record it.
 package protocol JourneyWatcher: AnyObject {
     func began(columns: Int, rows: Int)
     func wrote(_ bytes: ArraySlice<UInt8>)
     func said(_ caption: String)
-    /// A key is about to be typed.
+    /// Called before a key is typed.
     func typed(_ key: [UInt8])
 }
 
-/// Plays a script: starts the program in a terminal, types, and looks.
+/// Runs a script: starts the program in a terminal, types keys and checks the screen.
 package final class JourneyPlayer {
     private let journey: Journey
     private let stage: JourneyStage
@@ -17,9 +17,9 @@ package final class JourneyPlayer {
     private var columns = 120
     private var rows = 40
     private var console: TerminalSession?
-    /// The engines that are served, by name.
+    /// The served engines, keyed by name.
     private var servers: [String: TerminalSession] = [:]
-    /// Where docker commands go.
+    /// The host for Docker commands.
     private var host: String?
     private var output = ""
 
@@ -29,9 +29,9 @@ package final class JourneyPlayer {
         self.watcher = watcher
     }
 
-    /// Plays from the first line to the last.
+    /// Runs the script from the first line to the last.
     ///
-    /// - Throws: ``JourneyFault`` with the line, what was wanted, and what was on the screen.
+    /// - Throws: ``JourneyFault`` with the line, the expectation and the screen's content.
     package func play() throws {
         for step in journey.steps {
             do {
@@ -134,7 +134,7 @@ package final class JourneyPlayer {
         for key in all {
             watcher.typed(key)
             session.send(key)
-            // Each key is to be seen by itself in a recording.
+            // A recording must show each key separately.
             session.settle(quiet: .milliseconds(20), within: .milliseconds(200))
         }
     }

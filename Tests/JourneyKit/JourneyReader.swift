@@ -1,22 +1,22 @@
-/// Reads scripts.
+/// Parses journey scripts.
 ///
-///     # What it is about
+///     # The title of the script
 ///     size 120x40
 ///     cluster $DIR/demo
 ///     start --state $DIR/demo
-///     # What is to be seen now.
+///     # A caption for the next steps.
 ///     keys :services<enter>
 ///     wait "numbers_numbers-api" "6/6"
 ///     quit
 ///
-/// Words with spaces stand in double quotes; `\"` and `\\` are a quote and a backslash.
+/// Arguments with spaces go in double quotes. `\"` and `\\` escape a quote and a backslash.
 package struct JourneyReader {
     private var lines: [Substring]
     private var number = 0
 
-    /// Reads a whole script.
+    /// Parses a whole script.
     ///
-    /// - Throws: ``JourneyProblem`` that names the line.
+    /// - Throws: ``JourneyProblem`` with the line number.
     package static func read(_ text: String) throws(JourneyProblem) -> Journey {
         var reader = JourneyReader(
             lines: text.split(separator: "\n", omittingEmptySubsequences: false)
@@ -132,7 +132,7 @@ package struct JourneyReader {
         return words
     }
 
-    /// The lines of a file, without the four spaces before them.
+    /// Returns a file's lines without their four-space indent.
     private mutating func indentedLines() -> String {
         var text = ""
         while number < lines.count {

@@ -2,7 +2,7 @@ import Foundation
 import ProgramKit
 import TerminalKit
 
-/// What a script is played on: a program, and a folder of its own that is gone afterwards.
+/// The environment in which a script runs: a binary and a temporary directory.
 package final class JourneyStage {
     package let folder: String
     let binary: String
@@ -10,13 +10,13 @@ package final class JourneyStage {
     private let copyCluster: (String) throws -> Void
 
     /// - Parameters:
-    ///   - binary: the program `skep`.
-    ///   - cluster: puts the demo's cluster, at rest and before its update, into a folder.
-    /// - Throws: what kept the folder from being made.
+    ///   - binary: The path of the `skep` binary.
+    ///   - cluster: Copies the idle demo cluster, before its update, into a directory.
+    /// - Throws: An error if the directory cannot be created.
     package init(binary: String, cluster: @escaping (String) throws -> Void) throws {
         self.binary = binary
         copyCluster = cluster
-        // Short, since a socket's path must be.
+        // The path is short because socket paths have a length limit.
         folder = "/tmp/skep-j" + String(UInt32.random(in: 0...UInt32.max), radix: 36)
         try FileManager.default.createDirectory(
             atPath: folder,
@@ -32,7 +32,7 @@ package final class JourneyStage {
 
     deinit { try? FileManager.default.removeItem(atPath: folder) }
 
-    /// Puts the folder in the place of `$DIR`.
+    /// Replaces `$DIR` with the directory's path.
     func resolved(_ text: String) -> String {
         text.split(separator: "$DIR", omittingEmptySubsequences: false).joined(separator: folder)
     }
@@ -54,14 +54,14 @@ package final class JourneyStage {
         )
     }
 
-    /// Where the docker command is; `nil` if this machine has none.
+    /// The path of the Docker CLI, or `nil` if it is not installed.
     package static let docker: String? = ["/usr/local/bin/docker", "/usr/bin/docker"].first {
         FileManager.default.isExecutableFile(atPath: $0)
     }
 
-    /// Runs a docker command at an engine.
+    /// Runs a Docker command against an engine.
     ///
-    /// - Returns: what it printed on both outputs, and how it ended.
+    /// - Returns: The combined stdout and stderr, and the exit code.
     func docker(_ words: [String], at host: String) throws -> (text: String, code: Int32) {
         guard let docker = Self.docker else { throw JourneyFault("there is no docker command") }
         let answer = try Command([docker, "--host", host] + words, environment: environment)
@@ -70,7 +70,7 @@ package final class JourneyStage {
     }
 }
 
-/// Why a script does not go on.
+/// An error that stops a running script.
 package struct JourneyFault: Error, CustomStringConvertible {
     package let description: String
     init(_ description: String) { self.description = description }

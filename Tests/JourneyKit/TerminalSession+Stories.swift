@@ -1,22 +1,22 @@
 package import TerminalKit
 
-/// What a user of the console does, in the user's words.
+/// High-level actions of a console user.
 extension TerminalSession {
-    /// Goes to a screen by the command line.
+    /// Opens a screen from the prompt.
     package func open(_ screen: String, titled title: String? = nil) throws {
         try type(":\(screen)<enter>")
         try see("deck ›", title ?? screen)
         try see("┌─ \(title ?? screen)")
     }
 
-    /// Types a whole command line.
+    /// Types a command and presses Enter.
     package func command(_ line: String) throws { try type(":\(line)<enter>") }
 
-    /// Moves from the first row of a table down to the one with this name.
+    /// Moves from a table's first row down to the row with this name.
     package func select(_ name: String) throws {
         try see("│" + name)
         try type("g")
-        // The title may be there before the rows are.
+        // The title may be drawn before the rows.
         try wait(for: "the first row selected, and \(name)") {
             $0.selectedRow == 1 && $0.tableRow(of: name) != nil
         }
@@ -25,9 +25,10 @@ extension TerminalSession {
         try wait(for: "\(name) selected") { $0.selectedRow == row && $0.isLit(name) }
     }
 
-    /// Agrees to the box that is open, by the name of its button.
+    /// Confirms the open dialog with the named button.
     ///
-    /// Types the name that some want first, and goes to a button that enter does not press at once.
+    /// Types the name first if the dialog requires it, and moves the focus to the button if it is
+    /// not the default.
     package func agree(to button: String) throws {
         try see("[ \(button) ]")
         if let name = picture.nameToType { try type(name) }
@@ -38,7 +39,7 @@ extension TerminalSession {
                 try wait(for: "another focus") { $0.focus != before }
             }
         }
-        // What changed while one was reading is asked about once more, also if it was at that moment.
+        // A concurrent change requires another confirmation, even if it arrives with the key press.
         for _ in 0..<6 where picture.contains("[ Cancel ]") {
             let isAskedAgain = picture.contains("enter, and enter again")
             try type("<enter>")
@@ -50,14 +51,14 @@ extension TerminalSession {
         try seeNo("[ Cancel ]")
     }
 
-    /// Replaces what is in the input of the box that is open.
+    /// Replaces the content of the open dialog's input field.
     package func fill(_ text: String) throws {
         try see("[ Cancel ]")
         try type("^u\(text)")
         try see(": \(text)")
     }
 
-    /// Quits by the command line and waits for a clean end.
+    /// Quits from the prompt and waits for a clean exit.
     package func leave() throws {
         try type(":q<enter>")
         let ending = try waitForEnd()
@@ -72,14 +73,15 @@ extension TerminalSession {
 }
 
 extension TerminalPicture {
-    /// Whether a text is drawn unlike what stands before it, as cursors and focus are.
+    /// Returns whether a text is styled differently from the cell before it, as the cursor and
+    /// focus are.
     package func isLit(_ text: String) -> Bool {
         for row in 0..<rows {
             guard let column = column(of: text, inRow: row), column > 0,
                 let first = cell(row: row, column: column),
                 let before = cell(row: row, column: column - 1)
             else { continue }
-            // The same words may stand elsewhere, too, as in the header.
+            // The same text may also appear elsewhere, such as in the header.
             if before.text == "▌" || first.pen.background != before.pen.background
                 || first.pen.isReversed != before.pen.isReversed
             {
@@ -89,13 +91,13 @@ extension TerminalPicture {
         return false
     }
 
-    /// The name that the open box wants typed and that is not there yet.
+    /// The name that the open dialog requires for confirmation, if it has not been typed yet.
     var nameToType: String? {
         lines.lazy.compactMap { $0.firstMatch(of: #/type (.+) to confirm: *(.*?) *│/#) }.first
             .flatMap { $0.2.isEmpty ? String($0.1) : nil }
     }
 
-    /// Which button of a box is in focus; empty for its input.
+    /// The dialog's focused button, or an empty string if the input field has the focus.
     package var focus: String {
         lines.filter { $0.contains("[ Cancel ]") }.flatMap { line in
             line.split(separator: "[").dropFirst().compactMap { part in
@@ -104,22 +106,22 @@ extension TerminalPicture {
         }.first { isLit($0) } ?? ""
     }
 
-    /// Which row of a table is selected, from 1, as its title says.
+    /// The 1-based index of a table's selected row, read from its title.
     package var selectedRow: Int? {
         lines.lazy.compactMap { $0.firstMatch(of: /┌─ [^│]*? (\d+)\/\d+ [─·]/) }.first
             .flatMap { Int($0.1) }
     }
 
-    /// Which row of a table begins with a name, counted from 1.
+    /// Returns the 1-based index of the table row that starts with a name.
     package func tableRow(of name: String) -> Int? {
         let title = lines.firstIndex { $0.contains("┌─") }
         let row = framedLines.firstIndex { $0.hasPrefix("│" + name) }
         guard let title, let row else { return nil }
-        // The rows begin below the frame and the heads of the columns.
+        // The rows start below the border and the column headers.
         return row - title - 1
     }
 
-    /// Where a text begins in a row, in columns.
+    /// Returns the column at which a text starts in a row.
     private func column(of text: String, inRow row: Int) -> Int? {
         var line = ""
         var columns: [Int] = []

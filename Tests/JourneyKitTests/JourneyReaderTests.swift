@@ -1,9 +1,9 @@
 import JourneyKit
 import Testing
 
-/// The language of scripts.
+/// Tests the script syntax.
 struct JourneyReaderTests {
-    @Test func `a script is a title and steps, with the line of each`() throws {
+    @Test func `parses a title and steps with their line numbers`() throws {
         let journey = try JourneyReader.read(
             """
             # A story
@@ -29,7 +29,7 @@ struct JourneyReaderTests {
         )
     }
 
-    @Test func `a file is the indented lines after its name`() throws {
+    @Test func `reads a file's content from the indented lines after its name`() throws {
         let journey = try JourneyReader.read(
             "# f\nfile shop.yml\n    services:\n      web: {}\n\n    x: 1\n\nquit\n"
         )
@@ -46,7 +46,7 @@ struct JourneyReaderTests {
         ("# t\nwait \"a", 2, "not closed"), ("# t\n\n  keys x", 3, "indented"),
         ("# t\nend soon", 2, "exit code"), ("# t\nselect a b", 2, "not 2"), ("", 1, "begins"),
     ])
-    func `what cannot be read is said with its line`(text: String, line: Int, words: String) {
+    func `reports a syntax error with its line`(text: String, line: Int, words: String) {
         let problem = #expect(throws: JourneyProblem.self) { try JourneyReader.read(text) }
         #expect(problem?.line == line)
         #expect(problem?.message.contains(words) == true)

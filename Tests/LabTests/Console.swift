@@ -4,7 +4,7 @@ import ProgramKit
 import TerminalKit
 import Testing
 
-/// The console on the lab, in a terminal of its own, and the docker command to compare it with.
+/// A console attached to the lab in its own terminal, with the Docker CLI for comparison.
 final class Console {
     let lab: Lab
     let terminal: TerminalSession
@@ -12,7 +12,7 @@ final class Console {
 
     static let binary = Installed.skep
 
-    /// Attaches to an engine and waits for the first picture.
+    /// Attaches to an engine and waits for the first frame.
     init(
         to address: String?,
         of lab: Lab,
@@ -43,10 +43,10 @@ final class Console {
         try text.write(to: home.appending(path: name), atomically: true, encoding: .utf8)
     }
 
-    /// Folder of its own files, which is its current one, too.
+    /// The console's home directory, which is also its working directory.
     var folder: String { home.path }
 
-    // MARK: - Doing
+    // MARK: - Actions
 
     func see(_ words: String...) throws {
         let what = words.map { "\"\($0)\"" }.joined(separator: " beside ")
@@ -55,14 +55,14 @@ final class Console {
 
     func seeNo(_ words: String) throws { try terminal.seeNo(words) }
 
-    /// Waits until no list has a row of that name, be it the one with the cursor.
+    /// Waits until no list has a row with this name, including the selected row.
     func seeNoRow(_ name: String) throws {
         try terminal.seeNo("│" + name)
     }
 
     func command(_ line: String) throws { try terminal.type(":\(line)<enter>") }
 
-    /// Opens a shell in a running task of `lab/web:1`, is answered there, and comes back.
+    /// Opens a shell in a running `lab/web:1` task, checks that it responds, and exits.
     func useShell(in task: String) throws {
         try command("exec \(task)")
         try see("~ #")
@@ -72,7 +72,7 @@ final class Console {
         try see("│\(task)", "running")
     }
 
-    /// Types a command and agrees to its box, by the name of the button.
+    /// Types a command and confirms its dialog with the named button.
     func agree(to line: String, _ button: String) throws {
         try command(line)
         try agree(button)
@@ -87,7 +87,7 @@ final class Console {
 
     // MARK: - Comparing
 
-    /// Waits until the table of nodes says what `docker node ls` says, and that is as wanted.
+    /// Waits until the nodes table matches `docker node ls` and the output satisfies the condition.
     func nodesAgree(
         via manager: String = "m1",
         _ what: String,
@@ -114,14 +114,15 @@ final class Console {
         }
     }
 
-    /// Waits until the table of tasks says what `docker service ps` says of those wanted to run.
+    /// Waits until the tasks table matches `docker service ps` for tasks whose desired state is
+    /// running.
     func tasksAgree(
         of service: String,
         via manager: String = "m1",
         _ what: String,
         where isWanted: ([String]) -> Bool
     ) throws {
-        // The console refuses names that it has not heard of yet.
+        // The console rejects names that it has not loaded yet.
         try command("services")
         try see("│\(service)")
         try command("tasks \(service)")
@@ -139,9 +140,10 @@ final class Console {
                 service
             )
             .map { line in
-                // Running 5 seconds ago: the age is another clock's.
+                // Drop the age in "Running 5 seconds ago", which comes from another clock.
                 var words = line.split(separator: " ").prefix(4).map { $0.lowercased() }
-                // A task of a global service is named by its node's id there, and by its name here.
+                // Docker names a global service's task by its node's ID, and skep by the node's
+                // name.
                 let hasSlot = words[0].split(separator: ".").last.flatMap { Int($0) } != nil
                 if !hasSlot, words.count > 1 { words[0] = "\(service)@\(words[1])" }
                 return words.joined(separator: " ")
@@ -168,7 +170,7 @@ final class Console {
             lines = told()
             terminal.look(within: .milliseconds(100))
             guard isWanted(lines) else { continue }
-            // What docker says may be older than what the screen says: it is asked again.
+            // Docker's output may be older than the screen, so query it again.
             if lines.allSatisfy({ isSeen($0, terminal.picture) }), told() == lines { return }
         }
         throw TerminalFault.neverSeen(
@@ -182,7 +184,7 @@ final class Console {
 extension TerminalPicture {
     var text: String { lines.joined(separator: "\n") }
 
-    /// Whether a text is drawn unlike what stands before it, as focus is.
+    /// Returns whether a text is styled differently from the cell before it, as the focus is.
     func isLit(_ text: String) -> Bool {
         for row in 0..<rows {
             var line = ""

@@ -1,9 +1,11 @@
 import TerminalKit
 import Testing
 
-/// What is secret: tokens, the unlock key, and the data of services.
+/// Tests join tokens, the unlock key, secrets and configs.
 extension LabTests {
-    @Test func `a manager that starts again is unlocked, whether skep was there or not`() throws {
+    @Test func `unlocks a restarted manager, whether skep attached before or after the restart`()
+        throws
+    {
         let skep = try attach()
         try skep.agree(to: "lock on", "Lock")
         try skep.command("unlock-key")
@@ -11,7 +13,7 @@ extension LabTests {
         try skep.agree(to: "rotate unlock-key", "Rotate")
         try skep.command("unlock-key")
         try skep.see(try key("m1"))
-        // A console that comes later finds it locked, a second time one that was there before.
+        // First a new console finds the manager locked. Then an attached console does.
         let other = try lockedConsole(on: "m3")
         try other.command("unlock SWMKEY-1-wrong")
         try other.see("invalid key")
@@ -51,7 +53,7 @@ extension LabTests {
         return console
     }
 
-    @Test func `join tokens are shown and rotated`() throws {
+    @Test func `shows and rotates join tokens`() throws {
         let skep = try attach()
         for role in ["worker", "manager"] {
             func token() throws -> String {
@@ -69,7 +71,9 @@ extension LabTests {
     }
 
     @Test(arguments: ["secret", "config"])
-    func `data is made, rotated for those who use it, and removed`(kind: String) throws {
+    func `creates a secret or config, rotates it for its services and removes it`(kind: String)
+        throws
+    {
         let skep = try attach()
         let name = "key-\(kind)"
         let service = "user-\(kind)"

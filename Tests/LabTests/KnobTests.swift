@@ -1,9 +1,9 @@
 import TerminalKit
 import Testing
 
-/// Updates that are held, and labels.
+/// Tests pausing updates and changing labels.
 extension LabTests {
-    @Test func `an update under way is held, and goes on as it was`() throws {
+    @Test func `pauses an update in progress and resumes it with its original config`() throws {
         let skep = try attach()
         try createService("slow")
         try skep.tasksAgree(of: "slow", "four tasks", where: Self.all(4, of: "lab/web:1"))
@@ -12,7 +12,7 @@ extension LabTests {
         try skep.see("update under way")
         try skep.agree(to: "hold slow", "Hold")
         try skep.see("update HELD")
-        // One slot more is begun, and then it waits: an update of four is not over.
+        // One more slot starts and then the update waits, so a four-slot update cannot finish.
         try skep.see("1 at a time · delay 720h")
         try skep.see("waits for its turn")
         let format = "{{.UpdateStatus.State}}"
@@ -25,20 +25,20 @@ extension LabTests {
         try lab.docker("m1", "service", "rm", "slow")
     }
 
-    @Test func `a console that comes late says what it did not see`() throws {
+    @Test func `a console attached late marks the phases that it did not observe`() throws {
         try createService("late")
         let first = try attach()
         try first.tasksAgree(of: "late", "four tasks", where: Self.all(4, of: "lab/web:1"))
         try first.leave()
         let skep = try attach()
         try skep.command("rollout late")
-        // From being made to running is known, and nothing of the steps between.
+        // Only the total time from creation to running is known, not the steps between.
         try skep.see("│1 ", " ──", "done")
         try skep.leave()
         try lab.docker("m1", "service", "rm", "late")
     }
 
-    @Test func `labels of services and nodes are set and taken away`() throws {
+    @Test func `sets and removes labels on services and nodes`() throws {
         let skep = try attach()
         try createService("tagged")
         try skep.tasksAgree(of: "tagged", "four tasks", where: Self.all(4, of: "lab/web:1"))
@@ -65,7 +65,7 @@ extension LabTests {
         try lab.docker("m1", "service", "rm", "tagged")
     }
 
-    @Test func `a service is scaled, given a variable, replaced and removed, a container killed`()
+    @Test func `scales, reconfigures, restarts and removes a service, and kills a container`()
         throws
     {
         let skep = try attach()
@@ -89,7 +89,7 @@ extension LabTests {
         try skep.tasksAgree(of: "work", "all replaced") {
             Self.all(6, of: "lab/web:1")($0) && before.isDisjoint(with: tasks())
         }
-        // Only this node's engine has its containers.
+        // The attached engine has only its own node's containers.
         let own = try #require(
             lab.lines(
                 "m1",
@@ -114,7 +114,7 @@ extension LabTests {
         try skep.leave()
     }
 
-    @Test func `a network is made and removed, a node paused, and one that left is forgotten`()
+    @Test func `creates and removes a network, pauses a node, and removes a node that left`()
         throws
     {
         let skep = try attach()

@@ -1,9 +1,9 @@
 import Foundation
 import ProgramKit
 
-/// A real Docker Swarm of three managers and two workers, begun once for all tests.
+/// A real Docker Swarm of three managers and two workers, created once for all tests.
 ///
-/// Its names and its network come from this process, so that it stands beside a user's own lab.
+/// Its names and network derive from this process's ID, so it can run alongside a user's own lab.
 final class Lab: Sendable {
     private static let root = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "../..").standardized
@@ -12,11 +12,11 @@ final class Lab: Sendable {
 
     let folder: String
 
-    /// What this machine lacks; empty when a lab can be begun.
+    /// The prerequisites that this machine lacks, or an empty string if a lab can start.
     static let lacks: String = {
         let told = run(script, ["need", "--tls"], within: environment(folder: "/nowhere"))
         guard told.code != 0 else { return "" }
-        // Loud, since a test that is left out proves nothing.
+        // Report the skip prominently, because a skipped test proves nothing.
         let words = "SKIPPED LabTests, a real swarm cannot be begun here:\n\(told.errors)\n"
         FileHandle.standardError.write(Data(words.utf8))
         return told.errors
@@ -49,30 +49,34 @@ final class Lab: Sendable {
         return "tcp://192.168.\(100 + Self.number).\(index + 1):2376"
     }
 
-    /// The folder with certificates that the engines take; also those of a `stranger`, whom they do
-    /// not know, and of an `impostor`, who does not know them.
+    /// Returns a directory of certificates.
+    ///
+    /// The engines accept the `client` certificates. They do not trust a `stranger`, and an
+    /// `impostor` does not trust them.
     func certificates(_ whose: String = "client") -> String { "\(folder)/tls/\(whose)" }
 
-    /// What makes the docker command, and skep, prove who they are.
+    /// Returns the environment variables that make Docker and skep authenticate with TLS.
     func environment(_ whose: String = "client") -> [String: String] {
         ["DOCKER_TLS_VERIFY": "1", "DOCKER_CERT_PATH": certificates(whose)]
     }
 
-    /// What kept skep from opening its screen: it has no terminal here, and attaches first.
+    /// Returns the error that stops `skep attach`.
+    ///
+    /// skep connects first and then fails because it has no terminal.
     func refusal(_ arguments: [String], _ environment: [String: String] = [:]) -> String {
         let base = Self.environment(folder: folder).merging(environment) { $1 }
         let told = Self.run(Console.binary, ["attach"] + arguments, within: base)
         return "\(told.code) \(told.errors)"
     }
 
-    /// Runs a subcommand of skep against the first manager.
+    /// Runs a skep subcommand against the first manager.
     func skep(_ arguments: [String]) -> (code: Int32, output: String, errors: String) {
         let own = ["DOCKER_HOST": socket("m1"), "XDG_STATE_HOME": folder + "/state"]
         let environment = Self.environment(folder: folder).merging(own) { $1 }
         return Self.run(Console.binary, arguments, within: environment)
     }
 
-    /// Whether there is an `sshd` to reach a node by.
+    /// Whether `sshd` is available for reaching a node.
     static let hasSSHD = FileManager.default.isExecutableFile(
         atPath: ProcessInfo.processInfo.environment["LAB_SSHD"] ?? "/usr/sbin/sshd"
     )
@@ -83,13 +87,13 @@ final class Lab: Sendable {
         try Self.succeed(Self.script, words, within: Self.environment(folder: folder))
     }
 
-    /// Runs the docker command on a node's engine.
+    /// Runs a Docker command against a node's engine.
     @discardableResult
     func docker(_ node: String, _ words: String...) throws -> String {
         try run(on: node, words)
     }
 
-    /// The same with words that come together.
+    /// Runs a Docker command whose arguments are given as an array.
     func run(on node: String, _ words: [String]) throws -> String {
         try Self.succeed(
             "docker",
@@ -98,9 +102,9 @@ final class Lab: Sendable {
         )
     }
 
-    /// Makes a docker context for an engine, with the certificates of somebody.
+    /// Creates a Docker context for an engine with the given certificates.
     ///
-    /// - Returns: the folder for `DOCKER_CONFIG`.
+    /// - Returns: The directory for `DOCKER_CONFIG`.
     func makeContext(_ name: String, for node: String, as whose: String) throws -> String {
         let files = ["ca", "cert", "key"].map { "\($0)=\(certificates(whose))/\($0).pem" }
         let config = "\(folder)/docker-\(name)"
@@ -115,7 +119,7 @@ final class Lab: Sendable {
         return config
     }
 
-    /// Lines that the docker command prints on a node, without those that are empty.
+    /// Returns the non-empty lines that a Docker command prints on a node.
     func lines(_ node: String, _ words: String...) -> [String] { lines(node, words) }
 
     func lines(_ node: String, _ words: [String]) -> [String] {
@@ -127,7 +131,7 @@ final class Lab: Sendable {
         return told.code == 0 ? told.output.split(separator: "\n").map(String.init) : []
     }
 
-    /// The manager that leads, as a node sees it.
+    /// Returns the leader as seen by a node.
     func leader(seenBy node: String = "m1") -> String? {
         lines(node, "node", "ls", "--format", "{{.Hostname}} {{.ManagerStatus}}")
             .first { $0.hasSuffix(" Leader") }?.split(separator: " ").first.map(String.init)
@@ -156,7 +160,7 @@ final class Lab: Sendable {
         _ words: [String],
         within environment: [String: String]
     ) -> (code: Int32, output: String, errors: String) {
-        // Some of what the lab's script waits for takes longer than a command should.
+        // Some waits in the lab's script exceed the default command timeout.
         let command = Command([program] + words, environment: environment, patience: 300)
         do {
             let answer = try command.runHere()

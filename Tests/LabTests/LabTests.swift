@@ -2,7 +2,9 @@ import Foundation
 import TerminalKit
 import Testing
 
-/// `skep attach` on a real swarm: after each deed the screen says what the docker command says.
+/// Tests `skep attach` on a real swarm.
+///
+/// After each action, the screen must match the Docker CLI.
 @Suite(
     .serialized,
     .enabled(if: Lab.lacks.isEmpty, "SKIPPED: a real swarm needs root and dockerd, see make lab")
@@ -16,7 +18,7 @@ struct LabTests {
         try Console(to: lab.socket(node), of: lab)
     }
 
-    /// A service of four tasks that is updated one by one.
+    /// Creates a service of four tasks that are updated one at a time.
     func createService(_ name: String) throws {
         try lab.docker(
             "m1",
@@ -46,7 +48,7 @@ struct LabTests {
         }
     }
 
-    @Test func `a rolling update is watched slot by slot, and rolled back`() throws {
+    @Test func `tracks a rolling update slot by slot and rolls it back`() throws {
         let skep = try attach()
         try createService("web")
         try skep.tasksAgree(of: "web", "four tasks", where: Self.all(4, of: "lab/web:1"))
@@ -63,7 +65,7 @@ struct LabTests {
         try lab.docker("m1", "service", "rm", "web")
     }
 
-    @Test func `a drained node loses its tasks, a promoted one votes`() throws {
+    @Test func `a drained node loses its tasks, and a promoted node votes`() throws {
         let skep = try attach()
         try createService("shop")
         try skep.tasksAgree(of: "shop", "four tasks", where: Self.all(4, of: "lab/web:1"))
@@ -82,7 +84,7 @@ struct LabTests {
         try lab.docker("m1", "service", "rm", "shop")
     }
 
-    @Test func `a container that is killed far away is replaced on the screen`() throws {
+    @Test func `shows the replacement of a container killed on another node`() throws {
         let skep = try attach()
         try lab.docker(
             "m1",
@@ -106,7 +108,7 @@ struct LabTests {
         try lab.docker("m1", "service", "rm", "far")
     }
 
-    @Test func `a stack is deployed, its spec edited, and it is removed`() throws {
+    @Test func `deploys a stack, edits its spec and removes it`() throws {
         let skep = try attach()
         try skep.write(
             "version: '3.8'\nservices:\n  site:\n    image: lab/web:1\n    deploy:\n"
@@ -134,7 +136,7 @@ struct LabTests {
         try skep.leave()
     }
 
-    @Test func `a dead engine and a cut link are seen, and their end`() throws {
+    @Test func `shows a dead engine and a cut link, and their recovery`() throws {
         let skep = try attach()
         try lab.script("kill", "w2", "dockerd")
         try lab.script("partition", "w1")
@@ -149,7 +151,7 @@ struct LabTests {
         try skep.leave()
     }
 
-    @Test func `a shell in a task has the terminal, and gives it back`() throws {
+    @Test func `a shell in a task takes over the terminal and returns it`() throws {
         try lab.docker(
             "m1",
             "service",
@@ -168,7 +170,7 @@ struct LabTests {
         try lab.docker("m1", "service", "rm", "near")
     }
 
-    @Test func `the leader dies under the console, which goes on at another manager`() throws {
+    @Test func `fails over to another manager when the leader dies`() throws {
         let leader = try #require(lab.leader())
         let other = leader == "m2" ? "m3" : "m2"
         let skep = try Console(to: lab.tcp(leader), of: lab, environment: lab.environment())
@@ -190,7 +192,7 @@ struct LabTests {
         try skep.leave()
     }
 
-    @Test func `a lost quorum stops changes and nothing else`() throws {
+    @Test func `lost quorum blocks only changes`() throws {
         let leader = try #require(lab.leader())
         let others = ["m1", "m2", "m3"].filter { $0 != leader }
         let skep = try Console(to: lab.socket(leader), of: lab)

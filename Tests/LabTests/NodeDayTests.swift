@@ -4,10 +4,10 @@ import ProgramKit
 import TerminalKit
 import Testing
 
-/// All that a console does on nodes other than the one it is attached to, in one sitting.
+/// Tests in one session every action that a console performs on nodes other than the attached node.
 extension LabTests {
     @Test(.enabled(if: Lab.hasSSHD, "SKIPPED: no sshd (openssh-server) on this machine"))
-    func `everything on any node, from one console, while two nodes are cut off`() throws {
+    func `one console operates on any node while two nodes are partitioned`() throws {
         let address = try lab.script("ssh", "w1").trimmingCharacters(in: .whitespacesAndNewlines)
         let own = try settings(way: address, to: "w1")
         try create("day", "--mode", "global", "lab/web:1")
@@ -51,7 +51,7 @@ extension LabTests {
         #expect(Self.page(at: port).contains("web 1 on "))
         try skep.command("tasks day")
         try skep.useShell(in: "day@m2")
-        // The one that was cut off may have led: nothing is changed until another one does.
+        // The partitioned manager may have been the leader. Changes must wait for a new leader.
         try skep.nodesAgree("a leader") {
             $0.contains { $0.hasSuffix(" leader") && !$0.hasPrefix("m3") }
         }
@@ -64,7 +64,7 @@ extension LabTests {
         try skep.see("[ Cancel ]")
         try skep.terminal.type("<esc>")
         try skep.terminal.seeNo("[ Cancel ]")
-        // The prompt answers at once, whoever else is silent.
+        // The prompt responds immediately, even while nodes are unreachable.
         try skep.terminal.type(":serv")
         try skep.terminal.wait(for: "the keys", within: .seconds(5), settling: false) {
             $0.contains(":serv")
@@ -89,7 +89,7 @@ extension LabTests {
         )
     }
 
-    /// Nothing goes back to a node that was empty for a while, until somebody says so.
+    /// Checks that tasks return to a previously drained node only after a rebalance.
     private func rebalance(_ skep: Console) throws {
         func count(on node: String) -> Int {
             let running = ["--filter", "desired-state=running", "--format", "{{.Node}}"]
@@ -102,14 +102,14 @@ extension LabTests {
         try skep.agree(to: "activate w1", "Activate")
         try skep.nodesAgree("w1 active") { $0.contains("w1 ready active") }
         #expect(count(on: "w1") == 0)
-        // Those that were cut off for long enough have lost their tasks, too.
+        // Nodes that were partitioned long enough have lost their tasks too.
         let empty = Self.nodeNames.count { count(on: $0) == 0 }
         try skep.agree(to: "rebalance spread", "Rebalance")
         try skep.see("all has moved that had to: \(empty) task")
         #expect(Self.nodeNames.allSatisfy { count(on: $0) == 1 })
     }
 
-    /// What answers at a port of this machine.
+    /// Returns the HTTP response from a local port.
     private static func page(at port: String) -> String {
         let script =
             "exec 3<>/dev/tcp/127.0.0.1/\(port); printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; cat <&3"
@@ -123,7 +123,7 @@ extension LabTests {
 }
 
 extension Console {
-    /// The port of this machine that leads to one of a task's.
+    /// Returns the local port that is forwarded to a task.
     fileprivate func port(of task: String) throws -> String {
         try see("● localhost:", "→ \(task):")
         let row = terminal.picture.lines.first { $0.contains("→ \(task):") } ?? ""

@@ -8,9 +8,10 @@ extension LabTests {
             "SKIPPED: no docker-registry on this machine"
         )
     )
-    func `an image is pulled ahead on the node that may run it`() throws {
+    func `pre-pulls an image on the node that can run it`() throws {
         let (old, new) = ("localhost:5000/ahead:1", "localhost:5000/ahead:2")
-        // On the node's own loopback, where an engine asks for no TLS; it ends with the lab.
+        // The registry uses the node's loopback, where the engine does not require TLS. It exits
+        // with the lab.
         let registry = """
             cd \(lab.folder)
             echo '{version: 0.1, storage: {inmemory: {}}, http: {addr: "127.0.0.1:5000"}}' >registry.yml

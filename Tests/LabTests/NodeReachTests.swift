@@ -2,9 +2,10 @@ import Foundation
 import TerminalKit
 import Testing
 
-/// Shells on any node of a real swarm, from a console that is attached to one manager.
+/// Tests shells on any node of a real swarm from a console attached to one manager.
 extension LabTests {
-    /// Has `ssh` use the lab's keys, and skep the way to one node's engine, as a user's settings would.
+    /// Configures `ssh` with the lab's keys and skep with one node's engine address, as a user
+    /// would.
     func settings(way address: String, to node: String) throws -> [String: String] {
         let folder = lab.folder + "/reach"
         try FileManager.default.createDirectory(
@@ -25,7 +26,7 @@ extension LabTests {
     }
 
     @Test(.enabled(if: Lab.hasSSHD, "SKIPPED: no sshd (openssh-server) on this machine"))
-    func `shells open on any node, by ssh and by TLS, while two others are cut off`() throws {
+    func `opens shells on any node over SSH and TLS while two others are partitioned`() throws {
         let address = try lab.script("ssh", "w1").trimmingCharacters(in: .whitespacesAndNewlines)
         try lab.docker(
             "m1",
@@ -54,7 +55,7 @@ extension LabTests {
         for node in ["w1", "m2"] { try skep.useShell(in: "reach@\(node)") }
         try skep.command("reach")
         try skep.see("3/5 nodes were reached")
-        // Without a quorum a manager is silent about itself, and reached all the same.
+        // Without quorum, a manager cannot describe itself but is still reachable.
         try lab.script("partition", "m2")
         try skep.see("does not have a leader")
         try skep.command("reach m1")

@@ -1,7 +1,9 @@
 import Foundation
 import Testing
 
-/// Rollbacks, drains and maintenance on real engines. docker checks every result.
+/// Tests rollbacks, drains and maintenance on real engines.
+///
+/// Docker verifies every result.
 extension LabTests {
     private func running(_ service: String, _ format: String = "{{.Image}}") -> [String] {
         let arguments = [
@@ -26,9 +28,9 @@ extension LabTests {
         )
     }
 
-    /// Runs skep and requires the exit code.
+    /// Runs skep and requires the given exit code.
     ///
-    /// Returns all its output.
+    /// Returns the combined stdout and stderr.
     @discardableResult
     private func skep(_ arguments: String..., code: Int32 = 0) throws -> String {
         let result = lab.skep(arguments)

@@ -6,11 +6,11 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// What skep forecasts of a real swarm, beside what then happens there.
+/// Compares skep's forecasts for a real swarm with the actual outcomes.
 ///
-/// With `SKEP_WRITE_OUTCOMES=1` the table goes into `docs/dev/fidelity.md`.
+/// Set `SKEP_WRITE_OUTCOMES=1` to write the table to `docs/dev/fidelity.md`.
 extension LabTests {
-    @Test func `what is forecast of a real swarm is what happens there`() async throws {
+    @Test func `forecasts for a real swarm match the outcomes`() async throws {
         let session = try await EngineSession.attach(
             to: DockerContexts(environment: [:]).target(host: lab.socket("m1"), context: nil)
         )
@@ -30,8 +30,8 @@ extension LabTests {
             "1s",
             "--update-monitor",
             "2s",
-            // A new task that a drain ends while it is watched counts as a failure (UPD-31), which
-            // is a matter of milliseconds.
+            // If a drain stops a new task during its monitor period, that counts as a failure
+            // (UPD-31). Milliseconds decide whether this happens.
             "--update-failure-action",
             "continue",
             "--rollback-parallelism",
@@ -44,7 +44,7 @@ extension LabTests {
         )
         var book = OutcomeBook(session: session, service: name)
         try await book.rest(with: 6)
-        // Whatever leaves here goes to the others: w1 is not the engine attached to.
+        // w1 is not the attached engine. Its tasks move to the other nodes.
         try await book.record("drain of w1") { try Self.drain("w1", in: $0) }
         try lab.docker("m1", "node", "update", "--availability", "active", "w1")
         try await book.record("scale 6 → 10") { store in
@@ -57,7 +57,7 @@ extension LabTests {
             let service = try #require(store.service(named: name))
             return .rollbackService(service.id, version: service.meta.version)
         }
-        // An update is under way when the question comes: it goes on beside what is asked for.
+        // An update is in progress at the time of the forecast and continues alongside the change.
         try await book.rest()
         try lab.docker("m1", "service", "update", "--detach", "--image", "lab/web:3", name)
         try await book.change()
@@ -72,7 +72,7 @@ extension LabTests {
         try await book.record("scale 10 → 6") { store in
             try Self.update(name, in: store) { $0.mode = .replicated(replicas: 6) }
         }
-        // Of the machines that are not asked, one with a task on it.
+        // Pick a machine that has a task and is not the attached engine.
         let lost = try #require(await book.busyNode(among: ["w1", "w2", "m3", "m2"]))
         try await book.record(
             "loss of \(lost)'s power",
@@ -85,8 +85,9 @@ extension LabTests {
         await session.close()
         try lab.docker("m1", "service", "rm", name)
         for row in book.rows {
-            // Who moves, and how many run in between, is Swarm's rules; when is the machine's, and is
-            // written down only. Tasks that are on their way already are no consequence of the deed.
+            // Swarm's rules determine which tasks move and how many run meanwhile. Timing depends
+            // on the machine and is only recorded. Tasks that were already being replaced are not
+            // caused by the action.
             let moves = (Set(row.forecast.moves), Set(row.outcome.moves))
             #expect(moves.0.isSubset(of: moves.1), "\(row.deed)")
             #expect(moves.1.count - moves.0.count <= row.onTheirWay, "\(row.deed)")
@@ -118,15 +119,15 @@ extension LabTests {
     }
 }
 
-/// Deeds on a real swarm, each with what was expected and what came.
+/// Records actions on a real swarm, each with its forecast and its outcome.
 struct OutcomeBook {
-    /// What became of a service.
+    /// The effect of an action on a service.
     struct Course {
-        /// The slots that are filled by another task in the end, in order.
+        /// The slots that end up with a different task, in order.
         var moves: [String]
-        /// The fewest tasks that ran.
+        /// The lowest number of running tasks.
         var lowest: Int
-        /// Those that run in the end.
+        /// The number of running tasks at the end.
         var after: Int
         /// Seconds until the last change.
         var duration: Double
@@ -134,7 +135,7 @@ struct OutcomeBook {
 
     struct Row {
         let deed: String
-        /// How many places may have been on their way when the deed was forecast.
+        /// The number of slots that may already have been updating at the time of the forecast.
         let onTheirWay: Int
         let forecast: Course
         let outcome: Course
@@ -152,7 +153,7 @@ struct OutcomeBook {
         self.service = service
     }
 
-    /// Forecasts a command, gives it (or does something instead), and follows what comes of it.
+    /// Forecasts a command, runs it (or runs `instead`), and records the outcome.
     mutating func record(
         _ deed: String,
         isAtRest: Bool = true,
@@ -188,9 +189,9 @@ struct OutcomeBook {
         )
     }
 
-    /// Follows the service until nothing of it has changed for a while and all is as it should be.
+    /// Tracks the service until it has converged and stayed unchanged for a while.
     ///
-    /// By its own clock, as nothing tells when it is over.
+    /// Uses a timer because no event signals the end.
     private func follow(
         from first: Store,
         since start: ContinuousClock.Instant
@@ -206,7 +207,7 @@ struct OutcomeBook {
             if state(of: store) != state(of: last) { lastChange = now }
             last = store
             lowest = min(lowest, running(in: store))
-            // A node's loss is noticed after 15 s at the latest.
+            // The managers detect a lost node within 15 s.
             let hasBegun = state(of: store) != state(of: first)
             if hasBegun, isAtRest(store), now - lastChange > .seconds(6) { break }
         }
@@ -221,7 +222,7 @@ struct OutcomeBook {
         )
     }
 
-    /// The first of some machines that has a task of the service.
+    /// Returns the first of `hosts` that runs a task of the service.
     func busyNode(among hosts: [String]) async -> String? {
         let store = await session.snapshot().store
         let busy = tasks(in: store).filter { $0.state == .running && $0.desiredState == .running }
@@ -229,7 +230,7 @@ struct OutcomeBook {
         return hosts.first { busy.contains($0) }
     }
 
-    /// Waits until the service is being updated and its first new tasks have come up.
+    /// Waits until the service is updating and its first new tasks are running.
     func change() async throws {
         let first = state(of: await session.snapshot().store)
         for await snapshot in await session.snapshots() {
@@ -241,7 +242,7 @@ struct OutcomeBook {
         }
     }
 
-    /// Waits until all tasks are as they should be, and have been for a while.
+    /// Waits until all tasks have converged and stayed that way for a while.
     func rest(with count: Int? = nil) async throws {
         let deadline = ContinuousClock.now + .seconds(120)
         var calmSince: ContinuousClock.Instant?
@@ -278,7 +279,7 @@ struct OutcomeBook {
         }
     }
 
-    /// Which task runs in which place.
+    /// Returns the running task of each slot.
     private func filled(in store: Store) -> [TaskSlot: TaskID] {
         var filled: [TaskSlot: TaskID] = [:]
         for task in tasks(in: store) where task.state == .running && task.desiredState <= .running {
@@ -331,7 +332,7 @@ struct OutcomeBook {
         return text
     }
 
-    /// Puts the table into the page that keeps it.
+    /// Writes the table into `docs/dev/fidelity.md`.
     func write() throws {
         let file = URL(filePath: #filePath).deletingLastPathComponent()
             .appending(path: "../../docs/dev/fidelity.md").standardized

@@ -2,7 +2,8 @@ import Foundation
 import TerminalKit
 import Testing
 
-/// The ways to an engine: certificates, contexts, ssh, and engines that want none of it.
+/// Tests connecting to an engine with certificates, contexts and SSH, and engines that reject the
+/// connection.
 extension LabTests {
     private func createService(_ name: String, on node: String) throws {
         try lab.docker(
@@ -18,7 +19,7 @@ extension LabTests {
         )
     }
 
-    @Test func `an engine behind TLS is attached to, and a shell goes the same way`() throws {
+    @Test func `attaches to an engine over TLS and opens a shell over the same transport`() throws {
         try createService("safe", on: "m2")
         let skep = try Console(to: lab.tcp("m2"), of: lab, environment: lab.environment())
         try skep.nodesAgree("all well") { $0.count == 5 }
@@ -28,7 +29,7 @@ extension LabTests {
         try lab.docker("m1", "service", "rm", "safe")
     }
 
-    @Test func `a docker context brings its certificates along`() throws {
+    @Test func `uses the certificates of a Docker context`() throws {
         let config = try lab.makeContext("prod", for: "m1", as: "client")
         let skep = try Console(
             to: nil,
@@ -41,12 +42,12 @@ extension LabTests {
         try skep.leave()
     }
 
-    @Test func `certificates that are refused say so, and what to do`() throws {
+    @Test func `reports rejected certificates with a fix`() throws {
         let address = lab.tcp("m1")
         func told(_ environment: [String: String]) -> String {
             lab.refusal([address], environment)
         }
-        // Whoever is let in has no terminal here.
+        // An accepted client gets as far as the missing terminal.
         #expect(told(lab.environment()).contains("not a terminal"))
         #expect(told([:]).contains("speaks TLS only: set DOCKER_TLS_VERIFY=1"))
         #expect(told(lab.environment("impostor")).contains("signed by nobody that is trusted here"))
@@ -63,10 +64,10 @@ extension LabTests {
     }
 
     @Test(.enabled(if: Lab.hasSSHD, "SKIPPED: no sshd (openssh-server) on this machine"))
-    func `an engine is reached by a real ssh, and lost and found with it`() throws {
+    func `reaches an engine over real SSH and reconnects after losing it`() throws {
         let address = try lab.script("ssh", "m3").trimmingCharacters(in: .whitespacesAndNewlines)
         try createService("shell", on: "m3")
-        // The keys are the lab's own: ssh is told so, as a user's settings would.
+        // Point `ssh` at the lab's keys, as a user's configuration would.
         let folder = lab.folder + "/ssh/bin"
         try FileManager.default.createDirectory(
             atPath: folder,
@@ -92,7 +93,7 @@ extension LabTests {
         #expect(lab.refusal([address]).contains("cannot reach \(address) by ssh"))
     }
 
-    @Test func `who may only look changes nothing`() throws {
+    @Test func `a read-only console changes nothing`() throws {
         let skep = try Console(to: lab.socket("m1"), of: lab, arguments: ["--read-only"])
         try skep.command("drain w1")
         try skep.see("read-only")

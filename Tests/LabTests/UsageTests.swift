@@ -5,9 +5,9 @@ import Foundation
 import SwarmModel
 import Testing
 
-/// What containers use, as the console, docker stats and the kernel have it.
+/// Compares container usage in the console with `docker stats` and the kernel.
 extension LabTests {
-    @Test func `figures of use are those of docker stats and of the kernel`() async throws {
+    @Test func `usage figures match docker stats and the kernel`() async throws {
         try lab.docker(
             "m1",
             "service",
@@ -34,7 +34,7 @@ extension LabTests {
             EngineTarget(address: .socket(path: path), name: "w1")
         )
 
-        // The engine reads the kernel's counters between two looks of ours at them.
+        // The engine reads the kernel's counters between two of the test's own readings.
         let before = try kernel.processorTime()
         let earlier = try await statistics(of: id, from: engine)
         let between = try kernel.processorTime()
@@ -51,8 +51,8 @@ extension LabTests {
         let memory = try kernel.memory()
         #expect(Self.isClose(Double(usage.memory), Double(memory)))
 
-        // Docker's own formula on the same answers. It measures time by ticks of the whole machine,
-        // of which the single second that its command waits for may be three percent short.
+        // Apply Docker's formula to the same responses. It measures time in whole-machine ticks,
+        // and the one second that `docker stats` waits can be three percent short.
         func used(_ path: String...) throws -> Double {
             Double(try later.count(path) - earlier.count(path))
         }
@@ -64,7 +64,7 @@ extension LabTests {
         await engine.close()
     }
 
-    /// Within two percent.
+    /// Returns whether two values are within two percent of each other.
     private static func isClose(_ one: Double, _ other: Double) -> Bool {
         abs(one - other) <= 0.02 * max(one, other)
     }
@@ -100,16 +100,17 @@ extension JSONValue {
     }
 }
 
-/// A container's control groups, of the first or the second kind.
+/// A container's control groups in cgroup v1 or v2.
 private struct KernelGroup {
     private let processor: URL
     private let memoryFolder: URL
 
-    /// `nil` where the kernel has none for it.
+    /// Returns `nil` if the kernel has no cgroups for the container.
     init?(of id: String) {
         let root = URL(filePath: "/sys/fs/cgroup")
         let files = FileManager.default
-        // Each kind of group may be a file system of its own, into which a search does not go by itself.
+        // Each controller may be a separate file system, which the enumerator does not enter by
+        // itself.
         let kinds =
             (try? files.contentsOfDirectory(at: root, includingPropertiesForKeys: nil)) ?? []
         let folders = kinds.flatMap { kind in
@@ -128,7 +129,7 @@ private struct KernelGroup {
         memoryFolder = memory
     }
 
-    /// Nanoseconds of a processor.
+    /// Returns the CPU time in nanoseconds.
     func processorTime() throws -> Int64 {
         if let text = try? text("cpuacct.usage", in: processor), let time = Int64(text) {
             return time
@@ -136,7 +137,7 @@ private struct KernelGroup {
         return try entry("usage_usec", of: "cpu.stat", in: processor) * 1_000
     }
 
-    /// Without files that it can forget.
+    /// Returns the memory usage without the reclaimable file cache.
     func memory() throws -> Int64 {
         if let text = try? text("memory.usage_in_bytes", in: memoryFolder), let all = Int64(text) {
             return all

@@ -4,7 +4,7 @@ import Testing
 
 extension LabTests {
     @Test func `failover never switches to a different swarm`() throws {
-        // m2 is the first failover candidate. The cut-off swarm keeps listing it as a manager.
+        // m2 is the first failover candidate. The partitioned swarm keeps listing it as a manager.
         let token = try lab.docker("m1", "swarm", "join-token", "--quiet", "manager")
             .trimmingCharacters(in: .whitespacesAndNewlines)
         func host(_ node: String) -> String { URL(string: lab.tcp(node))?.host() ?? "" }

@@ -8,7 +8,7 @@ import Testing
 @testable import Console
 
 struct EventLineTests {
-    @Test func `the first lines say how things stand, the next what happened`() {
+    @Test func `prints the current status first and events afterward`() {
         var demo = DemoCluster()
         var lines = EventLines()
         let first = lines.read(demo.builder.snapshot, at: demo.builder.wall).map(\.string)
@@ -22,7 +22,7 @@ struct EventLineTests {
         #expect(next.allSatisfy { $0.dropFirst(2).hasPrefix(":") })
     }
 
-    @Test func `a cluster that does not answer is told once, and when it answers again`() {
+    @Test func `reports once that the cluster is unreachable, and once that it recovered`() {
         let demo = DemoCluster()
         var lines = EventLines()
         _ = lines.read(demo.builder.snapshot, at: demo.builder.wall)
@@ -36,7 +36,7 @@ struct EventLineTests {
         #expect(again.first?.hasSuffix("it answers again") == true)
     }
 
-    @Test func `tasks that end again and again are told once, and so is the end of that`() throws {
+    @Test func `reports the start and the end of a crash loop once each`() throws {
         var live = try LiveCluster()
         var lines = EventLines()
         var told: [String] = []

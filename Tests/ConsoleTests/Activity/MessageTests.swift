@@ -6,7 +6,7 @@ import Testing
 
 @testable import Console
 
-/// Messages at the bottom, and the page that keeps them.
+/// Tests toasts and the message history page.
 struct MessageTests {
     let demo = DemoCluster()
 
@@ -22,12 +22,12 @@ struct MessageTests {
         )
     }
 
-    /// The words of the picture without frames and line ends.
+    /// Returns the screen's text without borders and line breaks.
     private func words(_ driver: ConsoleDriver) -> String {
         driver.text.split { " │┃\n".contains($0) }.joined(separator: " ")
     }
 
-    @Test func `a long message is wrapped, and the whole of it can be read`() {
+    @Test func `wraps a long message so that all of it is readable`() {
         var driver = driver()
         driver.command("nodes")
         driver.send(.notice(Self.long, .failure))
@@ -39,7 +39,7 @@ struct MessageTests {
         #expect(words(driver).contains(Self.long.string))
     }
 
-    @Test func `a message that is too long even so says where the whole of it is`() {
+    @Test func `truncates an overlong message and points to the messages page`() {
         var driver = driver()
         let words = SafeText(sanitizing: String(repeating: "word ", count: 90) + "end")
         driver.send(.notice(words, .warning))
@@ -50,7 +50,7 @@ struct MessageTests {
         #expect(driver.text.contains("word end"))
     }
 
-    @Test func `a refusal stays until its time is over, whatever is localized later`() {
+    @Test func `keeps an error visible until it expires, despite later messages`() {
         var driver = driver()
         driver.send(.notice("this was refused", .failure))
         driver.send(.notice("this is a warning", .warning))
@@ -67,7 +67,7 @@ struct MessageTests {
         #expect(!driver.text.contains("this was refused"))
     }
 
-    @Test func `where room is short, what matters most and is newest has it`() {
+    @Test func `prefers the most severe and newest messages when space is short`() {
         var driver = driver(80, 10)
         for number in 1...30 {
             driver.send(.notice("refused \(number)".testSafe, .failure))
@@ -76,11 +76,11 @@ struct MessageTests {
         #expect(driver.text.contains("refused 30"))
         #expect(driver.text.contains("refused 29"))
         #expect(!driver.text.contains("news"))
-        // Half of the screen is left to what is worked on.
+        // Messages cover at most half of the screen.
         #expect(driver.text.split(separator: "\n").count { $0.contains("refused") } <= 5)
     }
 
-    @Test func `the page of messages has their times, the newest on top, repeated ones once`() {
+    @Test func `lists messages with timestamps, newest first, and collapses repeats`() {
         var driver = driver()
         driver.command("messages")
         #expect(driver.text.contains("Nothing was said yet."))
@@ -99,7 +99,7 @@ struct MessageTests {
         #expect(times[0] > times[1])
     }
 
-    @Test func `longer messages stay for longer`() {
+    @Test func `shows longer messages for longer`() {
         #expect(Toast.time(for: "short") == .seconds(6))
         #expect(Toast.time(for: Self.long) == .seconds(12))
     }

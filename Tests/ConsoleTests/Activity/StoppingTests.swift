@@ -5,7 +5,7 @@ import Testing
 
 @testable import Console
 
-/// Works of several steps that are stopped by the user.
+/// Tests stopping multi-step operations.
 struct StoppingTests {
     private func deploying() -> (driver: ConsoleDriver, id: OperationID) {
         var driver = ConsoleDriver(DemoCluster().builder)
@@ -19,7 +19,7 @@ struct StoppingTests {
         return (driver, id)
     }
 
-    @Test func `a deployment is stopped after its step, and says what was done and what was not`() {
+    @Test func `stops a deployment after the current step and lists done and skipped steps`() {
         var (driver, id) = deploying()
         #expect(driver.text.contains("^k stop"))
         #expect(driver.text.contains("^k stops it after the step"))
@@ -45,7 +45,7 @@ struct StoppingTests {
         #expect(driver.text.contains("not carried out: Creating service shop_cache"))
     }
 
-    @Test func `the newest step of a long plan stays in sight, unless the user looks elsewhere`() {
+    @Test func `follows the newest step of a long plan unless the user scrolls`() {
         var driver = ConsoleDriver(DemoCluster().builder)
         driver.command("deploy shop.yml shop")
         let id = OperationID(number: 1)
@@ -61,7 +61,7 @@ struct StoppingTests {
         #expect(driver.text.contains("+ shop_0") && !driver.text.contains("Creating service"))
     }
 
-    @Test func `asked again it waits for no answer, and says what may have been done`() {
+    @Test func `stops immediately on a second request and warns that the step may have run`() {
         var (driver, id) = deploying()
         driver.type("^k^k")
         #expect(
@@ -79,7 +79,7 @@ struct StoppingTests {
         #expect(driver.text.contains("it may have been carried out:"))
     }
 
-    @Test func `where the cluster does not answer the first time is enough`() {
+    @Test func `stops on the first request when the cluster is unreachable`() {
         var (driver, id) = deploying()
         driver.send(.connection(.lost(since: driver.model.now, reason: "no route")))
         driver.type("^k")
@@ -89,7 +89,7 @@ struct StoppingTests {
     @Test(arguments: [
         ("stack rm shop", "shop"), ("rotate config shop_nginx /x", nil),
     ])
-    func `removals and rotations are stopped from the log of operations`(
+    func `stops removals and rotations from the operations log`(
         line: String,
         name: String?
     ) {

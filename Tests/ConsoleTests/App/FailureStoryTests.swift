@@ -7,7 +7,7 @@ import Testing
 
 @testable import Console
 
-/// The failures of a cluster as its users meet them: what they type, and what the screen says.
+/// Tests cluster failure scenarios through typed commands and screen output.
 struct FailureStoryTests {
     struct Story {
         var demo = ZoneDemo()
@@ -18,7 +18,7 @@ struct FailureStoryTests {
             driver.command("managers")
         }
 
-        /// Types a command, agrees to its box, and returns what is sent.
+        /// Types a command, confirms its dialog, and returns the cluster commands sent.
         mutating func agree(_ line: String) -> [ClusterCommand] {
             driver.command(line)
             if let name = driver.dialog?.contents.confirmName { driver.type(name) }
@@ -34,7 +34,7 @@ struct FailureStoryTests {
         }
     }
 
-    @Test func `RFT-22 one of three is lost: the leader`() {
+    @Test func `RFT-22 losing the leader of three managers elects a new leader`() {
         var story = Story()
         #expect(
             story.driver.text.contains("managers 1/3 · 3 managers, 3 reachable, survives 1 loss")
@@ -47,12 +47,12 @@ struct FailureStoryTests {
         #expect(text.contains("★ leader"))
         #expect(text.contains("leader node2"))
         #expect(text.contains("3 managers, 2 reachable, survives no loss"))
-        // The old one is behind until it is back.
+        // The old leader lags behind until it restarts.
         story.driver.command("fault start node1")
         #expect(story.driver.dialog != nil)
     }
 
-    @Test func `RFT-22 two of three are lost: nothing can be changed, everything runs on`() {
+    @Test func `RFT-22 losing two of three managers blocks changes while tasks keep running`() {
         var story = Story()
         _ = story.agree("fault kill node2,node3")
         let text = story.see { $0.lose(2, 3) }
@@ -73,7 +73,7 @@ struct FailureStoryTests {
         #expect(story.driver.text.contains("survives no loss"))
     }
 
-    @Test func `RFT-20 all managers are lost and come back`() {
+    @Test func `RFT-20 the cluster recovers after losing all managers`() {
         var story = Story()
         let nodes = story.demo.nodes
         #expect(story.agree("fault kill node1,node2,node3").count == 3)
@@ -91,7 +91,7 @@ struct FailureStoryTests {
         #expect(back.contains("survives 1 loss"))
     }
 
-    @Test func `RFT-22 a follower that is left alone cannot lead`() {
+    @Test func `RFT-22 a lone follower cannot become the leader`() {
         var story = Story()
         _ = story.agree("fault kill node1,node2")
         let text = story.see {
@@ -103,7 +103,7 @@ struct FailureStoryTests {
         #expect(story.driver.text.contains("no leader"))
     }
 
-    @Test func `slow data centres: workers are replaced while the old ones run, then too many`() {
+    @Test func `data center latency replaces tasks that still run, leaving surplus replicas`() {
         var story = Story()
         #expect(story.agree("fault latency dc1 dc2 4s").count == 1)
         story.driver.command("zones")
@@ -129,7 +129,7 @@ struct FailureStoryTests {
         #expect(healed.contains("All machines reach each other"))
     }
 
-    @Test func `a machine leaves, another one is promoted in its place`() {
+    @Test func `a manager leaves and another node is promoted to replace it`() {
         var story = Story()
         #expect(
             story.agree("leave node1") == [.leaveSwarm(story.demo.nodes[0], force: true)]
@@ -140,7 +140,7 @@ struct FailureStoryTests {
 
     // MARK: - Managers and zones
 
-    @Test func `v on the nodes opens the managers, Z the zones`() {
+    @Test func `v opens the managers and Z opens the zones from the node list`() {
         var driver = ConsoleDriver(ZoneDemo().builder)
         driver.command("nodes")
         driver.type("v")
@@ -151,7 +151,7 @@ struct FailureStoryTests {
         #expect(driver.text.contains("Links, one way"))
     }
 
-    @Test func `what lags behind stands out among the managers`() {
+    @Test func `shows the applied index of a lagging manager`() {
         var demo = ZoneDemo()
         demo.change(demo.nodes[1]) { $0.appliedIndex = 4_000 }
         var driver = ConsoleDriver(demo.builder)
@@ -163,7 +163,7 @@ struct FailureStoryTests {
         #expect(demo.builder.members.count == 3)
     }
 
-    @Test func `the wide list of nodes has their zones`() {
+    @Test func `the wide node list shows zones`() {
         var driver = ConsoleDriver(ZoneDemo().builder, size: Size(columns: 200, rows: 50))
         driver.command("nodes")
         #expect(!driver.text.contains("ZONE"))
@@ -174,7 +174,7 @@ struct FailureStoryTests {
 
     // MARK: - Tokens and locks
 
-    @Test func `join tokens and the unlock key are shown on request only`() {
+    @Test func `shows join tokens and the unlock key only on request`() {
         var demo = ZoneDemo()
         var cluster = demo.builder.store.cluster
         cluster.joinTokens = JoinTokens(worker: "SWMTKN-1-w", manager: "SWMTKN-1-m")
@@ -191,7 +191,7 @@ struct FailureStoryTests {
         #expect(driver.prompt?.error == "usage: join-token worker|manager")
     }
 
-    @Test func `tokens rotate, managers are locked and unlocked`() {
+    @Test func `rotates tokens, and locks and unlocks managers`() {
         var story = Story()
         #expect(story.agree("rotate worker") == [.rotateJoinToken(.worker)])
         let cluster = story.demo.builder.store.cluster

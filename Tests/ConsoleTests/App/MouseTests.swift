@@ -18,7 +18,7 @@ struct MouseTests {
         return driver
     }
 
-    /// Where a text stands on the screen.
+    /// Returns the screen position of a text.
     private func place(_ text: String, in driver: ConsoleDriver) throws -> Position {
         let lines = driver.text.split(separator: "\n", omittingEmptySubsequences: false)
         for (row, line) in lines.enumerated() {
@@ -38,7 +38,7 @@ struct MouseTests {
         driver.send(.input(.mouse(MouseEvent(.release, at: place))))
     }
 
-    @Test func `a click chooses a row, a second one opens it`() throws {
+    @Test func `a click selects a row and a double click opens it`() throws {
         var driver = driver("services")
         try click("shop_web", &driver)
         #expect(driver.model.selection == .service(demo.web))
@@ -47,7 +47,7 @@ struct MouseTests {
         #expect(driver.model.surface == .tasks)
     }
 
-    @Test func `two clicks that are far apart open nothing`() throws {
+    @Test func `two slow clicks do not open a row`() throws {
         var driver = driver("services")
         try click("shop_web", &driver)
         driver.pass(.seconds(2))
@@ -55,7 +55,7 @@ struct MouseTests {
         #expect(driver.model.surface == .services)
     }
 
-    @Test func `a click on a heading sorts, again turns`() throws {
+    @Test func `clicking a column header sorts, and clicking again reverses the order`() throws {
         var driver = driver("services")
         try click("REPLICAS", &driver)
         #expect(driver.model.table?.order == SortOrder(column: .replicas, isAscending: true))
@@ -63,7 +63,7 @@ struct MouseTests {
         #expect(driver.model.table?.order == SortOrder(column: .replicas, isAscending: false))
     }
 
-    @Test func `the wheel moves what is under it`() throws {
+    @Test func `the wheel scrolls the pane under the pointer`() throws {
         var driver = driver()
         let place = try place("node4", in: driver)
         driver.send(.input(.mouse(MouseEvent(.wheelDown, at: place))))
@@ -73,14 +73,14 @@ struct MouseTests {
         #expect(driver.model.selection == .node(demo.nodes[0]))
     }
 
-    @Test func `a click on a hint does what its key does, and only asks`() throws {
+    @Test func `clicking a key hint acts like the key and still asks for confirmation`() throws {
         var driver = driver("nodes")
         try click("r drain", &driver)
         #expect(driver.dialog != nil)
         #expect(driver.takeCommands() == [])
     }
 
-    @Test func `a click on a dialog's button does what it says`() throws {
+    @Test func `clicking a dialog button triggers its action`() throws {
         var driver = driver("services")
         driver.type("/shop_web<enter>r")
         try click("[ Update ]", &driver)
@@ -91,7 +91,7 @@ struct MouseTests {
         #expect(driver.takeCommands() == [])
     }
 
-    @Test func `the second way of a dialog has a button of its own`() throws {
+    @Test func `a dialog's alternative action has its own button`() throws {
         var driver = driver("nodes")
         driver.type("jjjr")
         let way = try #require(driver.dialog?.contents.alternative)
@@ -101,7 +101,7 @@ struct MouseTests {
         #expect(driver.model.surface == .safeDrain)
     }
 
-    @Test func `clicks beside a dialog go nowhere`() throws {
+    @Test func `ignores clicks outside a dialog`() throws {
         var driver = driver("nodes")
         driver.type("r")
         driver.send(.input(.mouse(MouseEvent(.press, at: Position(row: 39, column: 2)))))
@@ -110,7 +110,7 @@ struct MouseTests {
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `a click on a crumb goes back there`() throws {
+    @Test func `clicking a breadcrumb returns to that page`() throws {
         var driver = driver("services")
         driver.type("<enter>d")
         #expect(driver.model.pages.path.count == 4)
@@ -118,7 +118,7 @@ struct MouseTests {
         #expect(driver.model.surface == .services)
     }
 
-    @Test func `the border between the panes can be dragged, within bounds`() throws {
+    @Test func `the pane divider can be dragged within limits`() throws {
         var driver = driver()
         let border = Position(row: 6, column: 120 * 55 / 100)
         driver.send(.input(.mouse(MouseEvent(.press, at: border))))
@@ -138,7 +138,7 @@ struct MouseTests {
         #expect(after.split.left == DeckSplit.range.lowerBound)
     }
 
-    @Test func `nothing that the mouse can do anywhere brings the console down`() {
+    @Test func `random mouse events never crash the console`() {
         var random = SeededGenerator(seed: 5)
         var driver = driver()
         for _ in 0..<2_000 {
@@ -158,7 +158,7 @@ struct MouseTests {
 }
 
 struct ThemePickerTests {
-    @Test func `themes are worn as they are walked over, and esc goes back`() {
+    @Test func `previews the selected theme and reverts on esc`() {
         var driver = ConsoleDriver(
             settings: ConsoleSettings(themeNames: ["dark", "light", "nord"], themeName: "dark")
         )
@@ -178,7 +178,7 @@ struct ThemePickerTests {
         #expect(!driver.text.contains("enter keeps"))
     }
 
-    @Test func `the sample shows every slot that a theme gives a look to`() {
+    @Test func `the theme preview shows every style role`() {
         let shown = Set(Painter.sample.flatMap(\.spans).map(\.slot))
         #expect(Set(StyleRole.allCases).subtracting(shown) == [])
     }

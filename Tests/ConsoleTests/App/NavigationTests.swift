@@ -10,7 +10,7 @@ import Testing
 struct NavigationTests {
     let demo = DemoCluster()
 
-    @Test func `escape goes back, at the root it only tells how to quit`() {
+    @Test func `esc goes back, and at the root only shows how to quit`() {
         var driver = ConsoleDriver(demo.builder)
         driver.type("<enter>")
         #expect(driver.model.surface == .tasks)
@@ -21,7 +21,7 @@ struct NavigationTests {
         #expect(driver.text.contains("type :q to quit"))
     }
 
-    @Test func `escape takes a filter away first`() {
+    @Test func `esc clears the filter before going back`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("/web<enter>")
@@ -31,7 +31,7 @@ struct NavigationTests {
         #expect(driver.model.surface == .services)
     }
 
-    @Test func `the history goes back and forth`() {
+    @Test func `navigates back and forward through the history`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("nodes")
         driver.command("services")
@@ -60,7 +60,7 @@ struct NavigationTests {
         #expect(driver.model.table?.index == 3)
     }
 
-    @Test func `when the selected object goes, the next one in its row is selected`() {
+    @Test func `selects the next row when the selected object is removed`() {
         var demo = demo
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
@@ -70,7 +70,7 @@ struct NavigationTests {
         #expect(driver.model.selection == .service(demo.web))
     }
 
-    @Test func `the selection stays through a filter and out of it`() {
+    @Test func `keeps the selection when a filter is set and cleared`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("G/o<enter>")
@@ -79,7 +79,7 @@ struct NavigationTests {
         #expect(driver.model.selection == .service(demo.worker))
     }
 
-    @Test func `pages, top and bottom keep the selection in sight`() {
+    @Test func `keeps the selection visible when paging or jumping to either end`() {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 60, rows: 12))
         driver.command("tasks")
         for keys in ["G", "g", "<pgdn>", "<pgdn>", "<pgup>", "^f", "^b", "<end>", "<home>"] {
@@ -91,7 +91,7 @@ struct NavigationTests {
         }
     }
 
-    @Test func `tab goes round the panes of the deck`() {
+    @Test func `tab cycles through the dashboard panes`() {
         var driver = ConsoleDriver(demo.builder)
         var seen: [ScreenKind] = []
         for _ in 0..<5 {
@@ -104,13 +104,13 @@ struct NavigationTests {
         #expect(driver.model.surface == .deckLogs)
     }
 
-    @Test func `the start screen is any command line`() {
+    @Test func `accepts any console command as the start screen`() {
         let settings = ConsoleSettings(startScreen: "rollout shop_web")
         let driver = ConsoleDriver(demo.builder, settings: settings)
         #expect(driver.model.surface == .rollout)
     }
 
-    @Test func `before the first snapshot it waits and survives all keys`() {
+    @Test func `handles every key while waiting for the first snapshot`() {
         var driver = ConsoleDriver(nil)
         #expect(driver.text.contains("waiting for the cluster"))
         for action in ActionRegistry.all {
@@ -120,7 +120,7 @@ struct NavigationTests {
         #expect(driver.model.cluster == nil)
     }
 
-    @Test func `an image that has no room keeps its tag`() throws {
+    @Test func `keeps the tag when truncating an image name`() throws {
         var live = try LiveCluster()
         try live.create("web", image: "team/" + String(repeating: "long-", count: 30) + "name:7.1")
         live.command("services")
@@ -128,27 +128,27 @@ struct NavigationTests {
     }
 
     @Test(arguments: 22...28)
-    func `every pane of a wide and low deck has its title`(rows: Int) {
+    func `shows every pane title on a wide, short dashboard`(rows: Int) {
         let driver = ConsoleDriver(demo.builder, size: Size(columns: 100, rows: rows))
         for title in ["services", "nodes", "replica map", "events", "logs"] {
             #expect(driver.text.contains("┌─ \(title)"))
         }
     }
 
-    @Test func `the header and the crumbs can be switched off`() {
+    @Test func `the header and the breadcrumbs can be hidden`() {
         var driver = ConsoleDriver(demo.builder)
         driver.type("^e^g")
         #expect(driver.grid().text.hasPrefix("┌─ services"))
     }
 
-    @Test func `the menu carries actions out`() {
+    @Test func `the menu runs the selected action`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("mj<enter>")
         #expect(driver.model.surface == .rollout)
     }
 
-    @Test func `save writes what is shown`() {
+    @Test func `save writes the current view to a file`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("^s")
@@ -161,13 +161,13 @@ struct NavigationTests {
         #expect(place == .named("skep-services.txt"))
     }
 
-    /// The second line, as words.
+    /// Returns the breadcrumb line with whitespace collapsed.
     private func crumbs(_ driver: ConsoleDriver) -> String {
         let lines = driver.text.split(separator: "\n", omittingEmptySubsequences: false)
         return lines[2].split(separator: " ").joined(separator: " ")
     }
 
-    @Test func `texts that follow one another do not pile up, and esc goes back through them`() {
+    @Test func `does not stack repeated text pages, and esc goes back through them`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         for _ in 0..<3 {
@@ -190,7 +190,7 @@ struct NavigationTests {
         #expect(driver.model.surface == .deckServices)
     }
 
-    @Test func `a text that is open below comes back as it was left`() {
+    @Test func `restores the scroll position of a text page that is already open`() {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 80, rows: 12))
         driver.command("describe service shop_web")
         driver.type("jjj")
@@ -206,7 +206,7 @@ struct NavigationTests {
         #expect(driver.model.surface == .operations)
     }
 
-    @Test func `the help's own key closes it again`() {
+    @Test func `the help key also closes the help`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("nodes")
         driver.type("??")
@@ -218,7 +218,7 @@ struct NavigationTests {
     }
 
     @Test(arguments: [40, 60, 80, 120])
-    func `crumbs that have no room leave the middle out, never where one is`(columns: Int) throws {
+    func `truncates breadcrumbs in the middle and keeps the current page`(columns: Int) throws {
         var driver = ConsoleDriver(
             demo.builder,
             size: Size(columns: columns, rows: 24)
@@ -231,7 +231,7 @@ struct NavigationTests {
         #expect(line.hasPrefix("deck › … › "))
         #expect(line.hasSuffix("why shop_web.1"))
         #expect(driver.grid().row(2).count == columns)
-        // A click on the root goes there, whatever is left out.
+        // Clicking the root breadcrumb works even if the path is truncated.
         driver.send(
             .input(.mouse(MouseEvent(.press, at: Position(row: 2, column: 1))))
         )
@@ -260,7 +260,7 @@ struct TableTests {
         #expect(names(driver) == ["web10", "web2", "Web1", "api"])
     }
 
-    @Test func `numbers sort as numbers, and the third time the natural order is back`() {
+    @Test func `sorts numbers numerically and restores the default order on the third press`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("<shift-right><shift-right>O")
@@ -272,7 +272,7 @@ struct TableTests {
         #expect(driver.model.table?.order == nil)
     }
 
-    @Test func `a filter looks at all columns as it is typed`() {
+    @Test func `filters on all columns while typing`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("/POSTGRES")
@@ -283,7 +283,7 @@ struct TableTests {
         #expect(driver.text.contains("1/1 of 5 /!shop"))
     }
 
-    @Test func `labels and scattered letters filter as well`() {
+    @Test func `supports label filters and fuzzy filters`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("nodes")
         driver.type("/-l zone=b")
@@ -298,14 +298,14 @@ struct TableTests {
         #expect(names(driver).count == 5)
     }
 
-    @Test func `only rows in trouble`() {
+    @Test func `can show only rows with problems`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("^z")
         #expect(names(driver) == ["worker"])
     }
 
-    @Test func `all columns on request`() {
+    @Test func `shows all columns in wide mode`() {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 200, rows: 20))
         driver.command("nodes")
         #expect(!driver.text.contains("ENGINE"))
@@ -314,7 +314,7 @@ struct TableTests {
         #expect(driver.text.contains("28.2.2"))
     }
 
-    @Test func `changed cells are marked for a moment`() throws {
+    @Test func `briefly highlights changed cells`() throws {
         var demo = demo
         var driver = ConsoleDriver(demo.builder)
         driver.command("nodes")
@@ -338,7 +338,7 @@ struct TableTests {
         #expect(!driver.text.contains("DESIRED"))
     }
 
-    @Test func `the ages in sight are counted on by the cluster's own clock`() {
+    @Test func `advances visible ages by the cluster's clock`() {
         var demo = demo
         demo.builder.clock.speed = 60
         var driver = ConsoleDriver(demo.builder)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Console
 
-/// What a live cluster has and cannot be read.
+/// Tests objects of a live cluster that cannot be decoded.
 @Suite struct OddityTests {
     private func odd(_ number: Int) -> UnreadableObject {
         let reason = "unrecognized update order \u{1B}[2Jsideways"
@@ -17,7 +17,7 @@ import Testing
         )
     }
 
-    @Test func `it is named with its reason, once, and stays among the messages`() {
+    @Test func `reports an unreadable object once with the reason and keeps it in the history`() {
         let demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         var snapshot = demo.builder.snapshot
@@ -36,7 +36,7 @@ import Testing
         #expect(driver.text.contains("·[2Jsideways"))
     }
 
-    @Test func `an engine to be wary of is told of once`() {
+    @Test func `shows a warning about the engine only once`() {
         let demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         var snapshot = demo.builder.snapshot

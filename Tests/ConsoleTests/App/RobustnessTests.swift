@@ -7,7 +7,7 @@ import Testing
 
 @testable import Console
 
-/// What must hold whatever comes from outside, whatever is typed, and however big the cluster is.
+/// Tests invariants that hold for any external text, key sequence and cluster size.
 struct HostileTextTests {
     static let evil =
         "\u{1B}]0;owned\u{07}\u{1B}[2J\u{202E}txet\u{200B}\r\n\u{9B}31m\u{0}日本👩‍👩‍👧"
@@ -51,7 +51,7 @@ struct HostileTextTests {
         "deck", "nodes", "services", "tasks", "stacks", "networks", "configs", "secrets", "volumes",
         "ops", "help",
     ])
-    func `names from outside reach no screen as they are`(command: String) {
+    func `sanitizes external names on every screen`(command: String) {
         var driver = ConsoleDriver(hostile())
         driver.command(command)
         #expect(isClean(driver.grid()))
@@ -61,7 +61,7 @@ struct HostileTextTests {
         }
     }
 
-    @Test func `log lines, errors, plans and JSON reach no screen as they are`() {
+    @Test func `sanitizes log lines, errors, plans and JSON`() {
         var driver = ConsoleDriver(hostile())
         driver.command("tasks")
         driver.type("l")
@@ -104,7 +104,7 @@ struct FuzzTests {
         "label node4 a=b",
     ]
 
-    /// Something that happens, drawn from the seed.
+    /// Applies one random event from the seeded generator.
     func step(
         _ driver: inout ConsoleDriver,
         _ demo: inout DemoCluster,
@@ -175,7 +175,7 @@ struct FuzzTests {
     }
 
     @Test(arguments: UInt64(1)...40)
-    func `random keys, snapshots and sizes never crash, and stay on the screen`(seed: UInt64) {
+    func `random keys, snapshots and sizes never crash or draw off screen`(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
@@ -192,7 +192,7 @@ struct FuzzTests {
         }
     }
 
-    @Test func `every size down to nothing is drawn`() {
+    @Test func `renders at every size down to zero`() {
         var demo = DemoCluster()
         demo.beginUpdate()
         var driver = ConsoleDriver(demo.builder)
@@ -208,7 +208,7 @@ struct FuzzTests {
         }
     }
 
-    @Test func `at ten by three the most important thing is still there`() {
+    @Test func `shows the essential content at 10x3`() {
         var driver = ConsoleDriver(DemoCluster().builder, size: Size(columns: 10, rows: 3))
         driver.command("services")
         #expect(driver.text.contains("shop_api"))
@@ -218,7 +218,7 @@ struct FuzzTests {
 }
 
 struct CostTests {
-    @Test func `drawing makes the rows that are seen, whatever the cluster's size`() {
+    @Test func `builds only the visible rows regardless of cluster size`() {
         var driver = ConsoleDriver(
             hugeCluster(nodes: 200, tasksPerNode: 20),
             size: Size(columns: 200, rows: 50)
@@ -232,7 +232,7 @@ struct CostTests {
         }
     }
 
-    @Test func `a change that moves no row lists nothing anew`() throws {
+    @Test func `does not rebuild the list for a change that moves no row`() throws {
         var builder = hugeCluster(nodes: 200, tasksPerNode: 20)
         var driver = ConsoleDriver(builder)
         driver.command("tasks")
@@ -246,7 +246,7 @@ struct CostTests {
         #expect(driver.model.statistics == before)
     }
 
-    @Test func `a huge table is listed once a second at most`() throws {
+    @Test func `rebuilds a huge table at most once per second`() throws {
         var builder = hugeCluster(nodes: 250, tasksPerNode: 100)
         var driver = ConsoleDriver(builder)
         driver.command("tasks")
@@ -262,7 +262,7 @@ struct CostTests {
         #expect(driver.model.nextWake != nil)
     }
 
-    @Test func `moving the cursor lists nothing anew`() {
+    @Test func `does not rebuild the list when the cursor moves`() {
         var driver = ConsoleDriver(hugeCluster(nodes: 50, tasksPerNode: 20))
         driver.command("tasks")
         let before = driver.model.statistics
@@ -270,7 +270,7 @@ struct CostTests {
         #expect(driver.model.statistics == before)
     }
 
-    @Test func `a snapshot without differences changes nothing`() {
+    @Test func `an identical snapshot changes nothing`() {
         let builder = DemoCluster().builder
         var driver = ConsoleDriver(builder)
         driver.command("services")
@@ -282,18 +282,18 @@ struct CostTests {
 }
 
 struct WakeTests {
-    @Test func `an idle console with nothing that ages sleeps for ever`() {
+    @Test func `an idle console with no visible ages schedules no wakeup`() {
         let builder = DemoCluster().builder
         var driver = ConsoleDriver(builder)
         driver.pass(.seconds(10))
         #expect(driver.model.nextWake == nil)
     }
 
-    @Test func `ages wake it when they turn, not before`() throws {
+    @Test func `wakes only when a displayed age changes`() throws {
         let builder = DemoCluster().builder
         var driver = ConsoleDriver(builder)
         driver.command("services")
-        // The services are 50 minutes old to the second.
+        // The services are exactly 50 minutes old.
         let wake = try #require(driver.model.nextWake)
         #expect(wake - driver.model.now == .seconds(60))
         #expect(driver.text.contains("50m"))
@@ -301,7 +301,7 @@ struct WakeTests {
         #expect(driver.text.contains("51m"))
     }
 
-    @Test func `ages that turn at any time of a second wake it once a second`() throws {
+    @Test func `wakes once per second for ages that change at different offsets`() throws {
         var builder = DemoCluster().builder
         let service = try #require(builder.store.service(named: "shop_web")).id
         for slot in 0..<20 {
@@ -320,7 +320,7 @@ struct WakeTests {
         }
     }
 
-    @Test func `a toast goes away by itself`() throws {
+    @Test func `a toast expires automatically`() throws {
         var driver = ConsoleDriver(DemoCluster().builder)
         driver.send(.notice("hello there", .information))
         #expect(driver.text.contains("hello there"))
@@ -330,7 +330,7 @@ struct WakeTests {
         #expect(driver.model.nextWake == nil)
     }
 
-    @Test func `a message behind a dialog waits until it can be seen`() throws {
+    @Test func `a toast hidden by a dialog does not expire until it is visible`() throws {
         var driver = ConsoleDriver(DemoCluster().builder)
         driver.send(.notice("hello there", .information))
         let first = try #require(driver.model.nextWake)
@@ -344,7 +344,7 @@ struct WakeTests {
         #expect(!driver.text.contains("hello there"))
     }
 
-    @Test func `a running update ticks by the second`() throws {
+    @Test func `wakes every second during an update`() throws {
         var demo = DemoCluster()
         demo.beginUpdate()
         var driver = ConsoleDriver(demo.builder)
@@ -353,7 +353,7 @@ struct WakeTests {
         #expect(wake - driver.model.now == .seconds(1))
     }
 
-    @Test func `a paused clock does not tick`() {
+    @Test func `does not wake while the clock is paused`() {
         var builder = DemoCluster().builder
         builder.clock.isPaused = true
         var driver = ConsoleDriver(builder)

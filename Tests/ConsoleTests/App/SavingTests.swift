@@ -4,7 +4,7 @@ import Testing
 
 @testable import Console
 
-/// Files that the console writes, and those that it leaves alone.
+/// Tests which files the console writes and which it does not overwrite.
 struct SavingTests {
     private func driver() -> ConsoleDriver {
         var driver = ConsoleDriver()
@@ -19,7 +19,7 @@ struct SavingTests {
         return place
     }
 
-    @Test func `only a file that was named, and meant, is written over`() {
+    @Test func `overwrites a file only if it is named explicitly and forced`() {
         #expect(place(after: "export csv") == .named("skep-services.csv"))
         #expect(place(after: "save") == .named("skep-services.txt"))
         #expect(
@@ -32,7 +32,7 @@ struct SavingTests {
         #expect(place(after: "save! a.txt") == .chosen("a.txt", forcedBy: nil))
     }
 
-    @Test func `a file that was left alone is named, with the way on`() {
+    @Test func `reports an existing file and the command that overwrites it`() {
         var driver = driver()
         driver.send(.saved(.exists(path: "/home/ann/a.csv", forcedBy: "export! csv a.csv")))
         #expect(
@@ -46,7 +46,7 @@ struct SavingTests {
         #expect(driver.text.contains("saved to /home/ann/b.csv"))
     }
 
-    @Test func `a mark of force is refused where it means nothing`() {
+    @Test func `rejects ! on commands that cannot be forced`() {
         var driver = driver()
         driver.command("nodes!")
         #expect(driver.prompt?.error == "nodes takes no !")

@@ -15,18 +15,18 @@ struct ViewAddressTests {
         "tasks?failed", "services/shop_web/tasks?-r run|fail", "stacks/shop/services", "swarm",
         "events",
     ])
-    func `a view is found again by its address`(text: String) {
+    func `reopens a view from its address`(text: String) {
         var driver = ConsoleDriver(demo.builder)
         driver.command("at \(text)")
         #expect(driver.model.address?.text == text, "\(driver.text)")
-        // Not by what was open before.
+        // The result does not depend on the previously open view.
         let settings = ConsoleSettings(startScreen: "at \(text)")
         let other = ConsoleDriver(demo.builder, settings: settings)
         #expect(other.model.surface == driver.model.surface)
         #expect(other.model.selection == driver.model.selection)
     }
 
-    @Test func `an address leads to the row and narrows the list`() {
+    @Test func `an address selects a row or filters the list`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("at services/shop_web")
         #expect(driver.model.selection == .service(demo.web))
@@ -39,13 +39,13 @@ struct ViewAddressTests {
         ("at nodes/node1/rollout", "nodes have no view rollout"),
         ("at things/web", "things is none of"),
     ])
-    func `an address that leads nowhere says why`(line: String, words: String) {
+    func `explains why an address is invalid`(line: String, words: String) {
         var driver = ConsoleDriver(demo.builder)
         driver.command(line)
         #expect(driver.text.contains(words))
     }
 
-    @Test func `where copies the address of the view`() {
+    @Test func `the where command copies the address of the view`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("at services/shop_web/logs")
         _ = driver.takeEffects()
@@ -54,7 +54,7 @@ struct ViewAddressTests {
         #expect(driver.text.contains("services/shop_web/logs"))
     }
 
-    @Test func `images keep the slashes of their names`() {
+    @Test func `preserves slashes in image names`() {
         let address = ViewAddress("images/registry.example/team/web:1/services")
         #expect(address.subject == .init(name: "registry.example/team/web:1", part: .services))
         #expect(address.text == "images/registry.example/team/web:1/services")

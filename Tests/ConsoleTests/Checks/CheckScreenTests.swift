@@ -5,7 +5,7 @@ import Testing
 
 @testable import Console
 
-/// The page of checks, and how one comes there.
+/// Tests the checks page and the keys that open it.
 struct CheckScreenTests {
     private func trouble() -> DemoCluster {
         var demo = DemoCluster()
@@ -14,7 +14,7 @@ struct CheckScreenTests {
         return demo
     }
 
-    @Test func `the key for trouble looks at rows in tables, and at the swarm elsewhere`() {
+    @Test func `the problems key filters rows in tables and opens the checks elsewhere`() {
         var driver = ConsoleDriver(trouble().builder)
         driver.command("services")
         driver.type("^z")
@@ -29,7 +29,7 @@ struct CheckScreenTests {
         #expect(driver.model.surface == .checks)
     }
 
-    @Test func `no frame costs a look, and what has changed is seen two seconds later`() {
+    @Test func `reruns checks two seconds after a change, not on every frame`() {
         var demo = trouble()
         var driver = ConsoleDriver(demo.builder)
         driver.command("checks")
@@ -45,7 +45,7 @@ struct CheckScreenTests {
         #expect(driver.model.nextCheck == nil)
     }
 
-    @Test func `the page of checks`() throws {
+    @Test func `renders the checks page`() throws {
         for (columns, rows) in Golden.sizes {
             var driver = ConsoleDriver(
                 trouble().builder,

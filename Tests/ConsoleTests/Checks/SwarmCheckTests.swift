@@ -6,11 +6,11 @@ import Testing
 
 @testable import Console
 
-/// What each check finds, and that it finds nothing where all is well.
+/// Tests the findings of each check, and that a healthy swarm has none.
 struct SwarmCheckTests {
     private static let day = Duration.seconds(86_400)
 
-    /// Three managers and two workers, with a service that nothing is to be said against.
+    /// Returns a swarm of three managers, two workers and one service that passes all checks.
     private func swarm(managers: Int = 3) -> (ClusterBuilder, [NodeID], ServiceID) {
         var builder = ClusterBuilder()
         var nodes = (1...managers).map {
@@ -22,7 +22,7 @@ struct SwarmCheckTests {
         return (builder, nodes, web)
     }
 
-    /// `web: window 2.0 s, delay 5.0 s`, of each object that a check has found.
+    /// Returns one line per object that a check found, such as `web: window 2.0 s, delay 5.0 s`.
     private func found(_ check: SwarmCheck, in builder: ClusterBuilder) -> [String] {
         let ground = CheckGround(ClusterState(builder.snapshot, receivedAt: builder.wall))
         return (check.look(ground)?.subjects ?? []).map {
@@ -30,19 +30,19 @@ struct SwarmCheckTests {
         }
     }
 
-    @Test func `a swarm without fault has nothing that stands out`() {
+    @Test func `a healthy swarm has no findings`() {
         let (builder, _, _) = swarm()
         let checks = SwarmChecks(builder.snapshot, at: builder.wall)
         #expect(checks.all == [])
         #expect(checks.answer == "Nothing stands out in this swarm")
     }
 
-    @Test func `an even number of managers`() {
+    @Test func `flags an even number of managers`() {
         #expect(found(.evenManagers, in: swarm().0) == [])
         #expect(found(.evenManagers, in: swarm(managers: 4).0).count == 4)
     }
 
-    @Test func `all managers in one zone, as labels tell it`() {
+    @Test func `flags managers whose labels put them all in one zone`() {
         var (builder, nodes, _) = swarm()
         for (index, node) in nodes.enumerated() {
             builder.change(node) { $0.spec.labels["zone"] = index < 3 ? "a" : "b" }
@@ -50,13 +50,13 @@ struct SwarmCheckTests {
         #expect(found(.oneZone, in: builder) == ["node1: a", "node2: a", "node3: a"])
         builder.change(nodes[2]) { $0.spec.labels["zone"] = "b" }
         #expect(found(.oneZone, in: builder) == [])
-        // Where some nodes say nothing, nothing is known.
+        // The check is skipped if some nodes have no zone label.
         builder.change(nodes[2]) { $0.spec.labels["zone"] = "a" }
         builder.change(nodes[4]) { $0.spec.labels = [:] }
         #expect(found(.oneZone, in: builder) == [])
     }
 
-    @Test func `engines that cannot speak to the others over encrypted networks`() {
+    @Test func `flags engine versions that are incompatible on encrypted networks`() {
         var (builder, nodes, _) = swarm()
         builder.change(nodes[3]) { $0.description.engineVersion = "29.1.3" }
         #expect(found(.encryptedNetworks, in: builder) == [])
@@ -70,14 +70,14 @@ struct SwarmCheckTests {
         #expect(found(.encryptedNetworks, in: builder) == [])
     }
 
-    @Test func `a version is read as far as it has numbers`() {
+    @Test func `parses the numeric prefix of a version`() {
         #expect(EngineRelease("29.1.3") == EngineRelease(29, 1, 3))
         #expect(EngineRelease("28.0.0-rc.1") == EngineRelease(28, 0, 0))
         #expect(EngineRelease("20.10") == EngineRelease(20, 10, 0))
         #expect(EngineRelease("simulated") == nil && EngineRelease("") == nil)
     }
 
-    @Test func `certificates that run out while a node is away`() {
+    @Test func `flags certificates that expire while a node is down`() {
         var (builder, nodes, _) = swarm()
         builder.change(nodes[4]) { $0.status.state = .down }
         builder.pass(Self.day * 10)
@@ -88,18 +88,18 @@ struct SwarmCheckTests {
         #expect(found(.certificates, in: builder) == ["node5: away for 100d: it has run out"])
     }
 
-    @Test func `nodes that were drained and forgotten`() {
+    @Test func `flags nodes that have been drained for days`() {
         var (builder, nodes, _) = swarm()
         builder.change(nodes[4]) { $0.spec.availability = .drain }
         #expect(found(.forgottenNodes, in: builder) == [])
         builder.pass(Self.day * 3)
         #expect(found(.forgottenNodes, in: builder) == ["node5: availability drain for 3d"])
-        // What a check says with more reason is not said twice.
+        // A more specific finding suppresses the general finding for the same node.
         let checks = SwarmChecks(builder.snapshot, at: builder.wall)
         #expect(checks.all.map(\.check) == ["forgotten-nodes"])
     }
 
-    @Test func `no limit on a node whose memory is given away`() {
+    @Test func `flags services without a memory limit on a node with fully reserved memory`() {
         var (builder, nodes, _) = swarm()
         let db = builder.service("db") { $0.task.resources.reservations.memoryBytes = 7 << 30 }
         builder.task(db, slot: 1, on: nodes[1])
@@ -108,7 +108,7 @@ struct SwarmCheckTests {
         #expect(found(.unlimitedMemory, in: builder) == ["db: on node2", "web: on node2"])
     }
 
-    @Test func `networks without a free address, and nearly so`() {
+    @Test func `flags networks that are out of addresses or nearly so`() {
         var (builder, nodes, _) = swarm()
         let network = builder.network("small")
         var net = builder.store.network(network)
@@ -136,7 +136,7 @@ struct SwarmCheckTests {
         #expect(found(.fullNetworks, in: builder) == ["small: 13 of 13 addresses are in use"])
     }
 
-    @Test func `a restart window no longer than the delay`() {
+    @Test func `flags a restart window that is no longer than the delay`() {
         var (builder, _, web) = swarm()
         func set(_ window: Duration?, attempts: UInt64 = 3) {
             builder.change(web) {
@@ -157,7 +157,7 @@ struct SwarmCheckTests {
         #expect(found(.restartWindow, in: builder) == [])
     }
 
-    @Test func `start-first with no room for one more`() {
+    @Test func `flags start-first updates with no capacity for an extra task`() {
         var (builder, _, web) = swarm()
         builder.change(web) {
             $0.spec.update = UpdateConfig(order: .startFirst)
@@ -177,7 +177,7 @@ struct SwarmCheckTests {
         #expect(found(.startFirst, in: builder) == [])
     }
 
-    @Test func `images by a tag that moves`() {
+    @Test func `flags images that use the latest tag without a digest`() {
         var (builder, _, web) = swarm()
         let digest = "@sha256:" + String(repeating: "a", count: 64)
         for (image, isFound) in [
@@ -189,14 +189,14 @@ struct SwarmCheckTests {
         }
     }
 
-    @Test func `tasks on nodes that are gone`() {
+    @Test func `flags tasks on removed nodes`() {
         var (builder, nodes, _) = swarm()
         #expect(found(.ghostTasks, in: builder) == [])
         builder.removeNode(nodes[1])
         #expect(found(.ghostTasks, in: builder) == ["web: 1 task"])
     }
 
-    @Test func `waiting tasks that only a forced update wakes`() {
+    @Test func `flags pending tasks that only a forced update reschedules`() {
         var (builder, _, web) = swarm()
         builder.task(web, slot: 3, on: nil, .pending, error: "no suitable node")
         #expect(found(.passedOver, in: builder) == [])
@@ -204,7 +204,7 @@ struct SwarmCheckTests {
         #expect(found(.passedOver, in: builder) == ["web: 1 task"])
     }
 
-    @Test func `the worst comes first, and the sentence names it`() {
+    @Test func `sorts the most severe finding first and names it in the summary`() {
         var (builder, nodes, web) = swarm(managers: 4)
         builder.change(web) { $0.spec.task.container.image = "nginx" }
         builder.change(nodes[5]) { $0.status.state = .down }

@@ -10,8 +10,8 @@ import Testing
 struct CommandLineTests {
     let demo = DemoCluster()
 
-    /// Command lines and the change that each of them asks about.
-    @Test func `commands open the dialogs of their changes`() {
+    /// Each case pairs a command with the change that its dialog confirms.
+    @Test func `each command opens the dialog for its change`() {
         let cases: [(String, Change)] = [
             ("scale shop_web 8", .scale(demo.web)), ("scale shop_web=8", .scale(demo.web)),
             ("image shop_web x:2", .image(demo.web)), ("env shop_web A=1", .environment(demo.web)),
@@ -42,7 +42,7 @@ struct CommandLineTests {
         }
     }
 
-    @Test func `after a refused line a colon begins the next one, and all else mends it`() {
+    @Test func `after an error, a colon starts a new command and other keys edit the old one`() {
         var driver = ConsoleDriver(demo.builder)
         driver.type(":scale nobody 4<enter>")
         #expect(driver.text.contains("service nobody not found"))
@@ -55,7 +55,7 @@ struct CommandLineTests {
     @Test(arguments: [
         ("service", "shop_web"), ("stack", "shop"), ("node", "node4"), ("task", "shop_web.1"),
     ])
-    func `an object is described by its name alone`(kind: String, name: String) {
+    func `describe accepts an object name without a kind`(kind: String, name: String) {
         var long = ConsoleDriver(demo.builder)
         long.command("describe \(kind) \(name)")
         var short = ConsoleDriver(demo.builder)
@@ -65,7 +65,7 @@ struct CommandLineTests {
         #expect(short.text.contains("no such object: nobody"))
     }
 
-    @Test func `simulated commands are carried out`() {
+    @Test func `runs simulation commands`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("fault node4 off")
         driver.type("<tab><enter>")
@@ -84,7 +84,7 @@ struct CommandLineTests {
         )
     }
 
-    @Test func `views are opened by name`() {
+    @Test func `opens views by name`() {
         let cases: [(String, ScreenKind)] = [
             ("nodes", .nodes), ("services", .services), ("tasks", .tasks), ("stacks", .stacks),
             ("networks", .networks), ("configs", .configs), ("secrets", .secrets),
@@ -100,7 +100,7 @@ struct CommandLineTests {
         }
     }
 
-    @Test func `the console's own commands become effects`() {
+    @Test func `console commands produce effects`() {
         var driver = ConsoleDriver(demo.builder)
         for line in ["speed 4", "speed pause", "theme nord", "redraw", "suspend", "refresh", "q"] {
             driver.command(line)
@@ -114,7 +114,7 @@ struct CommandLineTests {
         )
     }
 
-    @Test func `the training bar sets the clock and leads to faults`() {
+    @Test func `the training bar sets the clock and opens the fault command`() {
         var driver = ConsoleDriver(demo.builder)
         driver.type("<f9>>><space><lt>1")
         #expect(
@@ -134,7 +134,7 @@ struct CommandLineTests {
         #expect(live.takeEffects() == [])
     }
 
-    @Test func `errors are localized in place and the line stays`() {
+    @Test func `shows errors inline and keeps the typed command`() {
         let cases = [
             ("fly", "there is no command fly; ^a lists all"),
             ("re", "re may be resume, requests, request, rebalance, reach, refresh, redraw"),
@@ -165,7 +165,7 @@ struct CommandLineTests {
         }
     }
 
-    @Test func `names resolve by id, name, and unique beginning`() throws {
+    @Test func `resolves names by ID, full name and unique prefix`() throws {
         let cluster = ClusterState(demo.builder.snapshot, receivedAt: demo.builder.wall)
         let names = NameResolver(cluster: cluster)
         #expect(try names.service("shop_web").id == demo.web)
@@ -177,7 +177,7 @@ struct CommandLineTests {
         #expect(throws: CommandRefusal("a service is missing")) { try names.service("") }
     }
 
-    @Test func `an exact name wins over a beginning`() throws {
+    @Test func `prefers an exact name to a prefix match`() throws {
         var builder = ClusterBuilder()
         let web = builder.service("web")
         builder.service("web2")
@@ -205,7 +205,7 @@ struct CommandLineTests {
         #expect(driver.prompt?.editor.text == "describe volume shop_data@node4 ")
     }
 
-    @Test func `up and down walk the history`() {
+    @Test func `up and down browse the command history`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("nodes")
         driver.command("services")
@@ -217,7 +217,7 @@ struct CommandLineTests {
         #expect(driver.prompt?.editor.text == "no")
     }
 
-    @Test func `backspace on an empty line and escape leave it`() {
+    @Test func `esc, or backspace on an empty line, closes the prompt`() {
         var driver = ConsoleDriver(demo.builder)
         driver.type(":a<backspace><backspace>")
         #expect(driver.prompt == nil)
@@ -225,7 +225,7 @@ struct CommandLineTests {
         #expect(driver.prompt == nil)
     }
 
-    @Test func `pasted text goes to inputs and never presses keys`() {
+    @Test func `sends pasted text to input fields and never treats it as keys`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.send(.input(.paste("r")))
@@ -239,7 +239,7 @@ struct CommandLineTests {
         #expect(driver.dialog != nil)
     }
 
-    @Test func `a stack is planned, shown, and deployed after asking once more`() {
+    @Test func `shows a stack's plan and deploys it after confirmation`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("deploy shop.yml,more.yml shop")
         let id = OperationID(number: 1)
@@ -275,7 +275,7 @@ struct CommandLineTests {
         #expect(driver.text.contains("docker stack deploy -c shop.yml -c more.yml shop"))
     }
 
-    @Test func `what a change does to the tasks is seen on narrow screens, too`() {
+    @Test func `shows a change's effect on tasks on narrow screens`() {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 60, rows: 24))
         driver.command("deploy shop.yml shop")
         let line = LocalizedText(
@@ -293,7 +293,7 @@ struct CommandLineTests {
         #expect(driver.text.contains("replaced, for: image)"), "\(driver.text)")
     }
 
-    @Test func `a plan that cannot be made says why`() {
+    @Test func `shows the error when planning fails`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("deploy nothing.yml x")
         let error = EngineError(status: 404, message: "nothing.yml: no such file")
@@ -315,7 +315,7 @@ struct CommandLineTests {
         #expect(driver.text.contains("enter shows its services"))
     }
 
-    @Test func `a plan's lines are localized in the user's language`() {
+    @Test func `translates plan lines into the user's language`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("language ko")
         driver.command("deploy shop.yml shop")
@@ -330,7 +330,7 @@ struct CommandLineTests {
         #expect(line.english == "service shop_web: replicas: 3 → 6 (its tasks run on)")
     }
 
-    @Test func `what was asked beside the console is in the log, with who asked`() {
+    @Test func `logs external operations with the name of their client`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("ops")
         #expect(driver.text.contains("Nothing was asked of the cluster from here yet."))
@@ -367,7 +367,7 @@ struct CommandLineTests {
         ("a b", ["a", "b"]), ("a  'b c'", ["a", "b c"]), ("k=\"x y\"z", ["k=x yz"]), ("", []),
         ("''", [""]),
     ])
-    func `words are split as a shell does`(line: String, words: [String]) {
+    func `splits arguments like a shell`(line: String, words: [String]) {
         #expect(CommandWords.split(line) == words)
     }
 }

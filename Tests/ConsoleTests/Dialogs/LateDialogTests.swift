@@ -5,11 +5,11 @@ import Testing
 
 @testable import Console
 
-/// Questions that come while somebody is typing something else.
+/// Tests dialogs that become ready to open while the user is typing.
 struct LateDialogTests {
     let demo = DemoCluster()
 
-    /// A change whose refusal makes the console ask again.
+    /// Returns a console whose scale command hit a version conflict after `keys` were typed.
     private func refused(after keys: String) -> ConsoleDriver {
         var driver = ConsoleDriver(demo.builder)
         driver.command("scale worker 6")
@@ -20,7 +20,7 @@ struct LateDialogTests {
         return driver
     }
 
-    @Test func `a dialog waits while the command line is in use, and until nobody types`() {
+    @Test func `defers a dialog until the prompt is closed and typing has stopped`() {
         var driver = refused(after: ":serv")
         #expect(driver.prompt?.editor.text == "serv")
         #expect(driver.text.contains("a question waits: Scale service worker"))
@@ -35,7 +35,7 @@ struct LateDialogTests {
         #expect(driver.text.contains("it was changed by somebody else meanwhile"))
     }
 
-    @Test func `nor does it open over the field of another dialog, or over keys on a list`() {
+    @Test func `defers a dialog while another dialog is open or the user is navigating a list`() {
         var driver = refused(after: ":scale shop_web 7<enter>")
         #expect(driver.dialog?.field.text == "7")
         driver.type("<esc>")
@@ -47,7 +47,7 @@ struct LateDialogTests {
         #expect(driver.dialog != nil)
     }
 
-    @Test func `what comes out of an editor waits for the filter that is typed`() throws {
+    @Test func `defers the dialog for an edited spec while a filter is being typed`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("/web")

@@ -4,14 +4,14 @@ import Testing
 
 @testable import Console
 
-/// What has no room at 80x24 says so, and nothing that is seen contradicts the keys.
+/// Tests that truncated content is marked at 80x24 and that visible key hints are accurate.
 @Suite struct SmallScreenTests {
     private var driver = ConsoleDriver(size: Size(columns: 80, rows: 24))
 
     private var lines: [Substring] { driver.text.split(separator: "\n") }
 
     @Test(arguments: ["m", "s", ":theme<enter>"])
-    mutating func `a box leaves the cluster's name in sight, and no keys of what is under it`(
+    mutating func `a dialog keeps the header visible and hides the hints of the page behind it`(
         keys: String
     ) throws {
         let header = try #require(lines.first)
@@ -22,14 +22,14 @@ import Testing
         #expect(!driver.text.contains("? help"))
     }
 
-    @Test mutating func `the menu says that it goes on`() {
+    @Test mutating func `the menu shows scroll indicators`() {
         driver.type("m")
         #expect(driver.text.contains("↓│") && !driver.text.contains("↑│"))
         driver.type("<end>")
         #expect(driver.text.contains("↑│") && !driver.text.contains("↓│"))
     }
 
-    @Test mutating func `a box comes back at once from its end`() {
+    @Test mutating func `a dialog does not scroll past its end`() {
         driver.send(.input(.resize(Size(columns: 80, rows: 7))))
         driver.command("drain node2")
         driver.type(String(repeating: "<down>", count: 60))
@@ -39,8 +39,7 @@ import Testing
         #expect(driver.text != end)
     }
 
-    @Test mutating func `the map says which rows it shows, goes to its end and comes back at once`()
-    {
+    @Test mutating func `the map shows its visible row range and does not scroll past its end`() {
         var cluster = ClusterBuilder()
         _ = cluster.node("node1")
         for number in 1...20 { cluster.service("s\(number)") }
@@ -53,7 +52,7 @@ import Testing
         #expect(driver.text.contains("services × nodes 13-19/20"))
     }
 
-    @Test mutating func `short names are whole, and stand apart from their commands`() {
+    @Test mutating func `shows aliases in full and separates them from their commands`() {
         driver.command("aliases")
         #expect(lines.contains { $0.contains("operations history  ") && $0.contains(" ops  ") })
     }

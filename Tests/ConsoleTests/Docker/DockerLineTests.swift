@@ -7,11 +7,11 @@ import Testing
 
 @testable import Console
 
-/// Docker lines at the prompt: what is shown, and what is asked first.
+/// Tests the output and confirmation dialogs of Docker commands typed at the prompt.
 struct DockerLineTests {
     private static let id = OperationID(number: 1)
 
-    /// A console at which a line was typed.
+    /// Returns a console in which `line` was entered.
     private static func typed(_ line: String) -> ConsoleDriver {
         var driver = ConsoleDriver()
         driver.command(line)
@@ -27,7 +27,7 @@ struct DockerLineTests {
         return try CommandPlan(call, in: CallerEnvironment(store: store))
     }
 
-    @Test func `what a line writes stands under it, and how the console does the same`() {
+    @Test func `shows a command's output and the equivalent console key`() {
         var driver = Self.typed("docker service ls | grep web")
         let call = DockerCall(line: "docker service ls | grep web", width: 118, version: "0.1")
         #expect(driver.takeEffects() == [.runDocker(call, Self.id)])
@@ -42,7 +42,7 @@ struct DockerLineTests {
         #expect(driver.text.contains("the same by key: s (Scale"))
     }
 
-    @Test func `what a line changes is asked as a key asks it, and answered once`() throws {
+    @Test func `confirms a change with the same dialog as its key and replies once`() throws {
         let line = "docker service rm shop_web"
         var driver = Self.typed(line)
         driver.send(.dockerAsks(Self.id, .changes(try Self.plan(line, in: driver))))
@@ -60,7 +60,7 @@ struct DockerLineTests {
         #expect(driver.takeEffects().contains(.answerDocker(second, agreed: [0])))
     }
 
-    @Test func `what no key does is told field by field`() throws {
+    @Test func `lists the fields of a change that has no equivalent key`() throws {
         let line = "docker service create --name new --replicas 2 nginx:1.27"
         var driver = Self.typed(line)
         driver.send(.dockerAsks(Self.id, .changes(try Self.plan(line, in: driver))))
@@ -72,7 +72,7 @@ struct DockerLineTests {
         #expect(driver.takeEffects().contains(.answerDocker(Self.id, agreed: [0])))
     }
 
-    @Test func `a read-only console refuses changes, and says so under the line`() throws {
+    @Test func `a read-only console rejects changes and shows why below the command`() throws {
         let settings = ConsoleSettings(readOnly: true, themeNames: ["dark"], version: "0.1")
         var driver = ConsoleDriver(settings: settings)
         let line = "docker service rm shop_web"
@@ -83,7 +83,7 @@ struct DockerLineTests {
         #expect(driver.text.contains("read-only"))
     }
 
-    @Test func `what goes on for ever ends when nobody sees it any more`() {
+    @Test func `stops a streaming command when its page closes`() {
         var driver = Self.typed("docker service logs -f shop_web")
         let piece = ShellRun.Piece(text: "line\n", isError: false)
         driver.send(.dockerOutput(Self.id, [piece], status: nil))
@@ -92,7 +92,7 @@ struct DockerLineTests {
         #expect(driver.takeEffects().contains(.stopDocker(Self.id)))
     }
 
-    @Test func `control-c ends what is under way, and quits only then`() {
+    @Test func `ctrl-c stops a running command first and quits on the next press`() {
         var driver = Self.typed("docker service logs -f shop_web")
         let piece = ShellRun.Piece(text: "line\n", isError: false)
         driver.send(.dockerOutput(Self.id, [piece], status: nil))
@@ -104,7 +104,7 @@ struct DockerLineTests {
         #expect(driver.takeEffects().contains(.quit))
     }
 
-    @Test func `an answer that is longer than the page is read from its top`() {
+    @Test func `shows long output from the top`() {
         var driver = Self.typed("docker service inspect --pretty shop_web")
         let text = (1...200).map { "row \($0)\n" }.joined()
         driver.send(.dockerOutput(Self.id, [ShellRun.Piece(text: text, isError: false)], status: 0))
@@ -113,7 +113,7 @@ struct DockerLineTests {
         #expect(!driver.text.contains("row 200"))
     }
 
-    @Test func `sentences are cut between words, tables are moved sideways`() {
+    @Test func `wraps sentences at word boundaries and scrolls tables horizontally`() {
         var driver = Self.typed("docker service ps shop_web")
         let words = String(repeating: "many words ", count: 20) + "end\n"
         let row = "ID" + String(repeating: "   COLUMN", count: 20) + "   LAST\n"
@@ -135,14 +135,14 @@ struct DockerLineTests {
         ("docker node update --availability drain node1", "Drain"),
         ("docker node update --availability active node1", "Activate"),
     ])
-    func `a key is named for the whole of a change or not at all`(line: String, key: String?) {
+    func `suggests a key only if it performs the entire change`(line: String, key: String?) {
         var driver = Self.typed(line)
         driver.send(.dockerOutput(Self.id, [], status: 0))
         #expect(driver.text.contains("the same by key") == (key != nil))
         if let key { #expect(driver.text.contains(key)) }
     }
 
-    @Test func `a stack amid a line is asked about with its plan`() {
+    @Test func `confirms a stack deploy in a compound command with its plan`() {
         var driver = Self.typed("docker stack deploy -c a.yml shop && docker stack ls")
         let plan = StackPlanText(lines: [.init(.added, LocalizedText(named: "service shop_new"))])
         let call = StackCall(files: ["a.yml"], name: "shop")
@@ -154,8 +154,7 @@ struct DockerLineTests {
         #expect(driver.takeEffects().contains(.answerDocker(Self.id, agreed: [0])))
     }
 
-    @Test func `what a key would do can be copied as a docker line, and is listed once it is done`()
-    {
+    @Test func `copies an action as a Docker command and lists it in the history once run`() {
         var driver = ConsoleDriver()
         driver.command("scale shop_web 4")
         #expect(driver.text.contains("^y copies it"))
@@ -167,7 +166,7 @@ struct DockerLineTests {
         #expect(driver.text.contains("$ docker service scale shop_web=4"))
     }
 
-    @Test func `flags, words and names are completed`() {
+    @Test func `completes flags, subcommands and names`() {
         let model = ConsoleDriver().model
         func found(_ line: String) -> [String] { Completion(line: line, model: model).candidates }
         #expect(found("docker service sc") == ["scale"])

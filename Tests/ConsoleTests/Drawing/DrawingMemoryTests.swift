@@ -4,7 +4,7 @@ import Testing
 
 @testable import Console
 
-/// Frames that show parts of the last one again, against frames that are drawn from scratch.
+/// Compares frames that reuse parts of the previous frame with frames drawn from scratch.
 @Suite struct DrawingMemoryTests {
     private static let keys = [
         "j", "j", "j", "k", "G", "g", "<space>", "<tab>", "<enter>", "<esc>", "<esc>", "w", "t",
@@ -19,7 +19,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...8)
-    func `a frame with kept parts is the frame`(seed: UInt64) {
+    func `a frame with cached parts equals a full redraw`(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         let size = [Size(columns: 80, rows: 24), Size(columns: 200, rows: 50)].randomElement(
             using: &random
@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test func `a step of the cursor draws no row anew, and changes names alone`() {
+    @Test func `a cursor move rebuilds no rows and changes only the names`() {
         var driver = ConsoleDriver()
         driver.type(":tasks<enter>g")
         var memory = DrawingMemory()
@@ -54,7 +54,7 @@ import Testing
         painter.draw()
         #expect(painter.rowsBuilt == 0)
         let runs = GridDiff(from: before, to: painter.grid).runs
-        // The number in the title, and two names with the sign beside them.
+        // The changed runs are the number in the title and two names with the cursor symbol.
         #expect(runs.map(\.columns.count) == [1, "▌shop_api.1".count, "▌shop_api.2".count])
     }
 }

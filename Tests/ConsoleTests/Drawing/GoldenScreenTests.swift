@@ -7,14 +7,14 @@ import Testing
 
 @testable import Console
 
-/// Every screen at four sizes, as text files that people can read.
+/// Compares every screen at four sizes with human-readable golden files.
 struct GoldenScreenTests {
-    /// Keys or a command line that lead from the deck to a screen.
+    /// The keys or command that open a screen from the dashboard.
     enum Way: Sendable {
         case keys(String)
         case command(String)
 
-        /// A console over the demo, in the middle of an update, that has gone this way.
+        /// Returns a console that shows this screen for the demo cluster during an update.
         func driver(_ columns: Int, _ rows: Int) -> ConsoleDriver {
             var demo = DemoCluster()
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
@@ -69,7 +69,7 @@ struct GoldenScreenTests {
     ]
 
     @Test(arguments: ways.map(\.name))
-    func `screens look as they did`(name: String) throws {
+    func `screens match their golden files`(name: String) throws {
         let way = try #require(Self.ways.first { $0.name == name }?.way)
         for (columns, rows) in Golden.sizes {
             let driver = way.driver(columns, rows)

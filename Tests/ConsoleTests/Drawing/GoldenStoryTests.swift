@@ -7,9 +7,9 @@ import Testing
 
 @testable import Console
 
-/// Screens that something has to happen for first.
+/// Tests screens that appear only after a sequence of events.
 struct GoldenStoryTests {
-    /// Plays a story at the four sizes and compares the last picture of each.
+    /// Runs a scenario at the four sizes and compares each final frame with its golden file.
     func play(_ name: String, _ story: (inout ConsoleDriver, inout DemoCluster) -> Void) throws {
         for (columns, rows) in Golden.sizes {
             var demo = DemoCluster()
@@ -26,7 +26,7 @@ struct GoldenStoryTests {
         "日本語のログ GET /検索 200", "GET /health 200 1ms",
     ]
 
-    /// Opens the log of the web service and fills it.
+    /// Opens the web service's log and fills it with lines.
     func fillLog(_ driver: inout ConsoleDriver, _ demo: DemoCluster) {
         driver.command("logs shop_web")
         guard let stream = driver.model.logs.keys.max() else {
@@ -47,18 +47,18 @@ struct GoldenStoryTests {
         driver.pass(.milliseconds(500))
     }
 
-    @Test func `logs of a service`() throws {
+    @Test func `renders service logs`() throws {
         try play("logs") { fillLog(&$0, $1) }
     }
 
-    @Test func `logs wrapped, with times and a search`() throws {
+    @Test func `renders wrapped logs with timestamps and a search`() throws {
         try play("logs-search") { driver, demo in
             fillLog(&driver, demo)
             driver.type("wt/error<enter>")
         }
     }
 
-    @Test func `a rollout that is paused`() throws {
+    @Test func `renders a paused rollout`() throws {
         try play("rollout-paused") { driver, demo in
             demo.beginUpdate()
             driver.show(demo.builder)
@@ -68,7 +68,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `an automatic rollback`() throws {
+    @Test func `renders an automatic rollback`() throws {
         try play("rollout-rollback") { driver, demo in
             demo.beginUpdate()
             driver.show(demo.builder)
@@ -78,7 +78,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `tasks without a node, and on a node that does not answer`() throws {
+    @Test func `renders pending tasks and tasks on an unreachable node`() throws {
         try play("waiting") { driver, demo in
             for slot in 7...9 {
                 demo.builder.task(
@@ -96,7 +96,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `raw JSON`() throws {
+    @Test func `renders raw JSON`() throws {
         try play("json") { driver, demo in
             driver.command("services")
             driver.type("y")
@@ -105,7 +105,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `a stack's plan`() throws {
+    @Test func `renders a stack plan`() throws {
         try play("plan") { driver, _ in
             driver.command("deploy shop.yml shop")
             let plan = StackPlanText(lines: [
@@ -124,7 +124,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `a stack's plan that was carried out`() throws {
+    @Test func `renders a completed stack plan`() throws {
         try play("plan-done") { driver, _ in
             driver.command("deploy shop.yml shop")
             let id = OperationID(number: 1)
@@ -140,7 +140,7 @@ struct GoldenStoryTests {
         }
     }
 
-    /// Plays a story with addresses and names.
+    /// Runs a scenario on a cluster with network addresses and DNS names.
     func playNetworks(_ name: String, _ story: (inout ConsoleDriver, NetworkDemo) -> Void) throws {
         for (columns, rows) in Golden.sizes {
             let demo = NetworkDemo()
@@ -150,18 +150,18 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `the tasks of a network`() throws {
+    @Test func `renders the tasks of a network`() throws {
         try playNetworks("network-tasks") { driver, _ in
             driver.command("networks")
             driver.type("/shop<enter><enter>")
         }
     }
 
-    @Test func `a network in words`() throws {
+    @Test func `renders a network description`() throws {
         try playNetworks("network") { driver, _ in driver.command("describe network shop_default") }
     }
 
-    @Test func `what a name stands for`() throws {
+    @Test func `renders a DNS lookup`() throws {
         try playNetworks("lookup") { driver, demo in
             driver.command("lookup tasks.web from shop_api")
             let asker = demo.builder.store.tasks(of: demo.shop.api, in: .slot(1)).last?.id
@@ -173,7 +173,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `which way requests took`() throws {
+    @Test func `renders the routes of requests`() throws {
         try playNetworks("requests") { driver, demo in
             driver.command("request node2:8010 6")
             driver.send(
@@ -182,7 +182,7 @@ struct GoldenStoryTests {
         }
     }
 
-    /// Plays a story over three data centres.
+    /// Runs a scenario on a cluster that spans three data centers.
     func playZones(_ name: String, _ story: (inout ConsoleDriver, inout ZoneDemo) -> Void) throws {
         for (columns, rows) in Golden.sizes {
             var demo = ZoneDemo()
@@ -192,7 +192,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `the managers, one of them down`() throws {
+    @Test func `renders the managers with one manager down`() throws {
         try playZones("managers") { driver, demo in
             demo.lose(1)
             demo.lead(2)
@@ -202,7 +202,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `zones, one cut off and one slow`() throws {
+    @Test func `renders zones with one cut link and one slow link`() throws {
         try playZones("zones") { driver, demo in
             demo.builder.topology.troubled = [
                 .init(.zone("dc1"), .zone("dc2"), .cut),
@@ -223,11 +223,11 @@ struct GoldenStoryTests {
         ("box-kill-leader", "fault kill node1"), ("box-partition", "fault partition dc1 dc2"),
         ("box-no-quorum", "fault kill node2,node3"),
     ])
-    func `what a fault would do`(name: String, line: String) throws {
+    func `renders the expected result of a fault`(name: String, line: String) throws {
         try playZones(name) { driver, _ in driver.command(line) }
     }
 
-    @Test func `a join token`() throws {
+    @Test func `renders a join token`() throws {
         try playZones("join-token") { driver, demo in
             var cluster = demo.builder.store.cluster
             cluster.joinTokens = JoinTokens(
@@ -240,7 +240,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `operations and messages`() throws {
+    @Test func `renders operations and messages`() throws {
         try play("ops-filled") { driver, _ in
             driver.command("scale worker 6")
             driver.type("<enter><enter>")
@@ -253,7 +253,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `a dialog whose object has changed`() throws {
+    @Test func `renders a dialog whose object has changed`() throws {
         try play("box-moved") { driver, demo in
             driver.command("image worker acme/worker:10")
             demo.builder.update(demo.worker) { $0.mode = .replicated(replicas: 7) }
@@ -261,7 +261,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `no quorum, old data, a fast clock`() throws {
+    @Test func `renders lost quorum, stale data and a fast clock`() throws {
         try play("trouble") { driver, demo in
             for node in demo.nodes[1...2] {
                 demo.builder.change(node) {
@@ -277,7 +277,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `a real cluster has another badge`() throws {
+    @Test func `renders the badge of a live cluster`() throws {
         try play("live") { driver, demo in
             demo.builder.source = .live(context: "production")
             demo.builder.readOnlyReason = nil
@@ -286,7 +286,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `a cluster that another skep serves says that it is simulated`() throws {
+    @Test func `marks a cluster served by another skep as simulated`() throws {
         try play("served") { driver, demo in
             demo.builder.source = .served(context: "unix:///run/user/1000/skep/docker.sock")
             driver.show(demo.builder)
@@ -294,7 +294,7 @@ struct GoldenStoryTests {
         }
     }
 
-    @Test func `a cluster with nothing in it`() throws {
+    @Test func `renders an empty cluster`() throws {
         for (columns, rows) in Golden.sizes {
             var builder = ClusterBuilder()
             builder.node("node1", role: .manager, leader: true)
@@ -304,7 +304,7 @@ struct GoldenStoryTests {
     }
 
     @Test(arguments: [(30, 40, "strips"), (400, 4, "nodes")])
-    func `the map of larger clusters condenses`(nodes: Int, tasks: Int, name: String) throws {
+    func `condenses the map for large clusters`(nodes: Int, tasks: Int, name: String) throws {
         for (columns, rows) in Golden.sizes {
             var builder = hugeCluster(nodes: nodes, tasksPerNode: tasks)
             for index in [3, 17] {

@@ -9,8 +9,8 @@ import Testing
 
 @testable import Console
 
-/// The rest of the screens at the four sizes: each kind of object in words, each list that is
-/// reached from another one, each way to look at a table, the boxes that are asked seldom.
+/// Tests the remaining screens at the four sizes: descriptions, nested lists, table modes and
+/// rarely used dialogs.
 struct GoldenViewTests {
     typealias Way = GoldenScreenTests.Way
 
@@ -64,7 +64,7 @@ struct GoldenViewTests {
     ]
 
     @Test(arguments: ways.map(\.name))
-    func `the other screens look as they did`(name: String) throws {
+    func `the remaining screens match their golden files`(name: String) throws {
         let way = try #require(Self.ways.first { $0.name == name }?.way)
         for (columns, rows) in Golden.sizes {
             let driver = way.driver(columns, rows)
@@ -72,7 +72,7 @@ struct GoldenViewTests {
         }
     }
 
-    /// The picture of a screen that has another name than the screen.
+    /// Returns the name of a screen's golden file, which can differ from the screen's name.
     static func picture(of surface: ScreenKind) -> String {
         switch surface {
         case .deckServices: "deck"
@@ -93,7 +93,7 @@ struct GoldenViewTests {
         }
     }
 
-    @Test func `every screen there is has its picture at the four sizes`() {
+    @Test func `every screen has golden files at the four sizes`() {
         for surface in ScreenKind.allCases {
             for (columns, rows) in Golden.sizes {
                 let name = Self.picture(of: surface)
@@ -111,7 +111,7 @@ struct GoldenViewTests {
     ]
     static let objects = ViewCommands.kinds.map { $0 == "network" ? "network" : "describe-\($0)" }
 
-    @Test func `each list and object that the command line opens has its picture`() throws {
+    @Test func `every list and object that a command opens has golden files`() throws {
         for name in Self.lists + Self.objects {
             for (columns, rows) in Golden.sizes {
                 #expect(Golden.exists(name, columns, rows), "\(name) \(columns)x\(rows)")
@@ -126,7 +126,7 @@ extension GoldenStoryTests {
         #"{"level":"error","msg":"no answer","peer":{"host":"db","port":5432}}"#,
     ]
 
-    /// Opens a log and fills it with lines of the web service's tasks.
+    /// Opens a log and fills it with lines from the web service's tasks.
     func fill(
         _ driver: inout ConsoleDriver,
         _ demo: DemoCluster,
@@ -156,7 +156,7 @@ extension GoldenStoryTests {
         ("logs-wrap", "w"), ("logs-held", "<space>"), ("logs-shifted", "<right><right>"),
         ("logs-nothing", "fnothing of the kind<enter>"), ("logs-broken", "f-r [a GET<enter>"),
     ])
-    func `a log in other views`(name: String, keys: String) throws {
+    func `renders the other log modes`(name: String, keys: String) throws {
         try play(name) { driver, demo in
             fillLog(&driver, demo)
             driver.type(keys)
@@ -164,19 +164,19 @@ extension GoldenStoryTests {
     }
 
     @Test(arguments: [("logs-json", "x"), ("logs-fields", ":fields level peer.host<enter>")])
-    func `a log of JSON`(name: String, keys: String) throws {
+    func `renders JSON logs`(name: String, keys: String) throws {
         try play(name) { driver, demo in
             fill(&driver, demo, "logs shop_web", Self.objects)
             driver.type(keys)
         }
     }
 
-    @Test func `a log of a task, and of a node`() throws {
+    @Test func `renders task logs and node logs`() throws {
         try play("logs-task") { fill(&$0, $1, "logs shop_web.1", Self.words) }
         try play("logs-node") { fill(&$0, $1, "logs node2", Self.words) }
     }
 
-    @Test func `a log with lines that came late, and one that ended`() throws {
+    @Test func `renders an ended log with late lines`() throws {
         try play("logs-late") { driver, demo in
             fillLog(&driver, demo)
             guard let stream = driver.model.logs.keys.max(),
@@ -195,11 +195,11 @@ extension GoldenStoryTests {
         }
     }
 
-    @Test func `a log of bytes that nobody would wish for`() throws {
+    @Test func `renders a log with hostile bytes`() throws {
         try play("logs-hostile") { fill(&$0, $1, "logs shop_web.1", HostileLogTests.texts) }
     }
 
-    @Test func `what a plugin has printed`() throws {
+    @Test func `renders plugin output`() throws {
         for (columns, rows) in Golden.sizes {
             let demo = DemoCluster()
             var settings = ConsoleSettings(themeNames: ["dark"], version: "0.1")
@@ -229,7 +229,7 @@ extension GoldenStoryTests {
         }
     }
 
-    @Test func `docker lines look as they did`() throws {
+    @Test func `renders Docker command output`() throws {
         for (columns, rows) in Golden.sizes {
             var driver = ConsoleDriver(size: Size(columns: columns, rows: rows))
             let answers = [

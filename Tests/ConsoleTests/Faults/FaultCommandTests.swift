@@ -7,7 +7,7 @@ import Testing
 
 @testable import Console
 
-/// Trouble that is brought about by commands, and what the boxes say beforehand.
+/// Tests fault injection commands and the predictions in their dialogs.
 struct FaultCommandTests {
     let demo = ZoneDemo()
 
@@ -27,9 +27,9 @@ struct FaultCommandTests {
         return driver.dialog == nil ? "no box: \(driver.prompt?.error ?? "")" : driver.text
     }
 
-    // MARK: - What is done
+    // MARK: - Commands
 
-    @Test func `machines are killed, started and isolated, one or several`() {
+    @Test func `kills, starts and isolates one or several nodes`() {
         let nodes = demo.nodes
         #expect(faults("fault kill node1") == [.powerOff(nodes[0])])
         #expect(faults("fault kill node1,node3") == [.powerOff(nodes[0]), .powerOff(nodes[2])])
@@ -40,7 +40,7 @@ struct FaultCommandTests {
         #expect(faults("fault node4 on") == [.powerOn(nodes[3])])
     }
 
-    @Test func `zones and nodes are parted, each with each`() {
+    @Test func `partitions every pair of the given zones and nodes`() {
         let nodes = demo.nodes
         #expect(faults("fault partition dc1 dc2") == [.cut(.zone("dc1"), .zone("dc2"))])
         #expect(
@@ -50,7 +50,7 @@ struct FaultCommandTests {
         )
     }
 
-    @Test func `latency and loss are set one by one, and keep each other`() {
+    @Test func `sets latency and loss independently without resetting the other`() {
         let slow = LinkQuality(latency: .milliseconds(400), jitter: .milliseconds(50))
         #expect(
             faults("fault latency dc1 dc2 400ms jitter 50ms")
@@ -72,7 +72,7 @@ struct FaultCommandTests {
         )
     }
 
-    @Test func `heal mends everything, one pair, or an isolation`() {
+    @Test func `heal restores all links, one link or an isolated node`() {
         var demo = demo
         demo.builder.topology.troubled = [.init(.zone("dc1"), .zone("dc2"), .cut)]
         demo.builder.topology.isolated = [demo.nodes[2]]
@@ -98,7 +98,7 @@ struct FaultCommandTests {
         ("heal dc1", "heal dc1 what?"),
         ("heal dc1 dc2", "nothing was done to the link between dc1 and dc2"),
     ])
-    func `what cannot be done is refused in place, with the thing and the way out`(
+    func `rejects an invalid fault inline with the cause and a fix`(
         line: String,
         words: String
     ) {
@@ -108,7 +108,7 @@ struct FaultCommandTests {
         #expect(driver.dialog == nil)
     }
 
-    @Test func `faults are for simulated clusters only`() {
+    @Test func `faults require a simulated cluster`() {
         var demo = demo
         demo.builder.source = .live(context: "production")
         var driver = ConsoleDriver(demo.builder)
@@ -119,7 +119,7 @@ struct FaultCommandTests {
         }
     }
 
-    @Test func `tab completes what a fault is, then nodes and zones, also after a comma`() {
+    @Test func `tab completes the fault type, then nodes and zones, including after a comma`() {
         var driver = ConsoleDriver(demo.builder)
         driver.type(":fault part<tab>")
         #expect(driver.prompt?.editor.text == "fault partition ")
@@ -127,22 +127,23 @@ struct FaultCommandTests {
         #expect(driver.prompt?.editor.text == "fault partition dc1 dc2,node5 ")
     }
 
-    // MARK: - What the boxes say
+    // MARK: - Dialogs
 
-    @Test func `RFT-22 the loss of the leader: who remains, and when there is another`() {
+    @Test
+    func `RFT-22 predicts the remaining managers and the election time when the leader is lost`() {
         let text = dialog("fault kill node1")
         #expect(text.contains("quorum now:   3 managers, 3 reachable, survives 1 loss"))
         #expect(text.contains("quorum then:  3 managers, 2 reachable, survives no loss"))
         #expect(text.contains("node1 leads; 2 of 3 remain, a new leader in 10-20 s"))
     }
 
-    @Test func `RFT-22 the loss of a follower leaves the leader`() {
+    @Test func `RFT-22 losing a follower keeps the leader`() {
         let text = dialog("fault kill node2")
         #expect(text.contains("survives no loss"))
         #expect(!text.contains("a new leader"))
     }
 
-    @Test func `RFT-22 the loss of two of three loses the quorum`() {
+    @Test func `RFT-22 losing two of three managers loses quorum`() {
         let text = dialog("fault kill node2,node3")
         #expect(
             text.contains("the quorum is lost: 2 of 3 managers are needed, 1 is left")
@@ -151,14 +152,15 @@ struct FaultCommandTests {
         #expect(text.contains("node1 gives up leading"))
     }
 
-    @Test func `RFT-22 an isolated leader believes in itself a while, the others elect`() {
+    @Test func `RFT-22 an isolated leader briefly stays leader while the others hold an election`()
+    {
         let text = dialog("fault isolate node1")
         #expect(text.contains("node1 leads; 2 of 3 remain, a new leader in 10-20 s"))
         #expect(text.contains("node1 may take itself for the leader a while longer"))
         #expect(text.contains("$ ip link set eth0 down"))
     }
 
-    @Test func `a data centre that is cut off is replaced while its tasks run on`() {
+    @Test func `predicts that tasks in a partitioned data center keep running and are replaced`() {
         let text = dialog("fault partition dc1 dc2")
         #expect(text.contains("between dc1 (node1, node2 and node3)"))
         #expect(text.contains("and dc2 (node4)"))
@@ -168,14 +170,14 @@ struct FaultCommandTests {
         #expect(text.contains("$ iptables -A INPUT -s dc2 -j DROP"))
     }
 
-    @Test func `a slow link is only slow, a very slow one cuts off`() {
+    @Test func `predicts that a node goes down only with very high latency or loss`() {
         #expect(!dialog("fault latency dc1 dc2 400ms").contains("seen down"))
         #expect(dialog("fault latency dc1 dc2 400ms").contains("800ms there and back"))
         #expect(dialog("fault latency dc1 dc2 3s").contains("node4 is seen down after about 15 s"))
         #expect(dialog("fault loss dc1 dc2 60%").contains("node4 is seen down after about 15 s"))
     }
 
-    @Test func `healing says who comes back, and that the surplus is stopped`() {
+    @Test func `the heal dialog lists returning nodes and warns that surplus tasks are stopped`() {
         var demo = demo
         demo.builder.topology.troubled = [.init(.zone("dc1"), .zone("dc2"), .cut)]
         demo.builder.topology.strayed = [demo.nodes[3]]
@@ -187,7 +189,7 @@ struct FaultCommandTests {
         #expect(dialog("heal").contains("refused: no link is in trouble"))
     }
 
-    @Test func `faults work without a quorum, other changes do not`() {
+    @Test func `faults work without quorum but other changes do not`() {
         var demo = demo
         demo.lose(2, 3)
         #expect(faults("fault start node2", demo) == [.powerOn(demo.nodes[1])])

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Console
 
-/// Forecasts in boxes and on pages, and why tasks are where they are.
+/// Tests forecasts in dialogs and on pages, and explanations of task placement.
 struct ForecastScreenTests {
     private func driver(_ demo: ForecastDemo, _ columns: Int = 120, _ rows: Int = 40)
         -> ConsoleDriver
@@ -22,10 +22,9 @@ struct ForecastScreenTests {
         }
     }
 
-    // MARK: - Boxes
+    // MARK: - Dialogs
 
-    @Test func `a dialog opens at once, asks for its forecast, and shows it when it comes`() throws
-    {
+    @Test func `a dialog opens immediately and shows its forecast when it arrives`() throws {
         let demo = ForecastDemo()
         var driver = driver(demo)
         driver.command("drain node4")
@@ -40,7 +39,7 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("shop_web: 6 running → at least 5 for 1.9 s → 6"))
     }
 
-    @Test func `a standstill names the updates that do not end`() throws {
+    @Test func `a stalled forecast names the updates that never finish`() throws {
         let demo = ForecastDemo()
         var driver = driver(demo)
         driver.command("drain node4")
@@ -58,8 +57,7 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("but updates do not end: \(forecast.services[0].name)"))
     }
 
-    @Test func `what is typed asks anew and ends the question before it; esc ends the last`() throws
-    {
+    @Test func `typing replaces the pending forecast request and esc cancels it`() throws {
         var driver = driver(ForecastDemo())
         driver.command("scale shop_web 7")
         let first = try #require(asked(&driver).first)
@@ -76,7 +74,7 @@ struct ForecastScreenTests {
         #expect(driver.dialog == nil)
     }
 
-    @Test func `the old forecast stays until a newer one is there, at most every three seconds`()
+    @Test func `refreshes a forecast at most every three seconds and keeps the old one meanwhile`()
         throws
     {
         var demo = ForecastDemo()
@@ -95,8 +93,7 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("✗ too far"))
     }
 
-    @Test func `the forecast is that of the button in focus, and so is the docker command`() throws
-    {
+    @Test func `the forecast and the Docker command follow the focused button`() throws {
         let demo = ForecastDemo()
         var driver = driver(demo)
         driver.command("drain node4")
@@ -115,7 +112,7 @@ struct ForecastScreenTests {
         #expect(asked(&driver).count == 1)
     }
 
-    @Test func `a forecast that is much work is worked out anew more seldom`() throws {
+    @Test func `refreshes an expensive forecast less often`() throws {
         var demo = ForecastDemo()
         var driver = driver(demo)
         driver.command("drain node4")
@@ -130,7 +127,7 @@ struct ForecastScreenTests {
         #expect(asked(&driver).count == 1)
     }
 
-    @Test func `the page of a question says it, too, when nothing moves`() throws {
+    @Test func `the whatif page reports when no task moves`() throws {
         let demo = ForecastDemo()
         var driver = driver(demo)
         driver.command("whatif pause node4")
@@ -142,7 +139,7 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("all at rest"))
     }
 
-    @Test func `a cluster without forecasts is asked for none`() {
+    @Test func `requests no forecast from a cluster that does not support forecasts`() {
         var driver = ConsoleDriver()
         driver.command("drain node4")
         #expect(driver.takeEffects() == [])
@@ -166,7 +163,7 @@ struct ForecastScreenTests {
         "rotate config shop_nginx /x", "rotate secret shop_password /x", "stack rm shop",
         "rm stack shop",
     ])
-    func `every dialog that changes the cluster has a forecast, or says why it has none`(
+    func `every dialog that changes the cluster shows a forecast or why there is none`(
         line: String
     )
         throws
@@ -186,7 +183,7 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("No forecast: ") == !isAsked)
     }
 
-    @Test func `a plan's dialog, and that of an edited spec, have theirs, too`() throws {
+    @Test func `the dialogs for stack plans and edited specs include a forecast section`() throws {
         var driver = driver(ForecastDemo())
         driver.command("whatif deploy shop.yml shop")
         let plan = try #require(
@@ -224,7 +221,7 @@ struct ForecastScreenTests {
     }
 
     @Test
-    func `a machine's loss can be looked ahead of on a live cluster, which cannot be told to`()
+    func `forecasts a node failure on a live cluster but does not inject it`()
         throws
     {
         var demo = ForecastDemo(.estimate)
@@ -240,7 +237,7 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("only a simulated cluster can do that"))
     }
 
-    @Test func `a page says that the dialog would refuse, and what a rehearsal would ask`() throws {
+    @Test func `the whatif page shows a rejection and where a dry run would prompt`() throws {
         let demo = ForecastDemo()
         var driver = driver(demo)
         driver.command("whatif rm node node1")
@@ -265,7 +262,7 @@ struct ForecastScreenTests {
         ("whatif node rm node5", "Remove node node5"), ("whatif demote node2", "Demote node node2"),
         ("whatif rollback worker", ""), ("whatif stack rm shop", "Remove stack shop"),
     ])
-    func `whatif opens a page about the command, and does nothing`(line: String, title: String)
+    func `whatif opens a forecast page and changes nothing`(line: String, title: String)
         throws
     {
         var demo = ForecastDemo()
@@ -292,21 +289,21 @@ struct ForecastScreenTests {
         ("whatif kill node2,node9", "task node2,node9 not found"),
         ("why nobody", "task nobody not found"),
     ])
-    func `what cannot be looked ahead of is refused in place`(line: String, words: String) {
+    func `rejects commands that cannot be forecast inline`(line: String, words: String) {
         var driver = driver(ForecastDemo())
         driver.command(line)
         #expect(driver.prompt?.error?.contains(words) == true, "\(driver.prompt?.error ?? "-")")
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `enter on the page asks whether to do it`() {
+    @Test func `enter on the whatif page opens the confirmation dialog`() {
         var driver = driver(ForecastDemo())
         driver.command("whatif drain node2")
         driver.type("<enter>")
         #expect(driver.dialog?.contents.title == "Drain node node2")
     }
 
-    @Test func `a read-only console may look ahead, but not do it`() {
+    @Test func `a read-only console can forecast a change but not apply it`() {
         let demo = ForecastDemo()
         var driver = ConsoleDriver(demo.builder, settings: ConsoleSettings(readOnly: true))
         driver.command("whatif drain node2")
@@ -318,7 +315,9 @@ struct ForecastScreenTests {
 
     // MARK: - Why
 
-    @Test func `w asks of a waiting task first, and else where the next replica would go`() throws {
+    @Test func `w explains a pending task if there is one, or else the next replica's placement`()
+        throws
+    {
         var demo = ForecastDemo()
         let task = demo.shop.builder.task(
             demo.shop.db,
@@ -340,7 +339,7 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("node3 would take it: fewest tasks of the service, 1"))
     }
 
-    @Test func `w has room for long names, and says when nobody is there to place anything`() {
+    @Test func `w fits long hostnames and reports that scheduling needs quorum`() {
         var demo = ForecastDemo()
         for index in [0, 1] {
             demo.shop.builder.change(demo.shop.nodes[index]) {
@@ -357,7 +356,9 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("ip-10-0-12-101.internal "))
     }
 
-    @Test func `w on a task that is new says what it waits for, and names no node`() throws {
+    @Test func `w on a task in the new state shows what it is waiting for and names no node`()
+        throws
+    {
         var demo = ForecastDemo()
         let network = try #require(demo.builder.store.network(named: "shop_default")).id
         demo.shop.builder.change(demo.shop.web) {
@@ -377,7 +378,7 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("shop_default: 1 of 253 addresses are in use"))
     }
 
-    @Test func `w on a global service tells of all its nodes, and chooses none`() throws {
+    @Test func `w on a global service reports on every node and selects none`() throws {
         let demo = ForecastDemo()
         var driver = driver(demo)
         driver.command("why shop_proxy")
@@ -399,7 +400,7 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("it is down"))
     }
 
-    @Test func `w on a task asks of it, and again when the cluster changes`() throws {
+    @Test func `w on a task reloads its placement when the cluster changes`() throws {
         var demo = ForecastDemo()
         var driver = driver(demo)
         driver.command("tasks shop_db")
@@ -416,7 +417,7 @@ struct ForecastScreenTests {
         #expect(driver.takeEffects() == [.askPlacement(.task(task))])
     }
 
-    // MARK: - Pictures
+    // MARK: - Golden files
 
     private func play(_ name: String, _ story: (inout ConsoleDriver, ForecastDemo) -> Void) throws {
         for (columns, rows) in Golden.sizes + [(100, 30)] {
@@ -434,21 +435,21 @@ struct ForecastScreenTests {
         }
     }
 
-    @Test func `a drain's dialog with its forecast`() throws {
+    @Test func `renders the drain dialog with its forecast`() throws {
         try play("forecast-box") { driver, demo in
             driver.command("drain node4")
             driver.send(.forecast(ForecastID(number: 1), .success(demo.drain())))
         }
     }
 
-    @Test func `the page of a forecast`() throws {
+    @Test func `renders the forecast page`() throws {
         try play("whatif") { driver, demo in
             driver.command("whatif drain node4")
             driver.send(.forecast(ForecastID(number: 1), .success(demo.drain())))
         }
     }
 
-    @Test func `why a task waits`() throws {
+    @Test func `renders why a task is pending`() throws {
         try play("why-task") { driver, demo in
             driver.command("why shop_db")
             guard case .askPlacement(.task(let id))? = driver.takeEffects().first else {
@@ -459,7 +460,7 @@ struct ForecastScreenTests {
         }
     }
 
-    @Test func `where the next replica would go`() throws {
+    @Test func `renders the next replica's placement`() throws {
         try play("why-next") { driver, demo in
             driver.command("why shop_web")
             driver.send(.placement(.next(demo.shop.web), .success(demo.nextOfWeb())))

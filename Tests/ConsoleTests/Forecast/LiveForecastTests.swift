@@ -5,17 +5,17 @@ import Testing
 
 @testable import Console
 
-/// Forecasts and explanations of a cluster in which something is just coming to its end.
+/// Tests forecasts and placement explanations on a running simulated cluster.
 struct LiveForecastTests {
     @Test(arguments: [false, true])
-    func `a port that a stopping task holds is free soon, and said to be`(attached: Bool) throws {
+    func `predicts that a port held by a stopping task is released soon`(attached: Bool) throws {
         let endpoint = EndpointSpec(
             ports: [PortConfig(targetPort: 80, publishedPort: 8_080, publishMode: .host)]
         )
         var live = try LiveCluster(workers: 0)
         if attached { live.attachToEngine() }
         try live.create("old", image: "alpine") {
-            // It does not heed the signal, and has ten seconds.
+            // The process ignores the stop signal and has a ten-second grace period.
             $0.task.container.command = ["sleep", "1d"]
             $0.endpoint = endpoint
         }
@@ -39,7 +39,9 @@ struct LiveForecastTests {
     @Test(arguments: [
         ("false", "app.2 ✗ fails for good: task: non-zero exit"), ("true", "app.2 completes"),
     ])
-    func `a task that nothing replaces ends once`(command: String, words: String) throws {
+    func `predicts a single exit for a task that is never restarted`(command: String, words: String)
+        throws
+    {
         var live = try LiveCluster()
         try live.create("app", image: "alpine") {
             $0.task.container.command = [command]
@@ -51,7 +53,7 @@ struct LiveForecastTests {
     }
 
     @Test(arguments: [1, 3])
-    func `an update that cannot go on is said to stand, however many managers talk`(managers: Int)
+    func `predicts a stalled update regardless of the number of managers`(managers: Int)
         throws
     {
         var live = try LiveCluster(managers: managers, workers: 0)
@@ -61,7 +63,7 @@ struct LiveForecastTests {
         #expect(live.words.contains("but updates do not end: a"))
     }
 
-    @Test func `a forecast says the worst thing in its first sentence, or that nothing is lost`()
+    @Test func `a forecast opens with the worst outcome, or says that nothing is lost`()
         throws
     {
         var live = try LiveCluster(workers: 2)
@@ -82,8 +84,7 @@ struct LiveForecastTests {
         #expect(live.words.contains("✓ It works; fewer replicas run for up to"))
     }
 
-    @Test func `w says what refuses a task on how many nodes, and what helps against that`() throws
-    {
+    @Test func `w shows which filter rejects a task on how many nodes, and a fix`() throws {
         var live = try LiveCluster(workers: 2)
         try live.create("far", image: "alpine") {
             $0.task.placement.constraints = ["node.labels.disk == ssd"]
@@ -98,7 +99,9 @@ struct LiveForecastTests {
         #expect(live.words.contains("✓ It is on node"))
     }
 
-    @Test func `a forecast counts to the last change of a task, not of what nobody sees`() throws {
+    @Test func `a forecast's duration ends at the last task change and ignores internal events`()
+        throws
+    {
         var live = try LiveCluster()
         try live.create("one", replicas: 5) {
             $0.task.placement.maxReplicas = 1

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Console
 
-/// Ports of tasks' containers on this machine, and the page that lists them.
+/// Tests forwarding container ports to this machine, and the page that lists forwards.
 struct ForwardTests {
     private func call(_ driver: inout ConsoleDriver) throws -> (PortForward, NodeCallID) {
         for case .askNodes(.forward(let forward), let id) in driver.takeEffects() {
@@ -15,7 +15,7 @@ struct ForwardTests {
         return try #require(nil)
     }
 
-    @Test func `a port is opened, listed, copied and closed`() throws {
+    @Test func `opens, lists, copies and closes a forwarded port`() throws {
         var driver = ConsoleDriver()
         driver.command("forward shop_web.1 80")
         let (forward, id) = try call(&driver)
@@ -32,7 +32,7 @@ struct ForwardTests {
         #expect(driver.text.contains("no port is open"))
     }
 
-    @Test func `the keys act on the one under the cursor, and others stay open elsewhere`() throws {
+    @Test func `keys act on the selected forward, and forwards stay open on other pages`() throws {
         var driver = ConsoleDriver()
         driver.command("forward shop_web.1 8081:80")
         let first = try call(&driver)
@@ -48,7 +48,7 @@ struct ForwardTests {
         #expect(driver.text.contains("shop_web.1:80"))
     }
 
-    @Test func `a port that cannot be opened says why`() throws {
+    @Test func `shows why a port cannot be opened`() throws {
         var driver = ConsoleDriver()
         driver.command("forward shop_web.1 80 8080")
         let error = EngineError(status: 409, message: "port 8080 of this machine is taken")
@@ -63,21 +63,21 @@ struct ForwardTests {
         ("forward shop_web.1 80 70000", "70000 is no port: it must be from 1 to 65535"),
         ("forward nobody 80", "task nobody not found"),
     ])
-    func `what is no port or task is refused`(line: String, words: String) {
+    func `rejects an invalid port or task`(line: String, words: String) {
         var driver = ConsoleDriver()
         driver.command(line)
         #expect(driver.prompt?.error == words)
         #expect(driver.takeEffects().isEmpty)
     }
 
-    @Test func `a key begins the line for the task under the cursor`() {
+    @Test func `f prefills the forward command for the selected task`() {
         var driver = ConsoleDriver()
         driver.command("tasks shop_web")
         driver.type("f")
         #expect(driver.prompt?.editor.text.hasPrefix("forward shop_web.") == true)
     }
 
-    @Test func `a console that changes nothing may forward`() throws {
+    @Test func `a read-only console can forward ports`() throws {
         var settings = ConsoleSettings(themeNames: ["dark"], version: "0.1")
         settings.isReadOnly = true
         var driver = ConsoleDriver(settings: settings)
@@ -85,7 +85,7 @@ struct ForwardTests {
         _ = try call(&driver)
     }
 
-    @Test func `the page of forwarded ports`() throws {
+    @Test func `renders the forwarded ports page`() throws {
         for (columns, rows) in Golden.sizes {
             var driver = ConsoleDriver(size: Size(columns: columns, rows: rows))
             driver.command("forward shop_web.1 80")

@@ -9,16 +9,16 @@ import Testing
 @testable import Console
 
 struct ActionRegistryTests {
-    @Test func `no two actions want one key on one screen`() {
+    @Test func `no two actions share a key on the same screen`() {
         #expect(Keymap.standard.conflicts == [])
     }
 
-    @Test func `every id is there once`() {
+    @Test func `action IDs are unique`() {
         let ids = ActionRegistry.all.map(\.id)
         #expect(Set(ids).count == ids.count)
     }
 
-    @Test func `every action can be reached by each of its keys on each of its screens`() {
+    @Test func `every key of an action triggers it on each of its screens`() {
         for action in ActionRegistry.all {
             let surfaces = ScreenKind.allCases.filter { surface in
                 action.contexts.contains { surface.contexts.contains($0) }
@@ -33,7 +33,7 @@ struct ActionRegistryTests {
         }
     }
 
-    @Test func `every action that changes the cluster has a docker equivalent`() {
+    @Test func `every action that changes the cluster has a Docker equivalent`() {
         for action in ActionRegistry.all where action.risk != .none {
             #expect(action.docker.hasPrefix("docker "), "\(action.id)")
         }
@@ -41,7 +41,7 @@ struct ActionRegistryTests {
         #expect(changing.contains("node.drain") && changing.contains("stack.remove"))
     }
 
-    @Test func `help goes on below where a line is too long, on every size`() {
+    @Test func `wraps long help lines at every size`() {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.command("nodes")
         driver.type("?")
@@ -57,7 +57,7 @@ struct ActionRegistryTests {
         #expect(driver.text.contains("Commands after :"))
     }
 
-    @Test func `a line is cut between words, and its parts keep their meanings`() {
+    @Test func `wraps a line at word boundaries and preserves span styles`() {
         let line: Line = [
             Span("  update none → ", .text), Span("1 at a time on", .accent), Span("e", .bad),
         ]
@@ -71,7 +71,7 @@ struct ActionRegistryTests {
     }
 
     @Test(arguments: ScreenKind.allCases)
-    func `the help of a screen names all of its actions`(surface: ScreenKind) {
+    func `a screen's help lists all of its actions`(surface: ScreenKind) {
         let help = HelpText.lines(for: surface, commandsFirst: false, version: "0.1")
             .map(\.text.string)
         for action in Keymap.standard.actions(on: surface) {
@@ -82,7 +82,7 @@ struct ActionRegistryTests {
         }
     }
 
-    @Test func `keys of the peers keep their meaning`() throws {
+    @Test func `keys shared with similar tools keep their meaning`() throws {
         let expected: [(ScreenKind, String, String)] = [
             (.nodes, "r", "node.drain"), (.nodes, "c", "node.pause"),
             (.nodes, "u", "node.activate"),
@@ -111,7 +111,7 @@ struct ActionRegistryTests {
         #expect(Keymap.standard.action(for: .control("k"), on: .tasks) == nil)
     }
 
-    @Test func `the page about keys is current`() throws {
+    @Test func `the key reference in the docs is up to date`() throws {
         let page = Golden.root.appending(path: "docs/keys.md")
         if ProcessInfo.processInfo.environment["SKEP_GOLDEN"] == "write" {
             try KeyDocs.markdown.write(to: page, atomically: true, encoding: .utf8)

@@ -10,10 +10,10 @@ import Testing
 struct GuardTests {
     let demo = DemoCluster()
 
-    /// Keys that would change something in services and nodes.
+    /// Keys that change services or nodes.
     static let changing = ["s", "i", "e", "r", "^l", "^d"]
 
-    @Test func `why a command is refused can be read where the line has no room for it`() {
+    @Test func `shows a command's full error when it does not fit on the prompt line`() {
         for columns in [60, 80, 200] {
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: 24))
             driver.command("fault")
@@ -27,7 +27,7 @@ struct GuardTests {
         }
     }
 
-    @Test func `a held picture says so on every width`() {
+    @Test func `shows the frozen indicator at every width`() {
         for columns in [60, 80, 100, 120] {
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: 24))
             driver.command("services")
@@ -36,7 +36,7 @@ struct GuardTests {
         }
     }
 
-    @Test func `a long name makes room for what the managers can stand to lose`() {
+    @Test func `truncates a long cluster name to fit the managers' fault tolerance`() {
         var builder = demo.builder
         builder.source = .served(context: "unix:///run/user/1000/skep/docker.sock")
         let driver = ConsoleDriver(builder, size: Size(columns: 80, rows: 24))
@@ -46,7 +46,7 @@ struct GuardTests {
     }
 
     @Test(arguments: ["nodes", "zones"])
-    func `trouble is dimmed where it cannot be made, and says why`(screen: String) throws {
+    func `dims fault actions where they are unavailable and explains why`(screen: String) throws {
         for (source, reason) in [
             (ClusterSource.live(context: "production"), "only a simulated cluster can do that"),
             (.served(context: "x"), "only the skep that runs this cluster can do that to it"),
@@ -83,7 +83,7 @@ struct GuardTests {
         #expect(driver.text.contains("READ-ONLY"))
     }
 
-    @Test func `commands that change something are refused in place as well`() {
+    @Test func `a read-only console rejects commands that change the cluster inline`() {
         var driver = ConsoleDriver(demo.builder, settings: ConsoleSettings(readOnly: true))
         for line in [
             "scale shop_web 3", "drain node4", "rm service worker", "stack rm shop",
@@ -97,7 +97,7 @@ struct GuardTests {
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `without a quorum nothing is changed`() {
+    @Test func `blocks changes without quorum`() {
         var demo = demo
         for node in demo.nodes[1...2] {
             demo.builder.change(node) { $0.manager?.reachability = .unreachable }
@@ -110,7 +110,7 @@ struct GuardTests {
         #expect(driver.text.contains("NO QUORUM"))
     }
 
-    @Test func `a session's own reason counts`() {
+    @Test func `shows the session's own reason for being read-only`() {
         var demo = demo
         demo.builder.readOnlyReason = "this is a recording"
         var driver = ConsoleDriver(demo.builder)
@@ -121,7 +121,7 @@ struct GuardTests {
     }
 
     @Test
-    func `while the cluster does not answer nothing is changed, and the age of the data shows`() {
+    func `blocks changes and shows the data's age while the cluster is unreachable`() {
         var driver = ConsoleDriver(demo.builder)
         driver.send(.connection(.lost(since: driver.model.now, reason: "connection refused")))
         driver.pass(.seconds(12))
@@ -136,10 +136,11 @@ struct GuardTests {
     }
 
     @Test(arguments: ["services", "nodes"])
-    func `what a dialog advises leads to the change from where the focus is`(screen: String) {
+    func `the key that a dialog suggests applies the change from the current focus`(screen: String)
+    {
         var driver = ConsoleDriver(demo.builder)
         driver.command(screen)
-        // One box has a field in focus at first, the other one its button.
+        // One dialog opens with a field focused, the other with its button focused.
         driver.type(screen == "services" ? "s^u7" : "r")
         for (words, keys) in [
             ("enter does it; esc cancels", "<enter>")
@@ -150,7 +151,7 @@ struct GuardTests {
         #expect(driver.takeCommands().count == 1)
     }
 
-    @Test func `a dialog that cannot be carried out any more says why in itself`() {
+    @Test func `an open dialog shows why its change is no longer possible`() {
         var demo = demo
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 80, rows: 24))
         driver.command("services")
@@ -165,7 +166,7 @@ struct GuardTests {
         #expect(driver.dialog?.notice == ["the managers have no quorum: changes cannot be made"])
     }
 
-    @Test func `a dialog that is open when the quorum is lost does nothing`() {
+    @Test func `an open dialog sends no command after quorum is lost`() {
         var demo = demo
         var driver = ConsoleDriver(demo.builder)
         driver.command("force")
@@ -179,7 +180,7 @@ struct GuardTests {
         #expect(driver.takeCommands() == [])
     }
 
-    @Test func `simulated machines are for simulated clusters`() {
+    @Test func `simulation commands require a simulated cluster`() {
         var builder = demo.builder
         builder.source = .live(context: "production")
         var driver = ConsoleDriver(builder)
@@ -195,7 +196,9 @@ struct GuardTests {
 struct BoxTests {
     var demo = DemoCluster()
 
-    @Test mutating func `a dialog says what changed while it was open and asks again`() throws {
+    @Test mutating func `a dialog shows concurrent changes and requires another confirmation`()
+        throws
+    {
         var driver = ConsoleDriver(demo.builder)
         driver.command("scale worker 6")
         demo.builder.update(demo.worker) { $0.task.container.image = "acme/worker:10" }
@@ -215,7 +218,7 @@ struct BoxTests {
         )
     }
 
-    @Test mutating func `a dialog whose object is removed stays, so that no key goes beneath it`() {
+    @Test mutating func `a dialog stays open and captures keys after its object is removed`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.command("scale worker 6")
@@ -232,7 +235,7 @@ struct BoxTests {
         #expect(driver.model.surface == .services)
     }
 
-    @Test mutating func `a dialog whose objects are all gone says so of each`() {
+    @Test mutating func `a dialog reports each object when all of them are removed`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("/shop_api<enter><space><esc>/worker<enter>r")
@@ -256,7 +259,7 @@ struct BoxTests {
         #expect(driver.takeCommands().count == 1)
     }
 
-    @Test mutating func `the rows below may move, the dialog stays with its object`() {
+    @Test mutating func `a dialog keeps its object when the rows behind it move`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("jjjjr")
@@ -270,7 +273,7 @@ struct BoxTests {
         #expect(id == demo.worker)
     }
 
-    @Test func `OBJ-4 an update out of sequence asks again`() throws {
+    @Test func `OBJ-4 reopens the dialog after an update out of sequence error`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("scale worker 6")
         driver.type("<enter><enter>")
@@ -280,7 +283,7 @@ struct BoxTests {
         #expect(driver.dialog?.field.text == "6")
     }
 
-    @Test func `the engine's own words are shown and kept`() {
+    @Test func `shows and logs the engine's error message verbatim`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("update worker")
         driver.type("<tab><enter>")
@@ -297,7 +300,7 @@ struct BoxTests {
         #expect(text.contains(words))
     }
 
-    @Test func `an operation's log line has key, id and version, and its end`() throws {
+    @Test func `logs an operation's key, ID, version and result`() throws {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 200, rows: 50))
         driver.command("services")
         driver.type("r<tab><enter>")
@@ -313,7 +316,7 @@ struct BoxTests {
         #expect(driver.text.contains("w1"))
     }
 
-    @Test func `keys behind a dialog do nothing`() {
+    @Test func `keys do not reach the page behind a dialog`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("update worker")
         driver.type("jqd:z")
@@ -321,7 +324,7 @@ struct BoxTests {
         #expect(driver.model.pages.path.count == 1)
     }
 
-    @Test func `a small screen scrolls what does not fit`() {
+    @Test func `a dialog scrolls on a small screen`() {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 40, rows: 12))
         driver.command("drain node4")
         #expect(!driver.text.contains("Safe drain starts replacements"))
@@ -330,7 +333,7 @@ struct BoxTests {
         #expect(driver.text.contains("[ Cancel ]"))
     }
 
-    @Test func `control-c with an operation in flight asks first`() {
+    @Test func `ctrl-c asks for confirmation while an operation is in progress`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("update worker")
         driver.type("<tab><enter>")

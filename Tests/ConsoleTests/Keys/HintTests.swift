@@ -12,7 +12,7 @@ struct HintTests {
         return ConsoleDriver(size: Size(columns: columns, rows: 30), settings: settings)
     }
 
-    @Test func `a hint goes once it was followed, and the last one is remembered`() {
+    @Test func `dismisses each hint once followed and records when all are done`() {
         var driver = driver()
         #expect(driver.text.contains("hint: enter opens what is selected"))
         driver.type("<enter>")
@@ -25,7 +25,7 @@ struct HintTests {
         #expect(!driver.text.contains("hint:"))
     }
 
-    @Test func `hints say the keys that there are, and stay away where there is no room`() {
+    @Test func `hints use the configured keys and are hidden on small screens`() {
         var settings = ConsoleSettings()
         settings.showsHints = true
         settings.keymap = Keymap(overrides: ["back": [.character("B")]])
@@ -35,7 +35,7 @@ struct HintTests {
         #expect(!driver.grid(30, 20).text.contains("hint:"))
     }
 
-    @Test func `whoever knows them sees none`() {
+    @Test func `shows no hints when they are disabled`() {
         let driver = ConsoleDriver(settings: ConsoleSettings())
         #expect(!driver.text.contains("hint:"))
     }

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Builds clusters for tests out of real objects, always the same ones.
+/// Builds deterministic test clusters from real model objects.
 struct ClusterBuilder {
     static let epoch = WallTime(nanoseconds: 1_769_860_800_000_000_000)
     static let hour = Duration.seconds(3_600)
@@ -55,7 +55,7 @@ struct ClusterBuilder {
 
     var wall: WallTime { Self.epoch + (now - .zero) }
 
-    /// Writes happen `ago` before now, in a transaction of their own.
+    /// Starts a new transaction whose writes are timestamped `ago` before now.
     private mutating func write(ago: Duration) {
         store.now = now - ago
         _ = store.takeChanges()
@@ -118,7 +118,7 @@ struct ClusterBuilder {
         return service.id
     }
 
-    /// Gives a service another spec, as an update does.
+    /// Changes a service's spec as an update does.
     mutating func update(
         _ id: ServiceID,
         ago: Duration = .zero,
@@ -169,7 +169,7 @@ struct ClusterBuilder {
         return id
     }
 
-    /// Lets a task pass the states up to `state`, in `took` altogether.
+    /// Advances a task through the states up to `state`, taking `took` in total.
     private static func live(
         _ task: inout SwarmTask,
         until state: TaskState,

@@ -8,11 +8,11 @@ import Testing
 
 @testable import Console
 
-/// Types keys at a console and collects what it wants done.
+/// Sends keys to a console and collects the resulting effects.
 struct ConsoleDriver {
     var model: ConsoleModel
     private(set) var effects: [ConsoleEffect] = []
-    /// The same console in Korean: whatever a test walks through has to have Korean words.
+    /// The same console in Korean, which verifies that every text a test reaches is translated.
     private(set) var twin: ConsoleModel
     private let gaps = MissingTranslations()
 
@@ -35,13 +35,13 @@ struct ConsoleDriver {
         _ = Wording.$gaps.withValue(gaps) { twin.update(message) }
     }
 
-    /// The cluster at its own wall time.
+    /// Sets the time to the cluster's wall time and sends its snapshot.
     mutating func show(_ builder: ClusterBuilder) {
         send(.time(builder.wall))
         send(.snapshot(builder.snapshot))
     }
 
-    /// Types keys as text: `jj<enter>z`.
+    /// Types a key sequence such as `jj<enter>z`.
     mutating func type(_ keys: String, sourceLocation: SourceLocation = #_sourceLocation) {
         guard let sequence = Key.sequence(keys) else {
             Issue.record("no such keys: \(keys)", sourceLocation: sourceLocation)
@@ -50,7 +50,7 @@ struct ConsoleDriver {
         for key in sequence { send(.input(.key(key))) }
     }
 
-    /// Types a command line.
+    /// Enters a command at the prompt.
     mutating func command(_ line: String) {
         type(":")
         send(.input(.paste(SafeText(sanitizing: line))))
@@ -59,7 +59,7 @@ struct ConsoleDriver {
 
     mutating func pass(_ time: Duration) { send(.time(model.now + time)) }
 
-    /// What was wanted since the last call, without the log streams that come and go with screens.
+    /// Returns the effects since the last call, except for log streams that screens open and close.
     mutating func takeEffects() -> [ConsoleEffect] {
         defer { effects = [] }
         return effects.filter {
@@ -75,7 +75,7 @@ struct ConsoleDriver {
         return effects
     }
 
-    /// The commands that were wanted since the last call.
+    /// Returns the cluster commands sent since the last call.
     mutating func takeCommands() -> [ClusterCommand] {
         takeEffects().compactMap {
             if case .perform(let command, _) = $0 { return command }
@@ -83,7 +83,7 @@ struct ConsoleDriver {
         }
     }
 
-    /// The picture at a size.
+    /// Renders the screen at the given size.
     func grid(_ columns: Int? = nil, _ rows: Int? = nil) -> Grid {
         let size = Size(columns: columns ?? model.size.columns, rows: rows ?? model.size.rows)
         _ = Wording.$gaps.withValue(gaps) { view(twin, size: size) }
@@ -91,7 +91,7 @@ struct ConsoleDriver {
         return view(model, size: size)
     }
 
-    /// The picture in Korean.
+    /// Renders the screen in Korean.
     func koreanGrid() -> Grid { view(twin, size: model.size) }
 
     var text: String { grid().text }

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Five nodes, one stack and a bit more, much like the demonstration: the usual test's cluster.
+/// The default test cluster, similar to the demo: five nodes, one stack and a few other objects.
 struct DemoCluster {
     var builder = ClusterBuilder()
     private(set) var nodes: [NodeID] = []
@@ -89,7 +89,7 @@ struct DemoCluster {
         )
     }
 
-    /// Starts an update of the web service: two slots are done, two at work, two wait.
+    /// Starts an update of the web service with two slots updated, two in progress and two waiting.
     mutating func beginUpdate() {
         let started = builder.now - .seconds(12)
         builder.update(
@@ -145,7 +145,7 @@ struct DemoCluster {
         }
     }
 
-    /// The update fails in slot 3 and is paused.
+    /// Fails the update in slot 3 and pauses it.
     mutating func pauseUpdate() {
         let failed = builder.store.tasks(of: web, in: .slot(3)).last
         guard let failed else { return }
@@ -170,7 +170,7 @@ struct DemoCluster {
         )
     }
 
-    /// The update fails and the swarm goes back by itself (UPD-35).
+    /// Fails the update and starts an automatic rollback (UPD-35).
     mutating func rollBack() {
         guard let service = builder.store.service(web), let previous = service.previousSpec else {
             return
@@ -192,7 +192,7 @@ struct DemoCluster {
     var snapshot: ClusterSnapshot { builder.snapshot }
 }
 
-/// A thousand nodes with a hundred tasks each, in a hundred services.
+/// Builds 100 services on a cluster that defaults to 1,000 nodes with 100 tasks each.
 func hugeCluster(nodes nodeCount: Int = 1_000, tasksPerNode: Int = 100) -> ClusterBuilder {
     var builder = ClusterBuilder(seed: 11)
     var nodes: [NodeID] = []

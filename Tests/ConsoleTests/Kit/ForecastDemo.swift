@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The demonstration's cluster, of which forecasts can be had, and some of those.
+/// The demo cluster with forecasts enabled, plus sample forecasts.
 struct ForecastDemo {
     var shop = DemoCluster()
 
@@ -11,7 +11,7 @@ struct ForecastDemo {
 
     var builder: ClusterBuilder { shop.builder }
 
-    /// What a drain of node4 might bring.
+    /// Returns a sample forecast for draining node4.
     func drain(_ basis: Forecast.Basis = .exact) -> Forecast {
         let managers = builder.snapshot.managers
         var forecast = Forecast(basis: basis, start: builder.now, managers: managers)
@@ -84,7 +84,7 @@ struct ForecastDemo {
         )
     }
 
-    /// Why the database's task waits, after node4 was drained.
+    /// Returns the report of why the database task is pending after node4 was drained.
     func placement(of task: TaskID, isEstimate: Bool = false) -> PlacementReport {
         let reason = "node.labels.disk == ssd"
         var rows = shop.nodes.enumerated().map { index, node in
@@ -106,7 +106,7 @@ struct ForecastDemo {
         )
     }
 
-    /// Where the web service's next replica would go.
+    /// Returns the placement report for the web service's next replica.
     func nextOfWeb() -> PlacementReport {
         let counts = [(2, 4), (1, 4), (1, 3), (1, 5), (1, 3)]
         var rows = zip(shop.nodes, counts).map { node, count in

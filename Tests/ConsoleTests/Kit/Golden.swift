@@ -8,16 +8,16 @@ import Testing
 
 @testable import Console
 
-/// Screens as they must look, in files beside the tests.
+/// Compares screens with the golden files stored next to the tests.
 enum Golden {
     static let sizes = [(40, 12), (80, 24), (120, 40), (200, 50)]
 
-    /// The project's root.
+    /// The project's root directory.
     static let root = URL(filePath: #filePath).appending(path: "../../../..").standardized
 
     private static let folder = root.appending(path: "Tests/ConsoleTests/Screens")
 
-    /// Screens that each size has a picture of: one for every kind, list and object there is.
+    /// Screens that have a golden file at every size: one per screen kind, list and object.
     private static let whole: Set<String> = {
         let kinds = ScreenKind.allCases.map { GoldenViewTests.picture(of: $0) }
         return Set(
@@ -25,10 +25,12 @@ enum Golden {
         )
     }()
 
-    /// Whether a screen has a picture of that size: questions have two, other views of a screen one.
+    /// Returns whether a screen needs a golden file at this size.
+    ///
+    /// Dialogs need two sizes, and other variants of a screen need one.
     private static func hasPicture(_ name: String, _ columns: Int, _ rows: Int) -> Bool {
         if whole.contains(name) || !sizes.contains(where: { $0 == (columns, rows) }) { return true }
-        // What lies over a small screen covers much of it.
+        // Overlays cover much of a small screen, so they are also checked at the smallest size.
         let isQuestion = ["box-", "forecast-box", "prompt", "menu", "marks", "themes"].contains {
             name.hasPrefix($0)
         }
@@ -39,15 +41,15 @@ enum Golden {
         ProcessInfo.processInfo.environment["SKEP_GOLDEN"] == "write"
     }
 
-    /// Whether there is a picture of that name and size, or one is about to be written.
+    /// Returns whether the golden file exists or is about to be written.
     static func exists(_ name: String, _ columns: Int, _ rows: Int) -> Bool {
         let file = folder.appendingPathComponent("\(name)-\(columns)x\(rows).screen")
         return rewrites || FileManager.default.fileExists(atPath: file.path)
     }
 
-    /// Compares with the file of that name; writes it instead if SKEP_GOLDEN is `write`.
+    /// Compares a screen with its golden file, or writes the file if SKEP_GOLDEN is `write`.
     ///
-    /// Where there is no picture of that size, the screen must be whole all the same.
+    /// At sizes without a golden file, only checks that the screen is complete.
     static func check(
         _ grid: Grid,
         _ name: String,

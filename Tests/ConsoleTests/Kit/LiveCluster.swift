@@ -11,21 +11,21 @@ import Testing
 
 @testable import Console
 
-/// A cluster that lives, with a console at it: what a screen says is what the rules make of it.
+/// A running simulated cluster with a console attached, so screens reflect the real rules.
 struct LiveCluster {
     private(set) var world: World
     var driver: ConsoleDriver
-    /// Whether the console knows no more than an engine's API tells.
+    /// Whether the console sees only the data that the Engine API exposes.
     private var isAttached = false
     private var requests: RequestID = 0
-    /// What a user who looks elsewhere was told.
+    /// The notifications sent to a user who is not watching the console.
     private(set) var notices: [SafeText] = []
-    /// What a lesson wanted done.
+    /// The requests made by a lesson.
     private(set) var wishes: [LessonWish] = []
-    /// What was wanted of the tabs.
+    /// The requests made to the tab manager.
     private(set) var tabRequests: [TabRequest] = []
 
-    /// A swarm of that many machines, node1 and so on, settled for a minute.
+    /// Creates a swarm of nodes named node1, node2 and so on, and lets it settle for a minute.
     init(
         managers: Int = 1,
         workers: Int = 4,
@@ -41,12 +41,12 @@ struct LiveCluster {
     }
 
     var store: Store { world.store }
-    /// The picture's words with one space between them, without frames.
+    /// The screen's text without borders and with whitespace collapsed.
     var words: String {
         driver.text.split { " │\n".contains($0) }.joined(separator: " ")
     }
 
-    /// What `skep status` would say.
+    /// The findings that `skep status` would report.
     var findings: [ClusterFinding] {
         ClusterFindings(snapshot, at: snapshot.wallTime(of: world.now)).all
     }
@@ -68,7 +68,7 @@ struct LiveCluster {
 
     // MARK: - Time and requests
 
-    /// Lets time pass; the console sees a snapshot every second, as it does of a busy cluster.
+    /// Advances time and sends the console a snapshot every second, as a busy cluster does.
     mutating func run(_ time: Duration) {
         let end = world.now + time
         while world.now < end {
@@ -100,13 +100,15 @@ struct LiveCluster {
 
     // MARK: - The console
 
-    /// A console that is opened now, and knows no more than the objects.
+    /// Opens a new console that sees the current objects but has no history.
     mutating func attachAnew() {
         driver = ConsoleDriver(nil, size: driver.model.size)
         look()
     }
 
-    /// The same by way of an engine's API, which tells less; forecasts are estimates from then on.
+    /// Opens a new console through the Engine API, which exposes less data.
+    ///
+    /// Forecasts become estimates.
     mutating func attachToEngine() {
         isAttached = true
         attachAnew()
@@ -128,7 +130,7 @@ struct LiveCluster {
         serve()
     }
 
-    /// Carries out what the console wants done.
+    /// Runs the console's pending effects.
     private mutating func serve() {
         for effect in driver.takeEffects() {
             switch effect {

@@ -5,8 +5,8 @@ import SwarmStore
 
 @testable import Console
 
-/// The usual test's cluster with addresses: `shop_web` and `shop_api` on `shop_default`, and the web
-/// service behind port 8010.
+/// The default test cluster with addresses: `shop_web` and `shop_api` are on `shop_default`, and
+/// the web service publishes port 8010.
 struct NetworkDemo {
     var shop = DemoCluster()
     let ingress: NetworkID
@@ -96,7 +96,7 @@ struct NetworkDemo {
         )
     }
 
-    /// `tasks.web`: six addresses.
+    /// The DNS response for `tasks.web`, which has six addresses.
     var tasksAnswer: Result<NameAnswer, EngineError> {
         let records = webTasks.compactMap { builder.store.task($0) }.map { task in
             NameAnswer.Record(
@@ -108,7 +108,7 @@ struct NetworkDemo {
         return .success(NameAnswer(.tasks, records, on: network, searched: [network]))
     }
 
-    /// Six requests to node2, the third task of which is worn out.
+    /// A report of six requests to node2, in which the third task fails its requests.
     var report: RequestReport {
         var report = RequestReport(
             .published(node: shop.nodes[1], port: 8_010),

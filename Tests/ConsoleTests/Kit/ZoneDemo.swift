@@ -5,8 +5,9 @@ import SwarmStore
 
 @testable import Console
 
-/// The usual test's cluster over three data centres: the managers in dc1, node4 in dc2, node5 in
-/// dc3; and with what raft knows of each manager.
+/// The default test cluster across three data centers, with each manager's Raft state.
+///
+/// The managers are in dc1, node4 is in dc2 and node5 is in dc3.
 struct ZoneDemo {
     var shop = DemoCluster()
 
@@ -39,7 +40,7 @@ struct ZoneDemo {
         }
     }
 
-    /// The managers of those numbers (from 1) lose their power.
+    /// Powers off the managers with the given 1-based numbers.
     mutating func lose(_ numbers: Int...) {
         for number in numbers {
             let node = nodes[number - 1]
@@ -63,7 +64,7 @@ struct ZoneDemo {
         }
     }
 
-    /// Makes one manager the leader in a new term, or none.
+    /// Makes a manager the leader in a new term, or removes the leader if `number` is nil.
     mutating func lead(_ number: Int?) {
         for index in 0...2 {
             let leads = number == index + 1

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Console
 
-/// A lesson of two steps on a live cluster: what the strip says, and what its keys do.
+/// Tests the lesson strip's text and keys with a two-step lesson on a running cluster.
 @Suite struct LessonStripTests {
     private static func text(_ words: String) -> LessonText {
         LessonText(["en": words, "ko": words])
@@ -80,8 +80,7 @@ import Testing
         return live
     }
 
-    @Test func `the strip says live how the goal stands, and what to do about a wrong turn`() throws
-    {
+    @Test func `shows live progress toward the goal and advice after a mistake`() throws {
         var live = try Self.open()
         #expect(live.words.contains("1 The title step 1 of 2 Make web run."))
         #expect(live.words.contains("◐ there is no service web"))
@@ -97,7 +96,7 @@ import Testing
         #expect(live.wishes == [.note(step: "web", of: "first")])
     }
 
-    @Test func `what docker refused is answered, until something is done`() throws {
+    @Test func `explains a Docker error until the next command succeeds`() throws {
         var live = try Self.open()
         let id = OperationID(number: 900)
         let words = "Error response from daemon: port '80' is already in use by service 'a'\n"
@@ -107,7 +106,7 @@ import Testing
         #expect(!live.words.contains("Somebody has that port."))
     }
 
-    @Test func `who wants it sees a clock, and keeps the time without help`() throws {
+    @Test func `shows an optional timer and records the time of an unassisted lesson`() throws {
         var live = try Self.open()
         live.type("<f2>c")
         live.run(.seconds(3))
@@ -124,7 +123,7 @@ import Testing
         #expect((20..<30).contains(took.components.seconds))
     }
 
-    @Test func `hints come one by one, also in the middle of a line`() throws {
+    @Test func `reveals hints one at a time, even while a command is being typed`() throws {
         var live = try Self.open()
         live.type("<f3>")
         #expect(live.words.contains("hint 1: nudge Make web run."))
@@ -133,7 +132,7 @@ import Testing
         #expect(live.words.contains(":docker"))
     }
 
-    @Test func `keys ask for undo, again and skip, and wait until it is done`() throws {
+    @Test func `keys request undo, restart and skip, and wait for each to finish`() throws {
         var live = try Self.open()
         live.type("<f2>u")
         let began = try #require(live.driver.model.lesson).began
@@ -150,7 +149,7 @@ import Testing
         #expect(live.words.contains("step 2 of 2"))
     }
 
-    @Test func `a solution is typed before one's eyes, and a key stops it`() throws {
+    @Test func `types the solution visibly and stops on any key`() throws {
         var live = try Self.open()
         try live.perform(.createService(Self.spec("web")))
         live.run(.seconds(20))
@@ -168,14 +167,14 @@ import Testing
         #expect(!live.driver.model.isLessonAtWork)
     }
 
-    @Test func `the closing question is answered by its number, and then it happens`() throws {
+    @Test func `takes a numbered answer to the final question and then plays the outcome`() throws {
         var live = try Self.open()
         try live.perform(.createService(Self.spec("web", replicas: 3)))
         live.run(.seconds(20))
         live.type("<f4><f4>")
         #expect(live.words.contains("What comes next? 1: nothing 2: all"))
         live.type("2")
-        // Who leaves after answering has done the lesson.
+        // Answering completes the lesson, even if the learner leaves right away.
         #expect(
             live.wishes.suffix(2) == [.note(step: nil, of: "first"), .happen([.wait(.seconds(1))])]
         )
@@ -193,7 +192,7 @@ import Testing
         #expect(live.tabRequests.last == .exchange("lesson:second"))
     }
 
-    @Test func `letters behind F2 are said to be that, and lines in the box are not said twice`()
+    @Test func `labels keys that follow F2 and does not repeat a command as a key solution`()
         throws
     {
         var lesson = Self.lesson
@@ -209,11 +208,11 @@ import Testing
         #expect(!live.words.contains("keys"))
     }
 
-    /// The last row stays the console's, and no row is drawn twice.
+    /// The last row belongs to the console, and no row is drawn twice.
     @Test(arguments: [
         Size(columns: 80, rows: 24), Size(columns: 120, rows: 40), Size(columns: 40, rows: 12),
     ])
-    func `the console has at least half of the screen`(size: Size) throws {
+    func `leaves at least half of the screen to the console`(size: Size) throws {
         let live = try Self.open(size)
         let layout = live.driver.model.layout
         #expect(layout.lesson.rows <= size.rows / 2)
@@ -221,7 +220,7 @@ import Testing
         #expect(layout.lesson.endRow == layout.content.row)
     }
 
-    @Test func `lessons are listed with what was reached`() throws {
+    @Test func `lists lessons with their progress`() throws {
         var settings = ConsoleSettings(themeNames: ["dark"], version: "0.1")
         settings.lessons = [LessonEntry(Self.lesson, reached: 1, isFinished: false)]
         var driver = ConsoleDriver(settings: settings)

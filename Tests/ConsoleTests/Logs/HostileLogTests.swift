@@ -7,7 +7,7 @@ import Testing
 
 @testable import Console
 
-/// Logs as no program should write them.
+/// Tests logs with hostile or malformed content.
 struct HostileLogTests {
     static let texts = [
         "clears the screen \u{1B}[2J\u{1B}[1;1H and goes home",
@@ -28,7 +28,7 @@ struct HostileLogTests {
         "", "   ", "\u{1B}", "\u{1B}[", "\u{1B}]0;never ended",
     ]
 
-    /// A log of one task with such lines.
+    /// Opens one task's log with the given lines.
     func open(_ texts: [String] = texts) throws -> ConsoleDriver {
         let demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 100, rows: 30))
@@ -55,7 +55,7 @@ struct HostileLogTests {
         }
     }
 
-    @Test func `every line is on the screen, and no byte of it moves anything`() throws {
+    @Test func `shows every line and neutralizes control sequences`() throws {
         var driver = try open()
         let looks = HostileTextTests()
         for keys in [
@@ -73,7 +73,7 @@ struct HostileLogTests {
         }
     }
 
-    @Test func `colours are kept, and end with their line`() throws {
+    @Test func `preserves colors and resets them at the end of the line`() throws {
         let driver = try open()
         let row = try #require(cells(driver, with: "orange"))
         let letters = row.filter { $0.character?.isLetter == true }
@@ -86,7 +86,9 @@ struct HostileLogTests {
         #expect(next.allSatisfy { $0.foreground == nil })
     }
 
-    @Test func `what is found through colours and signs is found, filtered and counted`() throws {
+    @Test func `searches, filters and counts matches across color codes and wide characters`()
+        throws
+    {
         var driver = try open([
             "\u{1B}[31mer\u{1B}[0mror one", "an er\u{1B}[1mror\u{1B}[m two", "fine", "日本 error",
         ])
@@ -96,7 +98,7 @@ struct HostileLogTests {
         #expect(driver.text.contains("3 of 4 lines"))
     }
 
-    @Test func `what is saved and copied holds no control character`() throws {
+    @Test func `saved and copied logs contain no control characters`() throws {
         var driver = try open()
         driver.type("^sC")
         var texts: [String] = []
@@ -118,7 +120,7 @@ struct HostileLogTests {
         }
     }
 
-    @Test func `a saved log says when and whose each line is`() throws {
+    @Test func `a saved log includes each line's timestamp and task`() throws {
         let demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 100, rows: 30))
         driver.command("logs shop_web")
@@ -150,8 +152,7 @@ struct HostileLogTests {
         )
     }
 
-    @Test func `a line of a million letters is wrapped, shifted and searched like another`() throws
-    {
+    @Test func `wraps, scrolls and searches a line of a million characters`() throws {
         let long = String(repeating: "0123456789", count: 100_000) + " needle"
         var driver = try open([long, "after it"])
         #expect(driver.text.contains("after it"))

@@ -18,14 +18,14 @@ struct LogBufferTests {
 
     let start = WallTime(nanoseconds: 0)
 
-    @Test func `one task's lines are shown at once, in the order they come`() {
+    @Test func `shows a single task's lines immediately, in arrival order`() {
         var buffer = LogBuffer(merges: false)
         buffer.add([line(5, "a"), line(3, "b")], ended: false, at: start)
         #expect(texts(buffer) == ["a", "b"])
         #expect(buffer.nextRelease == nil)
     }
 
-    @Test func `several tasks' lines are held for a moment and released in order of time`() {
+    @Test func `briefly buffers lines from several tasks and releases them in timestamp order`() {
         var buffer = LogBuffer(merges: true)
         buffer.add([line(2, "b"), line(4, "d")], ended: false, at: start)
         #expect(texts(buffer) == [])
@@ -36,7 +36,7 @@ struct LogBufferTests {
         #expect(buffer.nextRelease == nil)
     }
 
-    @Test func `lines that are newer than those due are held on`() {
+    @Test func `keeps buffering lines that are newer than the released lines`() {
         var buffer = LogBuffer(merges: true)
         buffer.add([line(2, "b")], ended: false, at: start)
         buffer.add([line(1, "a"), line(9, "z")], ended: false, at: start + .milliseconds(300))
@@ -45,7 +45,7 @@ struct LogBufferTests {
         #expect(buffer.nextRelease == start + .milliseconds(700))
     }
 
-    @Test func `a line that comes too late is put at the end and marked`() {
+    @Test func `appends and marks a line that arrives too late`() {
         var buffer = LogBuffer(merges: true)
         buffer.add([line(5, "new")], ended: false, at: start)
         buffer.release(at: start + .seconds(1))
@@ -55,13 +55,13 @@ struct LogBufferTests {
         #expect(buffer.numbers.map { buffer[$0].isLate } == [false, true, false])
     }
 
-    @Test func `the end of a stream releases everything`() {
+    @Test func `flushes all lines when the stream ends`() {
         var buffer = LogBuffer(merges: true)
         buffer.add([line(2, "b"), line(1, "a")], ended: true, at: start)
         #expect(texts(buffer) == ["a", "b"])
     }
 
-    @Test func `the oldest lines are dropped and counted`() {
+    @Test func `drops and counts the oldest lines`() {
         let capacity = 100_000
         var buffer = LogBuffer(merges: false, capacity: capacity)
         for batch in 0..<13 {
@@ -76,7 +76,7 @@ struct LogBufferTests {
         #expect(buffer[129_999].line.text == "129999")
     }
 
-    @Test func `matches are found in old lines and in those that come`() {
+    @Test func `finds matches in existing and new lines`() {
         var buffer = LogBuffer(merges: false)
         buffer.add([line(1, "an Error"), line(2, "fine")], ended: false, at: start)
         buffer.find(TextSearch(words: "error"))
@@ -87,7 +87,7 @@ struct LogBufferTests {
 }
 
 struct LogScreenTests {
-    /// A driver with the log of the web service open, and the stream's name.
+    /// Returns a driver with the web service's log open, and the stream's ID.
     func open(_ size: Size = Size(columns: 60, rows: 16), command: String = "logs shop_web") -> (
         ConsoleDriver, LogStreamID
     ) {
@@ -120,7 +120,7 @@ struct LogScreenTests {
             }
     }
 
-    @Test func `a service's log opens a stream with old lines and follows`() {
+    @Test func `a service log opens a stream with past lines and follows it`() {
         let demo = DemoCluster()
         let (driver, _) = open()
         var other = driver
@@ -138,7 +138,7 @@ struct LogScreenTests {
         #expect(page.view.follows)
     }
 
-    @Test func `each line has its task's name, merged in order of time`() throws {
+    @Test func `prefixes each line with its task and merges lines by timestamp`() throws {
         var (driver, stream) = open()
         let all = try lines(["one", "two", "three"])
         driver.send(.logLines(stream, [all[2], all[0]], ended: false))
@@ -151,7 +151,7 @@ struct LogScreenTests {
         )
     }
 
-    @Test func `it follows the end until the user scrolls, and again on request`() throws {
+    @Test func `follows the log until the user scrolls, and resumes on request`() throws {
         var (driver, stream) = open()
         driver.send(.logLines(stream, try lines((1...40).map { "line \($0)" }), ended: true))
         #expect(body(driver).last?.contains("line 40") == true)
@@ -166,7 +166,7 @@ struct LogScreenTests {
         #expect(body(driver).last?.contains("line 40") == true)
     }
 
-    @Test func `a held view counts what it does not show`() throws {
+    @Test func `a frozen view counts the newer lines`() throws {
         var (driver, stream) = open(command: "logs worker.1")
         driver.send(.logLines(stream, try lines((1...20).map { "line \($0)" }), ended: false))
         driver.type("<space>")
@@ -177,7 +177,7 @@ struct LogScreenTests {
         #expect(body(driver).last?.contains("more") == true)
     }
 
-    @Test func `long lines are wrapped or shifted`() throws {
+    @Test func `wraps long lines or scrolls them horizontally`() throws {
         var (driver, stream) = open(command: "logs worker.1")
         let long = String(repeating: "0123456789", count: 12)
         driver.send(.logLines(stream, try lines([long, "end"]), ended: true))
@@ -208,7 +208,7 @@ struct LogScreenTests {
         #expect(body(driver)[0].hasPrefix("13:00:00.000 web.1"))
     }
 
-    @Test func `a search counts, goes to matches, and highlights them`() throws {
+    @Test func `search counts, jumps to and highlights matches`() throws {
         var (driver, stream) = open()
         let texts = (1...60).map { $0 % 20 == 0 ? "an ERROR here" : "line \($0)" }
         driver.send(.logLines(stream, try lines(texts), ended: true))
@@ -233,7 +233,7 @@ struct LogScreenTests {
         #expect(driver.text.contains("not found"))
     }
 
-    @Test func `colours of a line are kept, and harmless`() throws {
+    @Test func `keeps a line's colors and neutralizes other escape sequences`() throws {
         var (driver, stream) = open(command: "logs worker.1")
         driver.send(
             .logLines(
@@ -256,7 +256,8 @@ struct LogScreenTests {
         #expect(body(driver)[1].contains("~one"))
     }
 
-    @Test func `the deck shows the selected service's lines once the selection rests`() throws {
+    @Test func `the dashboard loads the selected service's log once the selection settles`() throws
+    {
         let demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 120, rows: 40))
         #expect(driver.model.deckStream?.service == demo.api)

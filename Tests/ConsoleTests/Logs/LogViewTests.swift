@@ -30,11 +30,11 @@ struct LogFilterTests {
         ("!node:node1", true), ("task:2", true), ("task:web.2", true), ("task:shop_web.2", true),
         ("task:1", false), ("stderr", false), ("stdout", true), ("", true),
     ])
-    func `a line stays when every term holds`(filter: String, stays: Bool) {
+    func `keeps a line only if every term matches`(filter: String, stays: Bool) {
         #expect(keeps(filter, "an ERROR 500 in 12ms") == stays)
     }
 
-    @Test func `a pattern that is no pattern is localized, and keeps everything`() {
+    @Test func `reports an invalid pattern and keeps all lines`() {
         #expect(LogFilter("-r [a").problem?.isEmpty == false)
         #expect(keeps("-r [a", "anything"))
     }
@@ -62,7 +62,7 @@ struct LogScanTests {
         return buffer
     }
 
-    @Test func `a million lines are searched in pieces, the newest first, and none is missed`() {
+    @Test func `searches a million lines in chunks, newest first, and misses none`() {
         var buffer = buffer(1_000_000)
         buffer.find(TextSearch(words: "needle"))
         #expect(buffer.isScanning)
@@ -78,7 +78,7 @@ struct LogScanTests {
         #expect(buffer.scannedShare == 100)
     }
 
-    @Test func `places of what a filter keeps stay while older lines are still looked through`() {
+    @Test func `keeps filtered indexes stable while older lines are still being scanned`() {
         var buffer = buffer(100_000)
         buffer.keep(LogFilter("needle"), names: .none)
         let place = buffer.places.upperBound - 1
@@ -96,7 +96,7 @@ struct LogScanTests {
         #expect(buffer.places == buffer.numbers)
     }
 
-    @Test func `lines that are dropped are dropped from what was found as well`() {
+    @Test func `removes dropped lines from the matches`() {
         var buffer = buffer(20_000, capacity: 20_000)
         buffer.keep(LogFilter("needle"), names: .none)
         buffer.find(TextSearch(words: "needle"))
@@ -112,7 +112,7 @@ struct LogScanTests {
 }
 
 struct JSONTextTests {
-    @Test func `an object is written a member a line, and one in one a step to the right`() throws {
+    @Test func `prints one member per line and indents nested objects`() throws {
         let line = #"{"level":"info","n":-1.5e3,"req":{"path":"/a\"b","ok":true},"tags":["a",1]}"#
         let object = try #require(LogJSONValue(object: line))
         #expect(
@@ -128,16 +128,16 @@ struct JSONTextTests {
         "", "plain", "{", "{}x", #"{"a":}"#, #"{"a" 1}"#, "[1,2]", #"{"a":tru}"#, #"{"a":"b}"#,
         #"{"a":1,}"#, #"{'a':1}"#,
     ])
-    func `what only looks like it stays a line`(line: String) {
+    func `leaves invalid JSON as a plain line`(line: String) {
         #expect(LogJSONValue(object: line) == nil)
     }
 
-    @Test func `an object that is too deep stays a line`() {
+    @Test func `leaves a too deeply nested object as a plain line`() {
         let deep = String(repeating: #"{"a":"#, count: 10_000)
         #expect(LogJSONValue(object: deep + "1" + String(repeating: "}", count: 10_000)) == nil)
     }
 
-    @Test func `control characters in it stay written out`() throws {
+    @Test func `keeps control characters escaped`() throws {
         let object = try #require(LogJSONValue(object: #"{"a":"x\u001b[2Jy\n"}"#))
         #expect(object.lines()[0].text.string == #"a: x\u001b[2Jy\n"#)
     }
@@ -172,8 +172,7 @@ struct LogViewTests {
         }
     }
 
-    @Test func `only the lines that a filter keeps are shown, and esc from an empty one shows all`()
-    {
+    @Test func `shows only matching lines, and all lines once the filter is cleared`() {
         var (driver, stream) = open()
         let all = lines((1...30).map { $0 % 3 == 0 ? "GET /\($0)" : "health \($0)" })
         driver.send(.logLines(stream, all, ended: true))
@@ -199,13 +198,13 @@ struct LogViewTests {
         #expect(driver.text.contains("f changes it"))
     }
 
-    /// The rows of the log that are seen.
+    /// Returns the visible rows of the log.
     private func body(_ driver: ConsoleDriver) -> [String] {
         driver.text.split(separator: "\n").filter { $0.hasPrefix("│") }.map(String.init)
             .filter { $0.contains("web.") }
     }
 
-    @Test func `without its filter a log stays at the line that was looked at`() {
+    @Test func `keeps the scroll position when the filter is cleared`() {
         var (driver, stream) = open()
         let all = lines((1...200).map { $0 % 10 == 0 ? "error \($0)," : "line \($0)," })
         driver.send(.logLines(stream, all, ended: true))
@@ -222,7 +221,7 @@ struct LogViewTests {
         #expect(body(driver).contains { $0.contains("line 121,") })
     }
 
-    @Test func `a held view of a filtered log ends where it was held`() {
+    @Test func `a frozen filtered log hides lines that arrive later`() {
         var (driver, stream) = open()
         let all = lines(["error 1", "b", "error 2", "error 3", "c"])
         driver.send(.logLines(stream, Array(all.prefix(3)), ended: false))
@@ -235,7 +234,7 @@ struct LogViewTests {
         #expect(driver.text.contains("error 3"))
     }
 
-    @Test func `nodes are gone through by turns`() {
+    @Test func `o cycles the filter through the nodes`() {
         var (driver, stream) = open()
         driver.send(.logLines(stream, lines((1...12).map { "line \($0)" }), ended: true))
         driver.type("o")
@@ -248,7 +247,7 @@ struct LogViewTests {
         )
     }
 
-    @Test func `the times are local, in UTC, or ages`() {
+    @Test func `shows timestamps as local time, UTC or age`() {
         var settings = ConsoleSettings()
         settings.secondsFromGMT = 9 * 3_600
         let size = Size(columns: 110, rows: 20)
@@ -266,7 +265,7 @@ struct LogViewTests {
         #expect(driver.text.contains("│web.1"))
     }
 
-    @Test func `JSON is written a member a line, by fields, or as it came`() {
+    @Test func `shows JSON expanded, as selected fields, or raw`() {
         var (driver, stream) = open("logs worker.1")
         let texts = [#"{"level":"warn","msg":"slow","req":{"ms":12}}"#, "plain {", "end"]
         driver.send(.logLines(stream, lines(texts), ended: true))
@@ -281,7 +280,7 @@ struct LogViewTests {
         #expect(driver.text.contains("JSON"))
     }
 
-    @Test func `how far back lines are asked for is chosen by a digit`() throws {
+    @Test func `digit keys select how far back to load logs`() throws {
         var (driver, stream) = open()
         driver.type("3")
         let effects = driver.takeAllEffects()
@@ -300,7 +299,7 @@ struct LogViewTests {
         #expect(!driver.takeAllEffects().isEmpty)
     }
 
-    @Test func `a filter stays when other lines are asked for, and by node its words stay whole`() {
+    @Test func `keeps the filter when reloading, and its quoted terms when filtering by node`() {
         var (driver, stream) = open()
         driver.send(.logLines(stream, lines((1...12).map { "line no \($0)" }), ended: true))
         driver.type("f'line no'<enter>o")
@@ -312,7 +311,7 @@ struct LogViewTests {
         #expect(driver.text.contains("1 of 2 lines only"))
     }
 
-    @Test func `a log that does not follow stays where it was`() {
+    @Test func `does not scroll when following is off`() {
         var (driver, stream) = open("logs worker.1")
         driver.send(.logLines(stream, lines((1...40).map { "line \($0) ." }), ended: false))
         driver.type("s")

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Console
 
-/// Logs of whole nodes, and logs of the past.
+/// Tests node logs and logs viewed at a past time.
 struct NodeLogTests {
     private func requests(
         _ effects: [ConsoleEffect]
@@ -22,7 +22,7 @@ struct NodeLogTests {
         LogLine(moment: moment, task: task.id, node: task.nodeID, text: text)
     }
 
-    @Test func `a node's log is that of all its tasks, in order of time`() {
+    @Test func `a node log merges the logs of all its tasks by timestamp`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 120, rows: 40))
         driver.command("nodes")
@@ -39,7 +39,7 @@ struct NodeLogTests {
                 Issue.record("no stream for \(task.id)")
                 continue
             }
-            // Each one's first line is after all the others' second ones are not yet there.
+            // The timestamps interleave: every task's first line precedes all second lines.
             let lines = [0, 1].map { round in
                 line(
                     task,
@@ -59,7 +59,7 @@ struct NodeLogTests {
             let name = driver.model.cluster?.nameOnNode(of: task).string ?? "?"
             #expect(text.contains("\(name) "))
         }
-        // A task that comes is followed as well, and all streams end with the page.
+        // A new task is followed too, and closing the page closes all streams.
         demo.builder.task(demo.web, slot: 9, on: demo.nodes[3], ago: .zero)
         driver.show(demo.builder)
         #expect(requests(driver.takeAllEffects()).count == 1)
@@ -71,7 +71,7 @@ struct NodeLogTests {
         #expect(closed.count == tasks.count + 1)
     }
 
-    @Test func `a node's log opens by command, and follows no more tasks than it may`() {
+    @Test func `opens a node log by command and limits the number of tasks followed`() {
         var builder = ClusterBuilder()
         let node = builder.node("big", role: .manager, leader: true)
         let service = builder.service("web", replicas: 100)
@@ -82,7 +82,7 @@ struct NodeLogTests {
         #expect(driver.text.contains("64 of 100 tasks"))
     }
 
-    @Test func `logs end at the moment of the past that is shown`() {
+    @Test func `logs end at the past time being viewed`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 120, rows: 40))
         driver.command("logs shop_db")
@@ -107,7 +107,7 @@ struct NodeLogTests {
         driver.type(">")
         #expect(driver.text.contains("written in second 3"))
         #expect(!driver.text.contains("written in second 4"))
-        // What is written meanwhile is not the past's.
+        // Lines that arrive meanwhile do not appear in the history view.
         driver.send(.logLines(stream, [line(task, demo.builder.now, "late news")], ended: false))
         driver.pass(.milliseconds(500))
         #expect(!driver.text.contains("late news"))
@@ -116,7 +116,7 @@ struct NodeLogTests {
         #expect(!driver.text.contains("lines until"))
     }
 
-    @Test func `a rollout in the past is as far as it was then`() {
+    @Test func `shows a rollout's progress as of the past time being viewed`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 120, rows: 40))
         demo.beginUpdate()
@@ -135,9 +135,9 @@ struct NodeLogTests {
     }
 }
 
-/// The page of events.
+/// Tests the events page.
 struct EventPageTests {
-    @Test func `enter goes to what the event is about`() {
+    @Test func `enter opens the event's object`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 120, rows: 40))
         demo.builder.change(demo.nodes[3]) { $0.spec.availability = .pause }
@@ -147,7 +147,7 @@ struct EventPageTests {
         driver.show(demo.builder)
         driver.command("events")
         driver.type("j")
-        // News come on top; the chosen event stays chosen.
+        // New events appear on top, and the selected event stays selected.
         demo.builder.change(demo.nodes[0]) { $0.spec.availability = .pause }
         demo.builder.pass(.seconds(1))
         driver.show(demo.builder)
@@ -157,7 +157,7 @@ struct EventPageTests {
         #expect(driver.model.selection == .node(demo.nodes[1]))
     }
 
-    @Test func `the newest event stays chosen where nobody moved`() {
+    @Test func `selects the newest event until the user moves the cursor`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("events")
@@ -170,7 +170,7 @@ struct EventPageTests {
         #expect(driver.model.selection == .node(demo.nodes[3]))
     }
 
-    @Test func `a page without events opens nothing`() {
+    @Test func `enter does nothing when there are no events`() {
         var driver = ConsoleDriver()
         driver.command("events")
         driver.type("j<enter>")
@@ -179,7 +179,7 @@ struct EventPageTests {
 }
 
 struct PaceTests {
-    @Test func `the training bar goes from a tenth of the pace to a thousand times`() {
+    @Test func `the training bar sets speeds from 0.1x to 1000x`() {
         var driver = ConsoleDriver()
         driver.type("<f9>" + String(repeating: "<lt>", count: 5) + ">")
         let speeds = driver.takeEffects().compactMap { effect -> Double? in

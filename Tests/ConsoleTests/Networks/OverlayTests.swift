@@ -7,7 +7,7 @@ import Testing
 
 @testable import Console
 
-/// Names, requests and networks on the screen.
+/// Tests the screens for DNS lookups, requests and networks.
 struct OverlayScreenTests {
     let demo = NetworkDemo()
 
@@ -17,7 +17,7 @@ struct OverlayScreenTests {
 
     // MARK: - Names
 
-    @Test func `lookup asks for the name as the first task of the named service sees it`() {
+    @Test func `lookup resolves a name from the first task of the given service`() {
         var driver = driver()
         driver.command("lookup api from shop_web")
         #expect(driver.takeEffects() == [.resolve(NameQuery("api", from: demo.webTasks[0]))])
@@ -25,7 +25,7 @@ struct OverlayScreenTests {
         #expect(driver.text.contains("asking …"))
     }
 
-    @Test func `lookup without a task is asked by the selected one, or by one that can`() {
+    @Test func `lookup defaults to the selected task, or to any task that can resolve the name`() {
         var driver = driver()
         driver.command("tasks")
         driver.type("/nothing<enter>")
@@ -49,7 +49,7 @@ struct OverlayScreenTests {
         ("request node1:0", "0 is no port"), ("request node1:99999", "99999 is no port"),
         ("request node1:80 many", "many is no number of requests"),
     ])
-    func `what cannot be asked is refused in place, and says what is wrong`(
+    func `rejects an invalid lookup or request inline with the reason`(
         line: String,
         words: String
     ) {
@@ -59,7 +59,7 @@ struct OverlayScreenTests {
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `an answer says where the name was found and for what it stands`() {
+    @Test func `a lookup shows the network and the object that the name resolves to`() {
         var driver = driver()
         driver.command("lookup api from shop_web")
         driver.send(.nameAnswer(NameQuery("api", from: demo.webTasks[0]), demo.virtualAnswer))
@@ -69,7 +69,7 @@ struct OverlayScreenTests {
         #expect(text.contains("service shop_api"))
     }
 
-    @Test func `a page with a name asks again when the cluster changes, one question at a time`() {
+    @Test func `repeats a lookup when the cluster changes, one query at a time`() {
         var demo = demo
         var driver = driver()
         driver.command("lookup api from shop_web")
@@ -90,7 +90,7 @@ struct OverlayScreenTests {
 
     // MARK: - Requests
 
-    @Test func `request sends over a node's published port, and enter sends again`() {
+    @Test func `request uses a node's published port, and enter repeats it`() {
         var driver = driver()
         driver.command("request node2:8010 6")
         let command = ClusterCommand.request(
@@ -113,7 +113,7 @@ struct OverlayScreenTests {
         #expect(driver.text.contains("curl http://node2:8010/"))
     }
 
-    @Test func `request with a task goes over the name`() {
+    @Test func `request from a task uses the DNS name`() {
         var driver = driver()
         driver.command("request api:80 3 from shop_web.2")
         #expect(
@@ -123,7 +123,7 @@ struct OverlayScreenTests {
         )
     }
 
-    @Test func `a failure says what a client prints and what is behind it`() {
+    @Test func `a failed request shows the client's error and the cause`() {
         var driver = driver()
         driver.command("request node5:8010")
         var report = RequestReport(
@@ -137,7 +137,7 @@ struct OverlayScreenTests {
         #expect(driver.text.contains("node5 is down or not in the swarm"))
     }
 
-    @Test func `a request needs no manager, but no read-only console sends one`() {
+    @Test func `a request needs no manager but is rejected by a read-only console`() {
         var demo = demo
         for node in demo.shop.nodes[0...2] {
             demo.builder.change(node) { $0.manager?.reachability = .unreachable }
@@ -153,7 +153,7 @@ struct OverlayScreenTests {
         #expect(guarded.prompt?.error == "this console is read-only")
     }
 
-    @Test func `a live cluster cannot be looked into`() {
+    @Test func `lookup and request require a simulated cluster`() {
         var demo = demo
         demo.builder.source = .live(context: "production")
         var driver = ConsoleDriver(demo.builder)
@@ -172,7 +172,7 @@ struct OverlayScreenTests {
 
     // MARK: - Networks
 
-    @Test func `enter on a network lists its tasks with their addresses there`() {
+    @Test func `enter on a network lists its tasks with their addresses`() {
         var driver = driver()
         driver.command("networks")
         driver.type("/shop<enter><enter>")
@@ -184,14 +184,14 @@ struct OverlayScreenTests {
         #expect(driver.text.contains("task shop_api.1"))
     }
 
-    @Test func `u on a network still lists the services that use it`() {
+    @Test func `u on a network lists the services that use it`() {
         var driver = driver()
         driver.command("networks")
         driver.type("/shop<enter>u")
         #expect(driver.text.contains("services of shop_default"))
     }
 
-    @Test func `ALC-24 a network's description has the load balancer of each node`() {
+    @Test func `ALC-24 a network's description lists each node's load balancer`() {
         var driver = driver()
         driver.command("describe network shop_default")
         let text = driver.text
@@ -201,7 +201,7 @@ struct OverlayScreenTests {
         #expect(text.contains("*:8010->80/tcp"))
     }
 
-    @Test func `the tasks of a service are headed by where it is found`() {
+    @Test func `shows a service's virtual IPs and ports above its tasks`() {
         var driver = driver()
         driver.command("tasks shop_web")
         #expect(driver.text.contains("ingress 10.0.0.2 · shop_default 10.0.1.2 · *:8010->80/tcp"))

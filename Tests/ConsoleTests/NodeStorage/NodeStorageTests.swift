@@ -7,11 +7,11 @@ import Testing
 
 @testable import Console
 
-/// Images, volumes and disks of the nodes, on the screen.
+/// Tests the screens for the nodes' images, volumes and disks.
 @Suite struct NodeStorageTests {
     private let demo = DemoCluster()
 
-    /// What a node has: the images of the demonstration and one that nobody needs.
+    /// Returns a node's disk usage: the demo's images and one unused image.
     private func holdings(_ index: Int, free: Int64 = 20 << 30) -> NodeHoldings {
         NodeHoldings(
             images: [
@@ -54,7 +54,7 @@ import Testing
         driver.send(.nodes(id, .storage(.ended)))
     }
 
-    @Test func `the page of disks asks the nodes, and stops when it is left`() throws {
+    @Test func `the disks page queries the nodes and stops when it is closed`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("disks")
         let (call, id) = try #require(calls(&driver).first)
@@ -66,7 +66,7 @@ import Testing
         #expect(stopped == [id])
     }
 
-    @Test func `the page of disks looks as it did`() throws {
+    @Test func `the disks page matches its golden files`() throws {
         for (columns, rows) in Golden.sizes {
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
             driver.command("disks")
@@ -76,7 +76,7 @@ import Testing
         }
     }
 
-    @Test func `who has which image, how large, and who mounts a volume`() throws {
+    @Test func `shows the images on each node, their sizes and the users of each volume`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("disks")
         let id = try #require(calls(&driver).first).id
@@ -94,10 +94,10 @@ import Testing
         #expect(driver.text.contains("4/4"))
     }
 
-    @Test func `a pull is asked about, goes on beside the screen and tells its end`() throws {
+    @Test func `confirms a pull, runs it in the background and reports the result`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("pull postgres:17")
-        // Only one node has the label that the database wants.
+        // Only one node has the label that the database requires.
         #expect(driver.text.contains("On 1 node, 4 at a time: node4"))
         driver.type("<enter>")
         let (call, id) = try #require(calls(&driver).first)
@@ -110,7 +110,7 @@ import Testing
         #expect(driver.text.contains("All nodes have postgres:17"))
     }
 
-    /// Presses `Pull first` in the box of an image; gives what is asked of the nodes then.
+    /// Presses `Pull first` in the image dialog and returns the resulting pull request.
     private func pullFirst(_ driver: inout ConsoleDriver) throws -> (PullOrder, NodeCallID) {
         driver.command("image shop_web shop/web:5")
         #expect(driver.text.contains("Pull first"))
@@ -120,7 +120,7 @@ import Testing
         throw CommandRefusal("nothing is pulled")
     }
 
-    @Test func `a new image may be pulled before its update begins`() throws {
+    @Test func `can pull a new image before starting the update`() throws {
         var driver = ConsoleDriver(demo.builder)
         let (order, id) = try pullFirst(&driver)
         #expect(order.nodes.count == 5 && order.service == demo.web)
@@ -137,7 +137,7 @@ import Testing
         #expect(spec.task.container.image == "shop/web:5")
     }
 
-    @Test func `no update follows a pull that has failed`() throws {
+    @Test func `does not start the update after a failed pull`() throws {
         var driver = ConsoleDriver(demo.builder)
         let (_, id) = try pullFirst(&driver)
         driver.send(.nodes(id, .storage(.pull(demo.nodes[0], .failed("manifest unknown")))))
@@ -146,7 +146,7 @@ import Testing
         #expect(driver.dialog?.notice == ["not all nodes have pulled shop/web:5"])
     }
 
-    @Test func `an image that would fill a disk is warned of`() throws {
+    @Test func `warns if an image would fill a disk`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("image shop_web shop/web:5")
         let id = try #require(calls(&driver).first).id
@@ -155,7 +155,7 @@ import Testing
         #expect(driver.text.contains("node1 has 100M left, and the image takes about 200M"))
     }
 
-    @Test func `a prune shows what goes, then asks once`() throws {
+    @Test func `prune lists what it will remove and asks for confirmation once`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("prune")
         let id = try #require(calls(&driver).first).id
@@ -168,7 +168,7 @@ import Testing
             Issue.record("nothing is pruned")
             return
         }
-        // The container, and the image that only it had.
+        // The plan removes the container and the image that only this container used.
         #expect(plan.shares.allSatisfy { $0.items.map(\.name) == ["old", "shop/web:3"] })
         #expect(!plan.shares.flatMap(\.spared).isEmpty)
         for node in demo.nodes {
@@ -179,7 +179,7 @@ import Testing
         #expect(driver.text.contains("freed on 5 nodes"))
     }
 
-    @Test func `volumes go by name only, and never while a service mounts them`() {
+    @Test func `prunes volumes only by name, and never while a service mounts them`() {
         let store = demo.builder.store
         let held = [demo.nodes[3]: holdings(3)]
         #expect(PrunePlan(held, in: store).volumeNames == [])
@@ -188,7 +188,7 @@ import Testing
         #expect(plan.shares.flatMap(\.spared).contains { $0.name == "shop_data" })
     }
 
-    @Test func `what a rollback goes back to stays`() {
+    @Test func `keeps the image that a rollback needs`() {
         var demo = demo
         demo.beginUpdate()
         let digest = "nginx@sha256:" + String(repeating: "a", count: 64)
@@ -200,7 +200,7 @@ import Testing
         #expect(plan.shares.flatMap(\.items).map(\.id) == ["c"])
     }
 
-    @Test func `an image stays that a container mounts`() {
+    @Test func `keeps an image that a container mounts`() {
         var user = NodeHoldings.Container(id: "c", name: "c", image: "a", state: "running")
         user.mountedImages = ["docs"]
         let held = NodeHoldings(
@@ -210,7 +210,7 @@ import Testing
         #expect(PrunePlan([demo.nodes[0]: held], in: demo.builder.store).isEmpty)
     }
 
-    @Test func `a read-only console prunes and pulls nothing, and runs no command`() throws {
+    @Test func `a read-only console does not prune, pull or run commands`() throws {
         var settings = ConsoleSettings(themeNames: ["dark"], version: "0.1")
         settings.isReadOnly = true
         var driver = ConsoleDriver(demo.builder, settings: settings)
@@ -230,7 +230,7 @@ import Testing
         ("docker.io/library/nginx:1.27", "nginx:1.27", "nginx"),
         ("example.com:5000/a/b:2", "example.com:5000/a/b:2", "example.com:5000/a/b"),
     ])
-    func `images are found by the names that engines list`(
+    func `matches images by the names that engines list`(
         name: String,
         listed: String,
         repository: String

@@ -6,12 +6,14 @@ import Testing
 
 @testable import Console
 
-/// What the box of a drain says of the tasks, against what then happens to them.
+/// Compares the drain dialog's predictions with what then happens to the tasks.
 struct LiveDrainTests {
     private static let port = PortConfig(targetPort: 80, publishedPort: 9002, publishMode: .host)
 
     @Test(arguments: [false, true])
-    func `a task whose port is taken everywhere is not said to move`(attached: Bool) throws {
+    func `predicts that a task cannot move if its port is taken on all other nodes`(attached: Bool)
+        throws
+    {
         var live = try LiveCluster()
         try live.create("web", replicas: 5) { $0.endpoint = EndpointSpec(ports: [Self.port]) }
         live.run(.seconds(20))
@@ -24,7 +26,7 @@ struct LiveDrainTests {
     }
 
     @Test(arguments: UInt64(1)...20)
-    func `as many tasks wait after a drain as were said to`(seed: UInt64) throws {
+    func `the number of pending tasks after a drain matches the prediction`(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var live = try LiveCluster(workers: 2)
         let node = try live.node("node3")

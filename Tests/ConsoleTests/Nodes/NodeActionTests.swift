@@ -10,7 +10,7 @@ import Testing
 struct NodeActionTests {
     let demo = DemoCluster()
 
-    /// The nodes table with the node of that number (from 1) selected.
+    /// Opens the nodes table and selects the node with the given 1-based number.
     func driver(at node: Int, _ builder: ClusterBuilder? = nil) -> ConsoleDriver {
         var driver = ConsoleDriver(builder ?? demo.builder)
         driver.command("nodes")
@@ -27,7 +27,7 @@ struct NodeActionTests {
     }
 
     @Test(arguments: [("r", NodeAvailability.drain), ("c", .pause)])
-    func `drain and pause ask, then carry the version along`(
+    func `drain and pause ask for confirmation and send the node's version`(
         key: String,
         availability: NodeAvailability
     ) throws {
@@ -39,7 +39,7 @@ struct NodeActionTests {
         #expect(driver.dialog == nil)
     }
 
-    @Test func `a drain is done when nothing runs there any more`() throws {
+    @Test func `a drain completes when no task runs on the node`() throws {
         var demo = demo
         var driver = driver(at: 4)
         driver.type("r<tab><enter>")
@@ -62,7 +62,7 @@ struct NodeActionTests {
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `activate of a drained node`() throws {
+    @Test func `activates a drained node`() throws {
         var demo = demo
         demo.builder.change(demo.nodes[3]) { $0.spec.availability = .drain }
         var driver = driver(at: 4, demo.builder)
@@ -75,14 +75,14 @@ struct NodeActionTests {
         )
     }
 
-    @Test func `what is so already is refused with its reason`() {
+    @Test func `rejects a change to the availability that the node already has`() {
         var driver = driver(at: 4)
         driver.type("u")
         #expect(driver.dialog == nil)
         #expect(driver.text.contains("its availability is active already"))
     }
 
-    @Test func `a drain says what moves, what cannot, and what stays behind`() {
+    @Test func `the drain dialog lists tasks that move, cannot move or are not replaced`() {
         var driver = driver(at: 4)
         driver.type("r")
         let text = driver.text
@@ -98,7 +98,7 @@ struct NodeActionTests {
         #expect(text.contains("$ docker node update --availability drain node4"))
     }
 
-    @Test func `the drain of a manager keeps its vote`() {
+    @Test func `a drained manager keeps its vote`() {
         var driver = driver(at: 1)
         driver.type("r")
         #expect(driver.text.contains("It stays a leader and keeps its vote"))
@@ -113,7 +113,7 @@ struct NodeActionTests {
         #expect(try driver.takeCommands() == [update(5) { $0.role = .manager }])
     }
 
-    @Test func `the role dialog demotes a manager and warns for the leader`() throws {
+    @Test func `the role dialog demotes a manager and warns if it is the leader`() throws {
         var driver = driver(at: 1)
         driver.type("M")
         #expect(
@@ -124,7 +124,7 @@ struct NodeActionTests {
         #expect(try driver.takeCommands() == [update(1) { $0.role = .worker }])
     }
 
-    @Test func `ROL-3 a demotion that would lose the quorum is refused in the dialog`() {
+    @Test func `ROL-3 the dialog rejects a demotion that would lose quorum`() {
         var demo = demo
         demo.builder.change(demo.nodes[2]) {
             $0.status.state = .down
@@ -137,7 +137,7 @@ struct NodeActionTests {
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `ROL-2 the last manager is not demoted`() {
+    @Test func `ROL-2 the last manager cannot be demoted`() {
         var builder = ClusterBuilder()
         builder.node("alone", role: .manager, leader: true)
         var driver = driver(at: 1, builder)
@@ -145,7 +145,7 @@ struct NodeActionTests {
         #expect(driver.text.contains("refused: it is the last manager of the swarm"))
     }
 
-    @Test func `the label editor saves what is there at the end`() throws {
+    @Test func `the label editor saves the field's final content`() throws {
         var driver = driver(at: 4)
         driver.type("L")
         #expect(driver.dialog?.field.text == "disk=ssd zone=b")
@@ -162,7 +162,7 @@ struct NodeActionTests {
         )
     }
 
-    @Test func `a ready worker is removed by force, after its name was typed`() {
+    @Test func `force-removes a ready worker after its name is typed`() {
         var driver = driver(at: 5)
         driver.type("^d")
         driver.type("node<enter><enter>")
@@ -171,7 +171,7 @@ struct NodeActionTests {
         #expect(driver.takeCommands() == [.removeNode(demo.nodes[4], force: true)])
     }
 
-    @Test func `ROL-20 a manager has to be demoted before it is removed`() {
+    @Test func `ROL-20 a manager must be demoted before it is removed`() {
         var driver = driver(at: 2)
         driver.type("^d")
         #expect(driver.text.contains("refused: it is a manager: demote it first"))
@@ -179,7 +179,7 @@ struct NodeActionTests {
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `RFT-22 the power of a manager says what becomes of the quorum`() {
+    @Test func `RFT-22 the dialog for powering off a manager shows the effect on quorum`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("fault node1 off")
         #expect(driver.text.contains("now:   3 managers, 3 reachable, survives 1 loss"))

@@ -6,9 +6,9 @@ import Testing
 
 @testable import Console
 
-/// Why a task died, on the page that explains it.
+/// Tests the page that explains why a task died.
 struct PostMortemTests {
-    /// A service whose only replica died twice, and runs again.
+    /// A service whose only replica died twice and is running again.
     private struct Ward {
         var builder = ClusterBuilder()
         let service: ServiceID
@@ -56,7 +56,7 @@ struct PostMortemTests {
         return first
     }
 
-    @Test func `a task of a live swarm that dies while it is explained is asked about`() throws {
+    @Test func `queries the node when a live task dies while its page is open`() throws {
         var builder = ClusterBuilder()
         let node = builder.node("node1", role: .manager, leader: true)
         let id = builder.task(builder.service("web"), slot: 1, on: node)
@@ -71,7 +71,7 @@ struct PostMortemTests {
         #expect(try call(&driver).task == id)
     }
 
-    @Test func `a task that waits for a node says so before what its forerunner died of`() throws {
+    @Test func `shows why a task is pending before why its predecessor died`() throws {
         var ward = Ward()
         ward.builder.task(
             ward.service,
@@ -95,7 +95,7 @@ struct PostMortemTests {
         #expect(!driver.text.contains("What the scheduler says"))
     }
 
-    @Test func `a task that was killed for memory says so, with its last words`() throws {
+    @Test func `reports an out-of-memory kill with the task's last log lines`() throws {
         let ward = Ward()
         var driver = ConsoleDriver(ward.builder)
         driver.command("why \(ward.second)")
@@ -126,18 +126,18 @@ struct PostMortemTests {
         #expect(!text.contains("\u{1B}"))
         driver.type("<esc>")
         #expect(driver.takeEffects().contains(.stopAsking(call.id)))
-        // Late news of a page that is closed change nothing.
+        // A late response for a closed page is ignored.
         driver.send(.nodes(call.id, .postMortem(answer)))
     }
 
-    @Test func `a task that runs is explained by the one that died before it`() throws {
+    @Test func `explains a running task by its failed predecessor`() throws {
         let ward = Ward()
         var driver = ConsoleDriver(ward.builder)
         driver.command("why web.1")
         #expect(try call(&driver).task == ward.second)
     }
 
-    @Test func `nobody is asked about a task that is well, nor twice about one that died`() throws {
+    @Test func `queries no node for a healthy task, and only once for a dead task`() throws {
         var builder = ClusterBuilder()
         let node = builder.node("node1", role: .manager, leader: true)
         let service = builder.service("web")
@@ -155,7 +155,7 @@ struct PostMortemTests {
         #expect(!driver.takeEffects().contains { if case .askNodes = $0 { true } else { false } })
     }
 
-    @Test func `what a node does not tell is said, and the rest is there`() throws {
+    @Test func `reports a node that does not respond and shows the remaining details`() throws {
         let ward = Ward(.orphaned, error: "")
         var driver = ConsoleDriver(ward.builder)
         driver.command("why \(ward.second)")
@@ -168,7 +168,7 @@ struct PostMortemTests {
         #expect(driver.text.contains("1 × task: non-zero exit (1)"))
     }
 
-    @Test func `the words of a failed health check are shown`() throws {
+    @Test func `shows the output of a failed health check`() throws {
         let ward = Ward(error: "task: non-zero exit (137): dockerexec: unhealthy container")
         var driver = ConsoleDriver(ward.builder)
         driver.command("why \(ward.second)")
@@ -195,16 +195,16 @@ struct PostMortemTests {
         (127, "not found"), (137, "SIGKILL"), (139, "SIGSEGV"), (143, "SIGTERM"),
         (159, "signal 31"),
     ])
-    func `exit codes have a meaning`(code: Int32, words: String) {
+    func `explains well-known exit codes`(code: Int32, words: String) {
         #expect(ExitMeaning.words(code)?.english.contains(words) == true)
     }
 
     @Test(arguments: [1, 2, 3, 42, 125, 128, 193])
-    func `other codes are the application's own`(code: Int32) {
+    func `does not interpret application-specific exit codes`(code: Int32) {
         #expect(ExitMeaning.words(code) == nil)
     }
 
-    @Test func `programs get the same as data`() throws {
+    @Test func `provides the same explanation as JSON`() throws {
         let ward = Ward()
         let question = try WhyQuestion(
             "\(ward.second)",

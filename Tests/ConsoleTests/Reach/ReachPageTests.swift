@@ -7,7 +7,7 @@ import Testing
 
 @testable import Console
 
-/// The page about ways to nodes, and shells that were left running.
+/// Tests the node connections page and detached shells.
 struct ReachPageTests {
     private let demo = DemoCluster()
 
@@ -19,13 +19,13 @@ struct ReachPageTests {
         )
     ])
 
-    /// What the console asks of nodes' engines.
+    /// Returns the console's pending request to the nodes' engines.
     private func call(_ driver: inout ConsoleDriver) -> (nodes: [NodeID], id: NodeCallID)? {
         for case .askNodes(.reach(let nodes), let id) in driver.takeEffects() { return (nodes, id) }
         return nil
     }
 
-    @Test func `a node is asked, and says how it was reached`() throws {
+    @Test func `queries a node and shows how it was reached`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("reach node2")
         let asked = try #require(call(&driver))
@@ -44,7 +44,7 @@ struct ReachPageTests {
         }
     }
 
-    @Test func `a node that cannot be reached says why, and what to type`() throws {
+    @Test func `shows why a node is unreachable and the command that fixes it`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("reach")
         let asked = try #require(call(&driver))
@@ -66,7 +66,7 @@ struct ReachPageTests {
         #expect(driver.takeEffects().contains(.stopAsking(asked.id)))
     }
 
-    @Test func `a shell that was left is listed, and gone back to by its number`() throws {
+    @Test func `lists a detached shell and reattaches to it by number`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("shells")
         #expect(driver.text.contains("no shell was left running"))
@@ -90,7 +90,7 @@ struct ReachPageTests {
         #expect(driver.text.contains("sh in worker.1 has ended"))
     }
 
-    @Test func `who may only look reaches nodes, and no shell`() throws {
+    @Test func `a read-only console can reach nodes but not shells`() throws {
         var driver = ConsoleDriver(demo.builder, settings: ConsoleSettings(readOnly: true))
         driver.command("reach node2")
         #expect(call(&driver) != nil)
@@ -104,7 +104,7 @@ struct ReachPageTests {
     @Test(arguments: [
         ("worker", true), ("worker.1", true), ("nosuch", false), ("worker.99", false),
     ])
-    func `a word means a running task`(word: String, isFound: Bool) throws {
+    func `resolves a name to a running task`(word: String, isFound: Bool) throws {
         let snapshot = demo.builder.snapshot
         let found = try? TaskChoice(word, in: snapshot, at: demo.builder.wall).task
         #expect((found != nil) == isFound)

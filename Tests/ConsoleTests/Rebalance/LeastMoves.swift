@@ -4,18 +4,18 @@ import SwarmStore
 @testable import Console
 @testable import Operations
 
-/// The least number of moves that make a cluster as level as it is after a rebalance, by search
-/// through all that Swarm can be told in whatever order.
+/// Finds the minimum number of moves that balance a cluster as well as a rebalance did, by
+/// searching every sequence of Swarm operations.
 ///
-/// Deeper and deeper, cut where no number of moves that is left can be enough. Swarm's own choices
-/// are written here once more, as its source has them.
+/// Uses iterative deepening and prunes branches that the remaining moves cannot finish. Swarm's
+/// placement choices are reimplemented here from its source.
 struct LeastMoves {
-    /// The node of each slot of a service.
+    /// Maps each slot of a service to its node.
     private typealias Slots = [Int: Int]
 
     private struct State: Hashable {
         var services: [Slots]
-        /// Tasks on each node, those that stay included.
+        /// The number of tasks on each node, including tasks that cannot move.
         var loads: [Int]
     }
 
@@ -45,15 +45,15 @@ struct LeastMoves {
         (self.start, self.takers) = (start, takers)
     }
 
-    /// Whether fewer moves than that lead to a cluster in which every service is level, and the
-    /// nodes' squares add up to no more.
+    /// Returns whether fewer than `count` moves can balance every service while keeping the sum of
+    /// squared node loads at or below `squares`.
     mutating func isPossible(inFewerThan count: Int, squares: Int) -> Bool {
         guard count > 0 else { return false }
         seen = [:]
         return search(start, left: count - 1, squares: squares)
     }
 
-    /// How far the nodes are from being level.
+    /// Returns the sum of squared node loads, which measures imbalance.
     static func squares(_ store: Store) -> Int {
         store.nodes.filter(\.acceptsNewTasks).reduce(0) { sum, node in
             let count = store.tasks(on: node.id).count { $0.desiredState <= .running }
@@ -79,7 +79,7 @@ struct LeastMoves {
         return false
     }
 
-    /// Moves that are needed at least, each of which takes one task from a node.
+    /// Returns a lower bound on the moves needed, given that each move takes one task off a node.
     private func bound(_ state: State, squares: Int) -> Int {
         var uneven = 0
         for (service, slots) in state.services.enumerated() {
@@ -103,9 +103,10 @@ struct LeastMoves {
         return max(uneven, steps)
     }
 
-    // MARK: - What Swarm can be told
+    // MARK: - Swarm operations
 
-    /// Where the scheduler puts one more: the fewest of the service, then the fewest of all.
+    /// Returns the scheduler's choice for a new task: the node with the fewest tasks of the
+    /// service, then the fewest tasks overall.
     private func choice(_ service: Int, in state: State, but node: Int? = nil) -> Int? {
         takers[service].filter { $0 != node }.min { one, other in
             let counts = [one, other].map { place in
@@ -115,7 +116,7 @@ struct LeastMoves {
         }
     }
 
-    /// One replica more and one fewer: the last of the keep-order goes.
+    /// Scales up by one and back down, which removes the last task in Swarm's keep order.
     private func exchange(_ service: Int, in state: State) -> State? {
         guard let to = choice(service, in: state) else { return nil }
         var next = state
@@ -135,7 +136,7 @@ struct LeastMoves {
         return next == state ? nil : next
     }
 
-    /// A constraint against a node where the service has one task.
+    /// Adds a constraint that excludes a node where the service has exactly one task.
     private func departure(_ service: Int, from node: Int, in state: State) -> State? {
         let slots = state.services[service].filter { $0.value == node }
         guard slots.count == 1, let slot = slots.first?.key,

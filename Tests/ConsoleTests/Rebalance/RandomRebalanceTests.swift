@@ -6,7 +6,7 @@ import Testing
 
 @testable import Console
 
-/// Random clusters of which a node was lost for a while.
+/// Tests rebalancing random clusters after a temporary node outage.
 struct RandomRebalanceTests {
     private func stage(_ seed: UInt64) throws -> RebalanceStage {
         var random = SeededGenerator(seed: seed)
@@ -29,7 +29,7 @@ struct RandomRebalanceTests {
     }
 
     @Test(arguments: 1...50 as ClosedRange<UInt64>)
-    func `never more moves than the least number, and no service below its replicas`(
+    func `uses the minimum number of moves and never drops a service below its replicas`(
         seed: UInt64
     ) throws {
         var stage = try stage(seed)
@@ -44,7 +44,7 @@ struct RandomRebalanceTests {
         #expect(stage.store.services.map(\.spec) == specs)
         stage.run(.seconds(10))
         #expect(RebalancePlan(stage.store).isEmpty, "it is not level")
-        // As many tasks have gone elsewhere as there were moves.
+        // The number of relocated tasks equals the number of moves.
         let places = before.allTasks.filter { $0.desiredState <= .running }
         let stayed = places.count { stage.store.task($0.id)?.desiredState == .running }
         #expect(places.count - stayed == plan.moves.count)

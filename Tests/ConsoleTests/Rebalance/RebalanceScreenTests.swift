@@ -8,9 +8,9 @@ import Testing
 
 @testable import Console
 
-/// A rebalance as the console asks about it, carries it out and shows it.
+/// Tests how the console confirms, runs and displays a rebalance.
 struct RebalanceScreenTests {
-    /// Three services of which nothing is on the last node, as after it came back.
+    /// Returns three services with no tasks on the last node, as if that node had just recovered.
     private func cluster() -> ClusterBuilder {
         var builder = ClusterBuilder()
         let nodes = [
@@ -30,7 +30,7 @@ struct RebalanceScreenTests {
         return builder
     }
 
-    /// Accepts what was asked, and shows the cluster after it.
+    /// Applies the pending commands and sends the console the resulting snapshot.
     private func follow(_ driver: inout ConsoleDriver, _ builder: inout ClusterBuilder) {
         builder.pass(.seconds(1))
         for case .perform(let command, let operation) in driver.takeEffects() {
@@ -40,7 +40,7 @@ struct RebalanceScreenTests {
         driver.show(builder)
     }
 
-    @Test func `the box tells which tasks move where, and which stay`() throws {
+    @Test func `the dialog lists which tasks move where and which stay`() throws {
         var driver = ConsoleDriver(cluster())
         driver.command("rebalance")
         #expect(driver.text.contains("2 tasks have to move, no fewer"))
@@ -54,7 +54,7 @@ struct RebalanceScreenTests {
         #expect(driver.takeCommands() == [])
     }
 
-    @Test func `the page follows it, and x puts back what is under way`() throws {
+    @Test func `the page tracks progress, and x reverts the move in progress`() throws {
         var builder = cluster()
         let web = try #require(builder.store.service(named: "web"))
         var driver = ConsoleDriver(builder)
@@ -72,7 +72,7 @@ struct RebalanceScreenTests {
         #expect(driver.text.contains("docker service update --update-delay 24h0m0s"))
     }
 
-    @Test func `one that an earlier console left half done is told of, and put back`() throws {
+    @Test func `reports and reverts a rebalance that an earlier console left unfinished`() throws {
         var builder = cluster()
         let web = try #require(builder.store.service(named: "web"))
         var first = ConsoleDriver(builder)
@@ -87,7 +87,7 @@ struct RebalanceScreenTests {
         #expect(builder.store.service(web.id)?.spec == web.spec)
     }
 
-    @Test func `it can be looked ahead of`() {
+    @Test func `whatif forecasts a rebalance`() {
         var builder = cluster()
         builder.forecasts = .exact
         var driver = ConsoleDriver(builder)
@@ -100,7 +100,7 @@ struct RebalanceScreenTests {
         #expect(driver.text.contains("what if: Rebalance"))
     }
 
-    @Test func `the page of a rebalance`() throws {
+    @Test func `renders the rebalance page`() throws {
         for (columns, rows) in Golden.sizes {
             var builder = cluster()
             var driver = ConsoleDriver(builder, size: Size(columns: columns, rows: rows))

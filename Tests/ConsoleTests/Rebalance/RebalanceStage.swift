@@ -9,11 +9,11 @@ import Testing
 
 @testable import Console
 
-/// A World on which a rebalance is carried out, and every instant of it watched.
+/// Runs a rebalance on a World and observes every instant of it.
 struct RebalanceStage {
     private(set) var world: World
     private(set) var rebalance: Rebalance?
-    /// Services that were seen with fewer running replicas than they are to have.
+    /// Services that were observed with fewer running replicas than desired.
     private(set) var short: Set<String> = []
     private var replicas: [ServiceID: Int] = [:]
     private var requests: RequestID = 0
@@ -90,7 +90,7 @@ struct RebalanceStage {
         try perform(.updateNode(node.id, version: node.meta.version, spec: spec))
     }
 
-    /// Takes a node's tasks away and lets it take some again, as after a reboot.
+    /// Drains a node and reactivates it, as a reboot would.
     mutating func emptyAndReturn(_ name: String) throws {
         try set(.drain, of: name)
         run(.seconds(60))
@@ -98,7 +98,7 @@ struct RebalanceStage {
         run(.seconds(5))
     }
 
-    /// Plans and begins it.
+    /// Plans and starts a rebalance.
     @discardableResult
     mutating func begin(only name: String? = nil) throws -> RebalancePlan {
         let plan = RebalancePlan(store, only: try name.map { try service($0).id })
@@ -114,7 +114,7 @@ struct RebalanceStage {
 
     mutating func cancel() { rebalance?.cancel() }
 
-    /// Lets it look every second until it says so, or the time is over.
+    /// Steps the rebalance every second until `isReached` returns true or the time runs out.
     @discardableResult
     mutating func follow(
         atMost seconds: Int,
@@ -133,7 +133,7 @@ struct RebalanceStage {
         return false
     }
 
-    /// Tasks that are wanted on each node, by its name.
+    /// The number of desired tasks on each node, keyed by node name.
     var loads: [String: Int] {
         var loads: [String: Int] = [:]
         for node in store.nodes {

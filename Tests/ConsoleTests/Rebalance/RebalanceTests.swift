@@ -7,9 +7,9 @@ import Testing
 
 @testable import Console
 
-/// A rebalance: as few moves as possible, and no replica less at any moment.
+/// Tests that a rebalance uses the fewest moves and never reduces the running replicas.
 struct RebalanceTests {
-    @Test func `after a node came back, a service is spread over all nodes again`() throws {
+    @Test func `spreads a service over all nodes after a node recovers`() throws {
         var stage = try RebalanceStage(nodes: 3)
         try stage.create("web", replicas: 6)
         stage.run(.seconds(40))
@@ -29,7 +29,7 @@ struct RebalanceTests {
         #expect(RebalancePlan(stage.store).isEmpty)
     }
 
-    @Test func `tasks that are alone on a full node go to the one that came back`() throws {
+    @Test func `moves single-replica tasks from full nodes to the recovered node`() throws {
         var stage = try RebalanceStage(nodes: 3)
         for number in 1...6 { try stage.create("app\(number)", replicas: 1) }
         stage.run(.seconds(40))
@@ -44,7 +44,7 @@ struct RebalanceTests {
         #expect(RebalancePlan(stage.store).isEmpty)
     }
 
-    @Test func `what may not run twice stays, with the reason`() throws {
+    @Test func `skips tasks that must not run twice and gives the reason`() throws {
         var stage = try RebalanceStage(nodes: 2)
         try stage.create("agent", replicas: nil)
         try stage.create("db", replicas: 1) {
@@ -70,7 +70,7 @@ struct RebalanceTests {
         )
     }
 
-    @Test func `constraints, limits on a node and paused nodes are kept`() throws {
+    @Test func `respects constraints, per-node limits and paused nodes`() throws {
         var stage = try RebalanceStage(nodes: 4)
         try stage.create("one", replicas: 2) {
             $0.task.placement.constraints = ["node.hostname != node4"]
@@ -87,7 +87,7 @@ struct RebalanceTests {
         #expect(stage.short == [])
     }
 
-    @Test func `giving up puts the service back that is at work`() throws {
+    @Test func `canceling restores the service that is being moved`() throws {
         var stage = try RebalanceStage(nodes: 3)
         try stage.create("web", replicas: 6)
         stage.run(.seconds(40))
@@ -104,7 +104,7 @@ struct RebalanceTests {
         #expect(stage.short == [])
     }
 
-    @Test func `whoever begins again puts back what was left half done`() throws {
+    @Test func `a new rebalance restores services left by an unfinished one`() throws {
         var stage = try RebalanceStage(nodes: 3)
         try stage.create("web", replicas: 6)
         stage.run(.seconds(40))
@@ -112,14 +112,14 @@ struct RebalanceTests {
         let spec = try stage.service("web").spec
         try stage.begin()
         #expect(try stage.follow(atMost: 30) { $0.items.first?.state == .moving })
-        // The console ended here; a new one knows the cluster only.
+        // The console exits here. A new console knows only the cluster's state.
         let plan = try stage.begin()
         #expect(plan.leftovers == [try stage.service("web").id] && !plan.isEmpty)
         #expect(try stage.follow(atMost: 60))
         #expect(try stage.service("web").spec == spec)
     }
 
-    @Test func `a replacement that fails is undone, and the service stays as it was`() throws {
+    @Test func `reverts a failed replacement and leaves the service unchanged`() throws {
         var builder = ClusterBuilder()
         let nodes = ["node1", "node2"].map { builder.node($0, role: .worker) }
         let web = builder.service("web", replicas: 2)

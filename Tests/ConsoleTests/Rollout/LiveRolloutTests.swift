@@ -5,10 +5,10 @@ import Testing
 
 @testable import Console
 
-/// The rollout screen of a cluster that lives, followed from the start and opened late.
+/// Tests the rollout screen on a running cluster, opened both at the start and later.
 struct LiveRolloutTests {
     @Test(arguments: [(1, 3), (1, 9), (1, 30), (2, 9), (3, 10), (0, 2)])
-    func `places that are given up half way are no part of it`(
+    func `excludes slots that are scaled away during the update`(
         parallelism: UInt64,
         seconds: Int
     ) throws {
@@ -29,7 +29,7 @@ struct LiveRolloutTests {
     }
 
     @Test(arguments: [10, 30, 60, 120])
-    func `an update that stopped for failures has had some, however late one looks`(
+    func `an update paused by failures shows them however late the screen is opened`(
         seconds: Int
     ) throws {
         var live = try LiveCluster()
@@ -43,7 +43,7 @@ struct LiveRolloutTests {
         #expect(!live.words.contains(" 0 failed"))
     }
 
-    /// Five replicas, one a node, and each new one is to run before the old one stops.
+    /// Returns a stalled update: five replicas, one per node, with start-first order.
     private func standing() throws -> LiveCluster {
         var live = try LiveCluster()
         try live.create("one", replicas: 5) {
@@ -57,7 +57,7 @@ struct LiveRolloutTests {
         return live
     }
 
-    @Test func `the header misses no replica while a task waits beside the one that it replaces`()
+    @Test func `the header reports no missing replica while a replacement task is pending`()
         throws
     {
         var live = try standing()
@@ -67,7 +67,9 @@ struct LiveRolloutTests {
         #expect(live.words.contains("one 5/7"))
     }
 
-    @Test func `an update that no node lets go on stands, and says why and what helps`() throws {
+    @Test func `shows an update that no node can accept as stalled, with the cause and fixes`()
+        throws
+    {
         var live = try standing()
         #expect(live.words.contains("update STANDS"))
         #expect(live.words.contains("max replicas per node limit exceed"))
@@ -82,7 +84,7 @@ struct LiveRolloutTests {
     }
 
     @Test(arguments: ["a rollback", "stop-first"])
-    func `a global service's update stands for a port that the old task holds`(
+    func `a global service's update stalls on a port that the old task holds`(
         way: String
     ) throws {
         var live = try LiveCluster()
@@ -112,7 +114,7 @@ struct LiveRolloutTests {
         #expect(live.words.contains("5/5 new"))
     }
 
-    @Test func `a forecast says why an update stops that leaves the old tasks alone`() throws {
+    @Test func `a forecast explains a failing update that leaves the old tasks running`() throws {
         var live = try LiveCluster()
         try live.create("web", replicas: 2) { $0.update = UpdateConfig(order: .startFirst) }
         live.run(.seconds(20))
@@ -121,7 +123,7 @@ struct LiveRolloutTests {
         #expect(!live.words.contains("No task moves"))
     }
 
-    @Test func `tasks that wait are not at work where no update is`() throws {
+    @Test func `does not count pending tasks as in progress when there is no update`() throws {
         var live = try LiveCluster()
         try live.create("a", replicas: 2) {
             $0.task.placement.constraints = ["node.labels.for==a"]
@@ -137,7 +139,7 @@ struct LiveRolloutTests {
     }
 
     @Test(arguments: ["a rollback", "one more node", "a higher limit with stop-first"])
-    func `what is said to help does`(way: String) throws {
+    func `each suggested fix unblocks the update`(way: String) throws {
         var live = try standing()
         switch way {
         case "a rollback":
@@ -158,7 +160,7 @@ struct LiveRolloutTests {
 }
 
 extension LiveRolloutTests {
-    @Test func `the window's title follows a rollout, and its end is told once`() throws {
+    @Test func `the window title tracks a rollout, and completion is reported once`() throws {
         var live = try LiveCluster()
         try live.create("web", replicas: 4, image: "myapp:v1")
         live.run(.seconds(20))

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Console
 
-/// Rollouts in which the image does not tell old tasks from new ones, here and on an engine.
+/// Tests rollouts where old and new tasks share an image, both simulated and through an engine.
 struct PartialRolloutTests {
     private func cluster(
         attached: Bool,
@@ -24,7 +24,7 @@ struct PartialRolloutTests {
         return live
     }
 
-    /// What the screen says to who has looked on, and to who comes now.
+    /// Returns the screen's text for a console that watched from the start and for a new console.
     private func accounts(_ live: LiveCluster) -> [String] {
         var late = live
         late.attachAnew()
@@ -33,7 +33,7 @@ struct PartialRolloutTests {
     }
 
     @Test(arguments: [false, true], [5, nil] as [UInt64?])
-    func `other ports replace each task in its turn`(attached: Bool, replicas: UInt64?) throws {
+    func `a port change replaces each task in turn`(attached: Bool, replicas: UInt64?) throws {
         var live = try cluster(attached: attached, replicas: replicas)
         try live.update("web") {
             $0.endpoint = EndpointSpec(ports: [PortConfig(targetPort: 80, publishedPort: 8080)])
@@ -49,7 +49,9 @@ struct PartialRolloutTests {
     }
 
     @Test(arguments: [false, true])
-    func `tasks that meet a new constraint are kept, and are in no batch`(attached: Bool) throws {
+    func `keeps tasks that satisfy a new constraint and excludes them from batches`(attached: Bool)
+        throws
+    {
         var live = try cluster(attached: attached)
         try live.update("web") {
             $0.task.placement.constraints = ["node.hostname != node4", "node.hostname != node5"]
@@ -66,8 +68,7 @@ struct PartialRolloutTests {
     }
 
     @Test(arguments: [false, true])
-    func `a rollback of ports half way ends with all tasks as they should be`(attached: Bool) throws
-    {
+    func `rolling back a port change halfway leaves all tasks up to date`(attached: Bool) throws {
         var live = try cluster(attached: attached)
         try live.update("web") {
             $0.endpoint = EndpointSpec(ports: [PortConfig(targetPort: 80, publishedPort: 8080)])
@@ -83,7 +84,7 @@ struct PartialRolloutTests {
     }
 
     @Test(arguments: [false, true])
-    func `an update that was rolled back by itself has had failures`(attached: Bool) throws {
+    func `an automatically rolled back update reports its failures`(attached: Bool) throws {
         var live = try cluster(attached: attached) { $0.update?.failureAction = .rollback }
         try live.update("web") { $0.task.container.image = "myapp:crash" }
         live.run(.seconds(100))
@@ -97,7 +98,7 @@ struct PartialRolloutTests {
         arguments: ["a rollback", "a forced update"],
         [false, true]
     )
-    func `an update stands whose new task was lost with its node, until one of its ways is taken`(
+    func `an update stalls when its new task is lost with its node, until a fix is applied`(
         way: String,
         attached: Bool
     ) throws {
@@ -129,7 +130,8 @@ struct PartialRolloutTests {
         #expect(live.words.contains("complete"), "\(live.words)")
     }
 
-    @Test func `a task that was on its way at the end does not stay so`() throws {
+    @Test func `a task that was starting after the update ended does not stay in progress`() throws
+    {
         var live = try cluster(attached: false, replicas: 1)
         try live.update("web") { $0.task.container.image = "myapp:v2" }
         live.run(.seconds(100))
@@ -144,7 +146,7 @@ struct PartialRolloutTests {
     }
 
     @Test(arguments: [false, true], [5, nil] as [UInt64?])
-    func `why and the status of an update that stands say what its screen says`(
+    func `why and status report a stalled update as the rollout screen does`(
         attached: Bool,
         replicas: UInt64?
     ) throws {

@@ -35,7 +35,7 @@ struct PauseTests {
     }
 
     @Test(arguments: [false, true])
-    func `a console that may write rolls back a paused update that fails`(isReadOnly: Bool) throws {
+    func `a writable console rolls back a paused update that fails`(isReadOnly: Bool) throws {
         var demo = try paused().0
         var driver = ConsoleDriver(demo.builder, settings: ConsoleSettings(readOnly: isReadOnly))
         #expect(driver.takeCommands() == [])
@@ -53,7 +53,7 @@ struct PauseTests {
         #expect(images == (isReadOnly ? [] : ["shop/web:4"]))
     }
 
-    @Test func `a key that the user has bound is not taken by the pause action`() {
+    @Test func `the pause action does not override a key that the user has bound`() {
         let keymap = Keymap(overrides: ["service.logs": [.character("p")]])
         #expect(keymap.conflicts.isEmpty)
         #expect(keymap.action(for: .character("p"), on: .rollout)?.id == "service.logs")

@@ -21,7 +21,7 @@ struct RolloutTests {
         )
     }
 
-    /// What the rollout screen says of an update that never ends, all others say too.
+    /// Checks that the other screens report a stalled update as the rollout screen does.
     private func expectStandstill(of demo: DemoCluster) {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services shop")
@@ -32,7 +32,10 @@ struct RolloutTests {
         #expect(findings.contains { $0.severity == .warning && $0.reason.hasPrefix("all are new") })
     }
 
-    @Test mutating func `an update is not said to stand because its engine is silent`() throws {
+    @Test
+    mutating func `does not report an update as stalled just because the engine is unreachable`()
+        throws
+    {
         demo.beginUpdate()
         for slot in 3...4 { run(&demo, slot: slot) }
         for slot in 5...6 { demo.builder.task(demo.web, slot: slot, on: demo.nodes[0], .running) }
@@ -48,7 +51,7 @@ struct RolloutTests {
         #expect(standstill() == nil)
     }
 
-    /// Lets the newest task of a slot run now.
+    /// Marks the newest task of a slot as running now.
     func run(_ demo: inout DemoCluster, slot: Int) {
         guard let task = demo.builder.store.tasks(of: demo.web, in: .slot(slot)).last else {
             return
@@ -59,7 +62,10 @@ struct RolloutTests {
         }
     }
 
-    @Test mutating func `an update that began before is read off service and tasks`() throws {
+    @Test
+    mutating func `reconstructs an update already in progress from the service and its tasks`()
+        throws
+    {
         demo.beginUpdate()
         let reading = try reading(demo)
         #expect(reading.total == 6)
@@ -73,7 +79,7 @@ struct RolloutTests {
         #expect(reading.batch?.count == 3)
     }
 
-    @Test mutating func `each slot has its old and new task and the time in each phase`() throws {
+    @Test mutating func `each slot shows its old task, new task and time in each phase`() throws {
         demo.beginUpdate()
         let rows = try reading(demo).rows(0..<6)
         #expect(rows.map(\.slot.place) == (1...6).map { .slot($0) })
@@ -89,7 +95,7 @@ struct RolloutTests {
         #expect(rows[4].state == .untouched)
     }
 
-    @Test func `what nobody saw of a task's way is one stretch of all its phases`() throws {
+    @Test func `merges a task's unobserved phases into one span`() throws {
         func stretches(
             _ state: TaskState,
             isSampled: Bool = true,
@@ -136,9 +142,9 @@ struct RolloutTests {
                 stretch(.watch ... .watch, 5),
             ]
         )
-        // The newest state itself was not seen to begin.
+        // The start of the latest state was not observed either.
         #expect(try stretches(.ready) { _, _ in } == [stretch(.assign ... .prepare, 60)])
-        // Between two looks it may have run; a cluster of skep's own tells each state.
+        // The task may have run between two samples. A simulated cluster reports every state.
         let ended: (inout TaskMilestones, (Int) -> Moment) -> Void = {
             $0.preparing = $1(2)
             $0.ended = $1(4)
@@ -150,7 +156,7 @@ struct RolloutTests {
         )
     }
 
-    @Test mutating func `the monitor is counted down slot by slot`() throws {
+    @Test mutating func `counts down the monitor period for each slot`() throws {
         demo.beginUpdate()
         run(&demo, slot: 3)
         demo.builder.pass(.seconds(2))
@@ -159,7 +165,7 @@ struct RolloutTests {
         #expect(try reading(demo).rows(2..<3)[0].state == .done)
     }
 
-    @Test func `UPD-33 the failure that makes it act`() throws {
+    @Test func `UPD-33 computes how many failures trigger the failure action`() throws {
         let cases: [(total: UInt64, ratio: Float, limit: Int?)] = [
             (10, 0.2, 3), (6, 0.2, 2), (6, 0, 1), (10, 0.3, 4), (10, 0.7, 8), (3, 1, nil),
             (1, 0.5, 1),
@@ -181,7 +187,7 @@ struct RolloutTests {
         }
     }
 
-    @Test func `UPD-30 with continue no failure counts`() throws {
+    @Test func `UPD-30 no number of failures triggers the continue action`() throws {
         var builder = ClusterBuilder()
         let id = builder.service("s") { $0.update = UpdateConfig(failureAction: .continue) }
         builder.task(id, slot: 1, on: nil)
@@ -191,7 +197,7 @@ struct RolloutTests {
         #expect(reading.failuresToAct == nil)
     }
 
-    @Test func `UPD-51 the last slot is watched for delay and monitor`() throws {
+    @Test func `UPD-51 monitors the last slot for the delay plus the monitor period`() throws {
         let cases: [(delay: Int64, monitor: Int64?, watch: Int64)] = [
             (0, nil, 5), (4, nil, 9), (4, 10, 14), (10, 5, 21), (5, 5, 11),
         ]
@@ -212,13 +218,13 @@ struct RolloutTests {
         }
     }
 
-    @Test mutating func `the estimate is the median of finished slots`() throws {
+    @Test mutating func `estimates the remaining time from the median of finished slots`() throws {
         demo.beginUpdate()
-        // Four slots are left, two at a time, 3.1 s each, then 5 s of watching.
+        // Four slots remain, two at a time at 3.1 s each, followed by 5 s of monitoring.
         #expect(try reading(demo).estimate == .milliseconds(2 * 3_100 + 5_000))
     }
 
-    @Test mutating func `a rollout is followed live and stays readable when it is over`() throws {
+    @Test mutating func `tracks a rollout live and keeps it readable after it completes`() throws {
         var driver = ConsoleDriver(demo.builder)
         demo.beginUpdate()
         driver.show(demo.builder)
@@ -241,7 +247,7 @@ struct RolloutTests {
         }
         driver.show(demo.builder)
         #expect(driver.text.contains("complete in 5.0 s if nothing fails"))
-        // It is late, since the updater waits for a task that its node took with it.
+        // Completion is overdue because the updater waits for a task that was lost with its node.
         var late = demo
         late.builder.pass(.seconds(16))
         driver.show(late.builder)
@@ -260,7 +266,7 @@ struct RolloutTests {
         )
         driver.show(demo.builder)
         #expect(driver.text.contains("update complete 00:19"))
-        // The swarm forgets tasks; the screen does not.
+        // The screen keeps its data after the swarm deletes old tasks.
         demo.builder.pass(.seconds(600))
         for task in demo.builder.store.tasks(of: demo.web) where task.isDead {
             demo.builder.store.beginTransaction()
@@ -271,7 +277,8 @@ struct RolloutTests {
         #expect(driver.text.contains("6/6 new"))
     }
 
-    @Test mutating func `UPD-31 an early end counts as a failure, its replacement does not`() throws
+    @Test mutating func `UPD-31 an early exit counts as a failure, but its replacement does not`()
+        throws
     {
         var driver = ConsoleDriver(demo.builder)
         demo.beginUpdate()
@@ -294,7 +301,7 @@ struct RolloutTests {
         #expect(driver.text.contains("failed (2 tries)"))
     }
 
-    @Test mutating func `UPD-35 an automatic rollback is shown as one`() throws {
+    @Test mutating func `UPD-35 labels an automatic rollback`() throws {
         var driver = ConsoleDriver(demo.builder)
         demo.beginUpdate()
         driver.show(demo.builder)
@@ -304,13 +311,15 @@ struct RolloutTests {
         let text = driver.text
         #expect(text.contains("AUTOMATIC ROLLBACK under way"))
         #expect(text.contains("shop/web:5 failed, back to shop/web:4"))
-        // Slots 5 and 6 were never touched, slot 4 not yet stopped; the others have to go back.
+        // Slots 5 and 6 were never updated and slot 4 was not stopped yet. The others must roll
+        // back.
         #expect(text.contains("2/6 new"))
         #expect(text.contains("kept, nothing to replace"))
         #expect(!text.contains("failed: shutdown"))
     }
 
-    @Test mutating func `UPD-21 a task that is told to go leaves its slot to the one that stays`()
+    @Test
+    mutating func `UPD-21 a slot shows the surviving task, not the task that is shutting down`()
         throws
     {
         demo.beginUpdate()
@@ -333,13 +342,13 @@ struct RolloutTests {
         #expect(demo.builder.store.currentTask(of: demo.web, in: .slot(6))?.id == kept.id)
     }
 
-    @Test mutating func `slots that a service gives up are dropped, also when all is over`() throws
+    @Test mutating func `drops slots that are scaled away, even after the update completes`() throws
     {
         demo.beginUpdate()
         var driver = ConsoleDriver(demo.builder)
         driver.command("rollout shop_web")
         #expect(driver.text.contains("2/6 new"))
-        // The one is told to go first, as in a cluster of skep's own; the other is gone at once.
+        // Slot 6 is first marked for removal, as in a simulated cluster. Slot 5 disappears at once.
         let last = try #require(demo.builder.store.tasks(of: demo.web, in: .slot(6)).last)
         demo.builder.change(last.id) { $0.desiredState = .remove }
         driver.show(demo.builder)
@@ -365,7 +374,7 @@ struct RolloutTests {
         #expect(!late.text.contains("│6 "))
     }
 
-    @Test mutating func `a rollback that was asked for says so`() throws {
+    @Test mutating func `recognizes a manual rollback`() throws {
         let status = UpdateStatus(
             state: .rollbackStarted,
             startedAt: demo.builder.now,
@@ -375,7 +384,7 @@ struct RolloutTests {
         #expect(try reading(demo).tracker.kind == .manualRollback)
     }
 
-    @Test mutating func `a task without a node says why`() throws {
+    @Test mutating func `shows why a task has no node`() throws {
         demo.beginUpdate()
         demo.builder.task(
             demo.web,
@@ -391,7 +400,7 @@ struct RolloutTests {
         )
     }
 
-    @Test mutating func `scrolling leaves the slots that are followed`() throws {
+    @Test mutating func `scrolling stops following the active slots`() throws {
         demo.beginUpdate()
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 80, rows: 12))
         driver.command("rollout shop_web")
@@ -402,7 +411,7 @@ struct RolloutTests {
         #expect(!driver.text.contains("│6 "))
     }
 
-    @Test mutating func `the services table says how far it is`() throws {
+    @Test mutating func `the services table shows update progress`() throws {
         demo.beginUpdate()
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")

@@ -5,7 +5,7 @@ import Testing
 @testable import Console
 
 struct UpdateMessageTests {
-    @Test func `an update that stops names the task by its place, its node and its error`() throws {
+    @Test func `a paused update's message names the task's slot, node and error`() throws {
         var live = try LiveCluster(workers: 1)
         try live.create("web", replicas: 2)
         live.run(.seconds(20))

@@ -7,9 +7,9 @@ import Testing
 
 @testable import Console
 
-/// A safe drain as the console carries it out and shows it.
+/// Tests how the console runs and displays a safe drain.
 struct DrainScreenTests {
-    /// Begins a drain of node4, and lets the cluster follow its first commands.
+    /// Starts a safe drain of node4 and applies its first commands.
     private func begin(_ driver: inout ConsoleDriver, _ demo: inout DemoCluster) {
         driver.command("safe-drain node4 2")
         driver.type("<tab><enter>")
@@ -17,7 +17,7 @@ struct DrainScreenTests {
         follow(&driver, &demo)
     }
 
-    /// Accepts what was asked, and shows the cluster after it.
+    /// Applies the pending commands and sends the console the resulting snapshot.
     private func follow(_ driver: inout ConsoleDriver, _ demo: inout DemoCluster) {
         demo.builder.pass(.seconds(1))
         for effect in driver.takeEffects() {
@@ -34,7 +34,9 @@ struct DrainScreenTests {
         driver.show(demo.builder)
     }
 
-    @Test func `the dialog's second button begins it, and the node is paused first`() throws {
+    @Test func `the dialog's second button starts a safe drain, which first pauses the node`()
+        throws
+    {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("drain node4")
@@ -54,7 +56,7 @@ struct DrainScreenTests {
         #expect(driver.takeCommands() == [])
     }
 
-    @Test func `the services get their markers together, and every command is in the log`() {
+    @Test func `marks all services together and logs every command`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         begin(&driver, &demo)
@@ -69,7 +71,7 @@ struct DrainScreenTests {
         #expect(driver.text.contains("--update-parallelism 2 --update-order start-first"))
     }
 
-    @Test func `x gives up, and puts the spec and the node back`() {
+    @Test func `x cancels and restores the spec and the node`() {
         var demo = DemoCluster()
         let before = demo.builder.store.service(demo.api)?.spec
         var driver = ConsoleDriver(demo.builder)
@@ -82,7 +84,7 @@ struct DrainScreenTests {
         #expect(driver.text.contains("given up: specs and node are as they were"))
     }
 
-    @Test func `the past that is looked at, and a picture that is held, hold no drain up`() {
+    @Test func `continues while the user views history or freezes the display`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("safe-drain node4 2")
@@ -93,14 +95,14 @@ struct DrainScreenTests {
         follow(&driver, &demo)
         #expect(demo.builder.store.service(demo.api)?.spec.labels["skep.safe-drain"] != nil)
         driver.type("<f8>F")
-        // Its replacements wait for a node, and in the end it goes on to the next service.
+        // The replacement tasks stay pending, so the drain eventually moves to the next service.
         demo.builder.task(demo.api, slot: 3, on: nil, .pending, error: "no suitable node")
         for _ in 0..<16 { follow(&driver, &demo) }
         #expect(demo.builder.store.service(demo.api)?.spec.labels["skep.safe-drain"] == nil)
         #expect(demo.builder.store.services.contains { $0.spec.labels["skep.safe-drain"] != nil })
     }
 
-    @Test func `a drain does not go on by itself on another time line`() {
+    @Test func `does not continue automatically after the timeline branches`() {
         var demo = DemoCluster()
         let before = demo.builder
         var driver = ConsoleDriver(demo.builder)
@@ -117,7 +119,9 @@ struct DrainScreenTests {
         #expect(driver.text.contains("the cluster went to another moment: begin it again"))
     }
 
-    @Test func `a reason stands below its service, and what was lost is not called safe`() throws {
+    @Test func `shows the reason below its service and does not call a lost node safely drained`()
+        throws
+    {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         begin(&driver, &demo)
@@ -126,7 +130,7 @@ struct DrainScreenTests {
         let lines = driver.text.split(separator: "\n")
         let api = try #require(lines.firstIndex { $0.contains("✗ shop_api") })
         #expect(lines[api + 1].contains("no suitable node"))
-        // D is for what is held up, and nothing is yet.
+        // D applies to a blocked drain, and this drain is not blocked yet.
         driver.type("D")
         #expect(driver.text.contains("nothing is held up"))
         demo.builder.change(demo.nodes[3]) { $0.status.state = .down }
@@ -135,19 +139,19 @@ struct DrainScreenTests {
         #expect(!driver.text.contains("safely"))
     }
 
-    @Test func `a replacement that stays new is held as well, though the cluster tells nothing`() {
+    @Test func `treats a replacement stuck in the new state as blocked, even without snapshots`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         begin(&driver, &demo)
         demo.builder.task(demo.api, slot: 3, on: nil, .new)
         follow(&driver, &demo)
         #expect(driver.text.contains("moving its tasks"))
-        // Nothing but the time goes on.
+        // Only time advances, and no snapshot arrives.
         for _ in 0..<3 { driver.pass(.seconds(6)) }
         #expect(driver.text.contains("its networks give its replacement no address"))
     }
 
-    @Test func `a drain that an earlier console left half done is told of at once`() {
+    @Test func `immediately reports a drain that an earlier console left unfinished`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         begin(&driver, &demo)
@@ -165,7 +169,7 @@ struct DrainScreenTests {
         #expect(!reader.text.contains("half done"))
     }
 
-    @Test func `the command asks, and cancel changes nothing`() {
+    @Test func `the command asks for confirmation, and cancel changes nothing`() {
         var driver = ConsoleDriver(DemoCluster().builder)
         driver.command("safe-drain node4 2")
         #expect(driver.text.contains("Safe drain of node node4"))
@@ -176,7 +180,7 @@ struct DrainScreenTests {
         #expect(driver.takeCommands() == [])
     }
 
-    @Test func `a read-only console begins none`() {
+    @Test func `a read-only console cannot start a safe drain`() {
         var driver = ConsoleDriver(
             DemoCluster().builder,
             settings: ConsoleSettings(readOnly: true)
@@ -186,7 +190,7 @@ struct DrainScreenTests {
         #expect(driver.takeCommands() == [])
     }
 
-    @Test func `the page of a safe drain`() throws {
+    @Test func `renders the safe drain page`() throws {
         for (columns, rows) in Golden.sizes + [(100, 30)] {
             var demo = DemoCluster()
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Console
 
-/// Safe drains and rotations that are played on a copy of a cluster.
+/// Tests dry runs of safe drains and rotations on a copy of a cluster.
 struct RehearsalTests {
     private typealias Stage = SafeDrainTests.Stage
 
@@ -22,7 +22,7 @@ struct RehearsalTests {
         )
     }
 
-    @Test func `a safe drain's forecast has no service lower, and what then happens is the same`()
+    @Test func `a safe drain's forecast loses no replica and matches the real drain`()
         throws
     {
         var stage = try Stage()
@@ -53,7 +53,7 @@ struct RehearsalTests {
         }
     }
 
-    @Test func `what could not move is told, and that the drain would stop there and ask`() throws {
+    @Test func `reports tasks that cannot move and that the drain would stop to ask`() throws {
         var stage = try Stage()
         try stage.create("db", replicas: 1) {
             $0.task.placement.constraints = ["node.hostname == node3"]
@@ -67,7 +67,7 @@ struct RehearsalTests {
         #expect(forecast.isSettled)
     }
 
-    @Test func `the only node there is cannot be emptied: all of it is told`() throws {
+    @Test func `reports that the only node cannot be drained`() throws {
         var stage = try Stage(workers: 0)
         try stage.create("web", replicas: 2)
         let forecast = try play(.safeDrain(stage.node("node1").id, parallelism: 2), stage)
@@ -75,14 +75,14 @@ struct RehearsalTests {
         #expect(forecast.services.map(\.lowest) == [2])
     }
 
-    @Test func `a node that is not there is looked ahead of in vain, and that ends`() throws {
+    @Test func `a forecast for a missing node ends with an empty result`() throws {
         var random = SeededGenerator(seed: 8)
         let stage = try Stage()
         let forecast = try play(.safeDrain(NodeID(using: &random), parallelism: 1), stage)
         #expect(forecast.isSettled && forecast.services == [] && forecast.replicas == [])
     }
 
-    @Test func `a rotation replaces the tasks of each user, one service after the other`() throws {
+    @Test func `a rotation replaces the tasks of each affected service in turn`() throws {
         var stage = try Stage()
         try stage.perform(.createConfig(ConfigSpec(name: "site", data: [1])))
         let config = try #require(stage.store.config(named: "site"))

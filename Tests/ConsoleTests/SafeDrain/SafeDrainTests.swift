@@ -9,16 +9,18 @@ import Testing
 @testable import Console
 @testable import Operations
 
-/// A safe drain on a World: the commands it gives are carried out, and every instant is watched.
+/// Runs safe drains on a World, applying their commands and observing every instant.
 struct SafeDrainTests {
-    /// A World, a drain of one node, and the lowest number of replicas that was seen.
+    /// A World, the drain of one node, and the lowest replica counts observed.
     struct Stage {
         var world: World
         var drain: SafeDrain?
         private(set) var lowest: [String: Int] = [:]
         private var requests: RequestID = 0
         private var waiting: Set<RequestID> = []
-        /// Answers that get lost on the way, and count as refusals.
+        /// The number of responses to drop.
+        ///
+        /// A dropped response counts as a rejection.
         var losesAnswers = 0
 
         init(managers: Int = 1, workers: Int = 3) throws {
@@ -99,7 +101,7 @@ struct SafeDrainTests {
             drain = SafeDrain(try node(name), parallelism: parallelism, in: store)
         }
 
-        /// Lets the drain look every second until it says so, or the time is over.
+        /// Steps the drain every second until `isReached` returns true or the time runs out.
         @discardableResult
         mutating func follow(
             atMost seconds: Int,
@@ -126,7 +128,7 @@ struct SafeDrainTests {
     }
 
     @Test(arguments: [RestartPolicy(condition: .none), RestartPolicy(delay: .seconds(3_600))])
-    func `a replica that was missing before is not waited for`(policy: RestartPolicy) throws {
+    func `does not wait for a replica that was already missing`(policy: RestartPolicy) throws {
         var stage = try Stage()
         try stage.create("web", replicas: 4) { $0.task.restart = policy }
         try stage.perform(.removeContainer(try #require(stage.tasks(on: "node2").first).id))
@@ -139,7 +141,7 @@ struct SafeDrainTests {
         #expect(stage.drain?.phase == .done && stage.lowest["web"] == 3)
     }
 
-    @Test func `a replacement that is lost with its node is not waited for`() throws {
+    @Test func `does not wait for a replacement that is lost with its node`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 1) {
             $0.task.placement.constraints = ["node.role == worker"]
@@ -157,7 +159,7 @@ struct SafeDrainTests {
         )
     }
 
-    @Test func `an update that stands is not waited for`() throws {
+    @Test func `does not wait for a stalled update`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 4) {
             $0.task.placement.maxReplicas = 1
@@ -172,7 +174,7 @@ struct SafeDrainTests {
         #expect(stage.drain?.blocked.map(\.obstacle?.message) == ["its update is stalled"])
     }
 
-    @Test func `no service has a replica less, and every spec is as it was`() throws {
+    @Test func `loses no replica and restores every spec`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 6)
         try stage.create("api", replicas: 3) {
@@ -194,12 +196,12 @@ struct SafeDrainTests {
         #expect(stage.lowest["web"] == 6)
         #expect(stage.lowest["api"] == 3)
         #expect(try ["web", "api"].map { try stage.service($0).spec } == specs)
-        // Only the node's own tasks were replaced.
+        // Only the tasks on the drained node were replaced.
         let kept = others.filter { stage.store.task($0)?.state == .running }
         #expect(kept == others)
     }
 
-    @Test func `a plain drain of the same node does lose replicas, so that the watch can see it`()
+    @Test func `a plain drain of the same node loses replicas, which shows that the check works`()
         throws
     {
         var stage = try Stage()
@@ -213,7 +215,7 @@ struct SafeDrainTests {
         #expect(try #require(stage.lowest["web"]) < 6)
     }
 
-    @Test func `a service bound to the node is held with its reason; the others have moved`()
+    @Test func `blocks on a service pinned to the node, gives the reason and moves the others`()
         throws
     {
         var stage = try Stage()
@@ -238,7 +240,7 @@ struct SafeDrainTests {
         #expect(try stage.tasks(on: "node3") == [])
     }
 
-    @Test func `what could not move is tried again once the reason is gone`() throws {
+    @Test func `retries a blocked service once the cause is fixed`() throws {
         var stage = try Stage()
         try stage.create("db", replicas: 1) {
             $0.task.placement.constraints = ["node.labels.disk != hdd", "node.role == worker"]
@@ -267,10 +269,10 @@ struct SafeDrainTests {
         stage.run(.seconds(1))
     }
 
-    @Test func `a replacement that fails leaves the old task where it is`() throws {
+    @Test func `a failed replacement leaves the old task in place`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 3)
-        // From now on the image is one that crashes, though its running containers go on.
+        // New containers of this image crash, but the running containers are unaffected.
         try stage.begin("node3")
         let service = try stage.service("web")
         var spec = service.spec
@@ -287,7 +289,7 @@ struct SafeDrainTests {
         #expect(try stage.service("web").spec.task.placement.constraints == [])
     }
 
-    @Test func `giving up puts specs and node back, in the middle of a move`() throws {
+    @Test func `canceling during a move restores the specs and the node`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 6)
         let spec = try stage.service("web").spec
@@ -303,7 +305,7 @@ struct SafeDrainTests {
         #expect(stage.lowest["web"] == 6)
     }
 
-    @Test func `whoever begins again on a node takes up what was left half done`() throws {
+    @Test func `a new drain of the same node resumes the unfinished one`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 6) {
             $0.update = UpdateConfig(
@@ -316,7 +318,7 @@ struct SafeDrainTests {
         try stage.begin("node3")
         #expect(try stage.follow(atMost: 30) { $0.moves.first?.state == .moving })
         stage.run(.seconds(60))
-        // The console ended here; a new one knows the cluster only.
+        // The console exits here. A new console knows only the cluster's state.
         try stage.begin("node3")
         #expect(stage.drain?.total == 0)
         #expect(try stage.follow(atMost: 60))
@@ -324,7 +326,7 @@ struct SafeDrainTests {
         #expect(try stage.service("web").spec == spec)
     }
 
-    @Test func `lost answers and a new leader make no difference`() throws {
+    @Test func `tolerates lost responses and a leader change`() throws {
         var stage = try Stage(managers: 3, workers: 3)
         try stage.create("web", replicas: 9)
         let spec = try stage.service("web").spec
@@ -342,7 +344,7 @@ struct SafeDrainTests {
         #expect(try stage.service("web").spec == spec)
     }
 
-    @Test func `the mark remembers update settings of every kind`() {
+    @Test func `the marker preserves every kind of update config`() {
         var random = SeededGenerator(seed: 4)
         let node = NodeID(using: &random)
         let marker = ServiceMarker(.drain, node: node, constraints: ["node.id != \(node)"])

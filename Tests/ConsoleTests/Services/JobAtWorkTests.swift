@@ -5,13 +5,15 @@ import Testing
 
 @testable import Console
 
-/// The tasks of a job are wanted complete, not running: no screen takes them for ones that are to go.
+/// Job tasks have the desired state complete, not running.
+///
+/// No screen may treat them as shutting down.
 struct JobAtWorkTests {
     private static let modes: [ServiceMode] = [
         .globalJob, .replicatedJob(maxConcurrent: 5, totalCompletions: 5),
     ]
 
-    /// A job with a task for each node that takes a day.
+    /// Creates a job with one day-long task per node.
     private func job(_ mode: ServiceMode, constraints: [String] = []) throws -> LiveCluster {
         var live = try LiveCluster()
         try live.create("job", image: "alpine") {
@@ -24,7 +26,10 @@ struct JobAtWorkTests {
     }
 
     @Test(arguments: modes, [false, true])
-    func `its tasks run, and count as wanted`(mode: ServiceMode, isAttached: Bool) throws {
+    func `shows job tasks as running and counts them as desired`(
+        mode: ServiceMode,
+        isAttached: Bool
+    ) throws {
         var live = try job(mode)
         if isAttached { live.attachToEngine() }
         live.command("tasks job")
@@ -34,7 +39,9 @@ struct JobAtWorkTests {
         #expect(live.findings.allSatisfy { $0.kind != .replicas })
     }
 
-    @Test(arguments: modes) func `JOB-2 a drain says that they stay`(mode: ServiceMode) throws {
+    @Test(arguments: modes) func `JOB-2 the drain dialog says that job tasks are not moved`(
+        mode: ServiceMode
+    ) throws {
         var live = try job(mode)
         for line in ["drain node3", "safe-drain node3"] {
             live.command(line)
@@ -49,7 +56,7 @@ struct JobAtWorkTests {
     }
 
     @Test(arguments: modes)
-    func `JOB-2 one on a node that is down is not said to run`(mode: ServiceMode) throws {
+    func `JOB-2 does not show a job task on a down node as running`(mode: ServiceMode) throws {
         var live = try job(mode)
         let node = try live.node("node3").id
         live.command("fault kill node3")
@@ -70,7 +77,7 @@ struct JobAtWorkTests {
         #expect(live.store.tally(of: try live.service("job").id).running == 5)
     }
 
-    @Test func `JOB-2 a global job that found no node is not run by a label`() throws {
+    @Test func `JOB-2 adding a label does not run a global job that matched no node`() throws {
         var live = try job(.globalJob, constraints: ["node.labels.x==1"])
         let node = try live.node("node3")
         var spec = node.spec
@@ -85,7 +92,7 @@ struct JobAtWorkTests {
         #expect(live.store.tally(on: node.id).running == 1)
     }
 
-    @Test func `a job whose tasks no node takes is a finding`() throws {
+    @Test func `reports a job whose tasks cannot be scheduled`() throws {
         var live = try job(Self.modes[1], constraints: ["node.labels.x==1"])
         let finding = try #require(live.findings.first { $0.kind == .replicas })
         #expect(finding.severity == .warning)
@@ -94,7 +101,7 @@ struct JobAtWorkTests {
         #expect(live.words.contains("job ·····"))
     }
 
-    @Test(arguments: modes) func `JOB-6 a label runs it anew`(mode: ServiceMode) throws {
+    @Test(arguments: modes) func `JOB-6 a label change reruns the job`(mode: ServiceMode) throws {
         var live = try job(mode)
         live.command("label job a=b")
         #expect(live.words.contains("The job runs anew from the start"))
@@ -104,7 +111,7 @@ struct JobAtWorkTests {
     }
 
     @Test(arguments: modes, ["leave node3", "rm node node3"])
-    func `a node that goes is said to be made up for only where it is`(
+    func `predicts correctly whether job tasks are replaced when a node is removed`(
         mode: ServiceMode,
         line: String
     ) throws {
@@ -121,7 +128,7 @@ struct JobAtWorkTests {
         #expect(words.contains("Global tasks stop here and are not replaced: agent"))
     }
 
-    @Test func `a task of a global job is called by its node`() throws {
+    @Test func `names a global job's task by its node`() throws {
         var live = try job(.globalJob)
         live.command("why job@node4")
         #expect(live.words.contains("Node node4"))

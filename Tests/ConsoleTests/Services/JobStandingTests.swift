@@ -5,9 +5,11 @@ import Testing
 
 @testable import Console
 
-/// What the screens say of jobs: a job fills its places anew whenever a task of it ends.
+/// Tests the status shown for jobs.
+///
+/// A job refills its slots whenever one of its tasks ends.
 struct JobStandingTests {
-    /// A job that replaces nothing that fails, after a minute.
+    /// Returns a job that never restarts failed tasks, after it has run for a minute.
     private func job(_ mode: ServiceMode, _ command: [String]) throws -> LiveCluster {
         var live = try LiveCluster()
         try live.create("job", image: "alpine") {
@@ -21,7 +23,7 @@ struct JobStandingTests {
         return live
     }
 
-    @Test func `JOB-8 tasks that fail beside each other are made anew without an end`() throws {
+    @Test func `JOB-8 tasks that fail concurrently are recreated indefinitely`() throws {
         let two = ServiceMode.replicatedJob(maxConcurrent: 2, totalCompletions: 2)
         var live = try job(two, ["sh", "-c", "sleep 3; exit 1"])
         let count = live.store.tasks(of: try live.service("job").id).count
@@ -32,7 +34,7 @@ struct JobStandingTests {
         #expect(live.store.tasks(of: try live.service("job").id).count > count)
     }
 
-    @Test func `a job that has done its work takes no node, and says so`() throws {
+    @Test func `reports a finished job as complete and offers no placement`() throws {
         for mode in [.globalJob, ServiceMode.replicatedJob(maxConcurrent: 2, totalCompletions: 3)] {
             var live = try job(mode, ["true"])
             #expect(live.words.contains("● complete"))
@@ -42,7 +44,7 @@ struct JobStandingTests {
         }
     }
 
-    @Test func `a global job whose last task fails for good is not complete`() throws {
+    @Test func `a global job is not complete if its last task fails permanently`() throws {
         let command = "if [ $NODE = node3 ]; then sleep 20; exit 1; fi"
         var live = try job(.globalJob, ["sh", "-c", command])
         #expect(live.words.contains("✗ 1 ended for good"))
@@ -50,7 +52,7 @@ struct JobStandingTests {
         #expect(live.words.contains("job@node3"))
     }
 
-    @Test func `an update's box says that a job begins anew, and there is no rollout`() throws {
+    @Test func `the update dialog says that a job reruns, and there is no rollout`() throws {
         let mode = ServiceMode.replicatedJob(maxConcurrent: 2, totalCompletions: 4)
         var live = try job(mode, ["sleep", "1d"])
         live.command("update job")
@@ -63,7 +65,8 @@ struct JobStandingTests {
         #expect(live.words.contains("tasks of job"))
     }
 
-    @Test func `a forecast names each node of a global job and calls none at rest`() throws {
+    @Test func `a forecast lists each node of a global job and does not report convergence`() throws
+    {
         var live = try job(.globalJob, ["sleep", "5"])
         live.command("update job")
         for node in 1...5 { #expect(live.words.contains("job on node\(node) new on node\(node)")) }

@@ -6,19 +6,19 @@ import Testing
 
 @testable import Console
 
-/// Random changes and lost nodes: where nothing happens any more, the rollout promises nothing.
+/// Applies random changes and node failures, then checks that an idle rollout predicts no progress.
 struct RandomStandingTests {
     private static let port = PortConfig(targetPort: 80, publishedPort: 9002, publishMode: .host)
     private static let promises = [
         "under way", "about 0", "if nothing fails", "assigning", "preparing", "held ",
     ]
-    /// Stories in which a node is lost or drained under an update.
+    /// Seeds in which a node is lost or drained during an update.
     private static let losses: [UInt64] = [
         20, 29, 33, 114, 116, 185, 237, 251, 302, 354, 383, 398, 547,
     ]
 
     @Test(arguments: losses + Array(40...70))
-    func `nothing is promised at rest, to who looks on, comes late or asks an engine`(seed: UInt64)
+    func `an idle rollout predicts no progress on existing, new and attached consoles`(seed: UInt64)
         throws
     {
         var random = SeededGenerator(seed: seed)
@@ -28,7 +28,7 @@ struct RandomStandingTests {
             if seed % 5 == 0 {
                 $0.update = UpdateConfig(failureAction: seed % 2 == 0 ? .rollback : .continue)
             }
-            // Tasks that crash come to rest, too.
+            // Limiting restarts lets crashing tasks settle too.
             $0.task.restart = RestartPolicy(delay: .seconds(1), maxAttempts: 1)
         }
         for _ in 0..<4 {

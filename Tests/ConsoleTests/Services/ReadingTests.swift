@@ -10,7 +10,7 @@ import Testing
 struct EventTests {
     var demo = DemoCluster()
 
-    /// The words of the events that a change brings about, oldest first.
+    /// Returns the messages of the events that a change causes, oldest first.
     mutating func words(_ change: (inout DemoCluster) -> Void) -> [String] {
         var driver = ConsoleDriver(demo.builder)
         change(&demo)
@@ -18,7 +18,7 @@ struct EventTests {
         return driver.model.events.events.map(\.words.string)
     }
 
-    @Test mutating func `nodes`() {
+    @Test mutating func `reports node changes`() {
         let words = words { demo in
             demo.builder.change(demo.nodes[3]) {
                 $0.status = NodeStatus(state: .down, message: "heartbeat failure")
@@ -38,7 +38,7 @@ struct EventTests {
         )
     }
 
-    @Test mutating func `what managers know of each other is told when it was seen`() throws {
+    @Test mutating func `timestamps a manager reachability change when it is observed`() throws {
         var driver = ConsoleDriver(demo.builder)
         demo.builder.now = demo.builder.now + .seconds(40)
         var lost = try #require(demo.builder.store.node(demo.nodes[1]))
@@ -52,7 +52,7 @@ struct EventTests {
         #expect(event.moment == demo.builder.now)
     }
 
-    @Test mutating func `services`() {
+    @Test mutating func `reports service changes`() {
         let words = words { demo in
             demo.builder.update(demo.api) {
                 $0.mode = .replicated(replicas: 5)
@@ -68,7 +68,7 @@ struct EventTests {
         #expect(words.contains("service fresh created"))
     }
 
-    @Test mutating func `tasks`() {
+    @Test mutating func `reports task changes`() {
         let words = words { demo in
             demo.builder.task(
                 demo.api,
@@ -94,20 +94,20 @@ struct EventTests {
         #expect(words.contains("shop_api.2 waits for a node: no suitable node"))
     }
 
-    @Test mutating func `many of one sort are told as one`() {
+    @Test mutating func `groups many similar events into one`() {
         let words = words { demo in
             for slot in 10...30 { demo.builder.task(demo.api, slot: slot, on: demo.nodes[0]) }
         }
         #expect(words == ["shop_api: 21 tasks run now"])
     }
 
-    @Test mutating func `an update's state in the engine's own words`() {
+    @Test mutating func `reports an update's state with the engine's message`() {
         let words = words { $0.beginUpdate() }
         #expect(words.contains("shop_web: image shop/web:4 → shop/web:5"))
         #expect(words.contains("shop_web: update in progress"))
     }
 
-    @Test mutating func `enter on an event describes what it is about`() {
+    @Test mutating func `enter on an event describes its object`() {
         var driver = ConsoleDriver(demo.builder)
         demo.builder.change(demo.nodes[3]) { $0.spec.availability = .pause }
         driver.show(demo.builder)
@@ -115,7 +115,7 @@ struct EventTests {
         #expect(driver.model.selection == .node(demo.nodes[3]))
     }
 
-    @Test func `the feed is bounded`() {
+    @Test func `the event log is bounded`() {
         var feed = ClusterEventLog()
         let id = DemoCluster().web
         for number in 0..<1_500 {
@@ -152,7 +152,8 @@ struct ServiceReadingTests {
         )
     }
 
-    @Test func `LIF-62 tasks of a lost node are counted as the engine does, and told apart`() throws
+    @Test func `LIF-62 counts tasks on a lost node as the engine does and labels them as lost`()
+        throws
     {
         let reading = try reading(onNode4: .down, running: 3)
         #expect(reading.replicas == "4/3")
@@ -160,14 +161,14 @@ struct ServiceReadingTests {
         #expect(!reading.isFaulty)
     }
 
-    @Test func `a replica that only a lost node was running is missing`() throws {
+    @Test func `counts a replica that ran only on a lost node as missing`() throws {
         let reading = try reading(onNode4: .down, running: 2)
         #expect(reading.replicas == "3/3")
         #expect(reading.status(nil) == ("1 missing", .warn))
         #expect(reading.isFaulty)
     }
 
-    @Test func `the header counts no task of a lost node as running`() {
+    @Test func `the header does not count tasks on a lost node as running`() {
         var demo = DemoCluster()
         let all = demo.builder.store.taskTally
         #expect(
@@ -180,7 +181,7 @@ struct ServiceReadingTests {
         #expect(text.contains("tasks \(all.running - count)/\(all.wanted) running"))
     }
 
-    @Test func `a task that is stopping on a node that is there is one too many`() throws {
+    @Test func `counts a stopping task on a ready node as surplus`() throws {
         #expect(try reading(onNode4: .ready, running: 3).status(nil).word == "1 too many")
     }
 }
@@ -191,24 +192,24 @@ struct TextTests {
         (.seconds(3_599), "59m"), (.seconds(3_600), "1h"), (.seconds(172_799), "47h"),
         (.seconds(172_800), "2d"),
     ])
-    func `ages have one unit`(duration: Duration, words: String) {
+    func `formats ages with one unit`(duration: Duration, words: String) {
         #expect(Age.text(duration) == words)
     }
 
-    @Test func `an age says how long it stays`() {
+    @Test func `computes when an age's text next changes`() {
         #expect(Age.staysFor(.milliseconds(5_250)) == .milliseconds(750))
         #expect(Age.staysFor(.seconds(90)) == .seconds(30))
         #expect(Age.staysFor(.seconds(7_000)) == .seconds(200))
     }
 
-    @Test func `dates are those of the calendar`() {
+    @Test func `formats calendar dates`() {
         #expect(Age.date(nanoseconds: 0) == "1970-01-01 00:00:00")
         #expect(Age.date(nanoseconds: 951_782_400_000_000_000) == "2000-02-29 00:00:00")
         #expect(Age.date(nanoseconds: 1_769_860_800_000_000_000) == "2026-01-31 12:00:00")
         #expect(Age.date(nanoseconds: -1_000_000_000) == "1969-12-31 23:59:59")
     }
 
-    @Test func `amounts are short`() {
+    @Test func `formats amounts compactly`() {
         #expect(Amount.bytes(512) == "512B")
         #expect(Amount.bytes(1_536) == "1.5K")
         #expect(Amount.bytes(8_589_934_592) == "8.0G")
@@ -227,7 +228,7 @@ struct TextTests {
         #expect(NaturalOrder.isLess("a9", "a99999999999999999999999"))
     }
 
-    @Test func `a line is edited as people expect`() {
+    @Test func `the line editor supports the standard editing keys`() {
         var line = LineEditor("hello big world")
         _ = line.handle(.control("w"))
         #expect(line.text == "hello big ")
@@ -251,7 +252,7 @@ struct TextTests {
         #expect(line.window(width: 5).cursor == 0)
     }
 
-    @Test func `labels are read and written`() {
+    @Test func `parses and formats labels`() {
         let labels = ["zone": "a", "note": "two words", "flag": ""]
         let text = LabelText.write(labels)
         #expect(text == "flag \"note=two words\" zone=a")
@@ -259,7 +260,7 @@ struct TextTests {
         #expect(LabelText.applying("=x", from: "", to: [:]) == nil)
     }
 
-    @Test func `the hues of neighbouring versions differ and stay`() {
+    @Test func `consecutive versions get distinct, stable colors`() {
         var hues = VersionHues()
         var builder = ClusterBuilder()
         let id = builder.service("web")
@@ -284,7 +285,7 @@ struct TextTests {
 }
 
 struct StoreDifferenceTests {
-    @Test func `only what was written differs`() throws {
+    @Test func `a store diff contains only the written objects`() throws {
         var builder = hugeCluster(nodes: 10, tasksPerNode: 50)
         let before = builder.store
         let tasks = builder.store.allTasks
@@ -300,7 +301,7 @@ struct StoreDifferenceTests {
         #expect(builder.store.differences(from: builder.store).isEmpty)
     }
 
-    @Test func `a place that is used again is a removal and a creation`() throws {
+    @Test func `reports a reused index as a removal and a creation`() throws {
         var builder = ClusterBuilder()
         let node = builder.node("a")
         let service = builder.service("s")

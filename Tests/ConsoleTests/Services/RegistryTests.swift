@@ -7,7 +7,7 @@ import Testing
 
 @testable import Console
 
-/// Changes of services whose images come from registries.
+/// Tests changes to services whose images come from registries.
 struct RegistryTests {
     private static let digest = "sha256:" + String(repeating: "0123456789abcdef", count: 4)
     private static let moved = "sha256:" + String(repeating: "fedcba9876543210", count: 4)
@@ -21,7 +21,7 @@ struct RegistryTests {
         return driver
     }
 
-    /// What an engine is told beside the only command.
+    /// Returns the request options sent with the only command.
     private func options(_ driver: inout ConsoleDriver) -> RequestOptions? {
         let effects = driver.takeEffects().filter {
             if case .stopAsking = $0 { false } else { true }
@@ -75,7 +75,7 @@ struct RegistryTests {
             RequestOptions(sendsRegistryAuth: true)
         ),
     ])
-    func `a command sends what its docker line sends`(
+    func `a command sends the same options as its Docker equivalent`(
         line: String,
         docker: String,
         told: RequestOptions
@@ -89,7 +89,7 @@ struct RegistryTests {
         #expect(options(&driver) == told)
     }
 
-    @Test func `a simulated cluster takes the flag, and says that it does nothing`() {
+    @Test func `a simulated cluster accepts the flag and notes that it has no effect`() {
         var driver = driver(isLive: false)
         driver.command("image shop_web shop/web:5 --with-registry-auth")
         #expect(driver.text.contains("--with-registry-auth --image shop/web:5"))
@@ -100,7 +100,7 @@ struct RegistryTests {
         #expect(options(&driver) == RequestOptions())
     }
 
-    @Test func `flags stay with a question that is asked again`() {
+    @Test func `keeps flags when a dialog reopens after a conflict`() {
         var driver = driver()
         driver.command("scale shop_web 9 --with-registry-auth")
         driver.type("<enter><enter>")
@@ -111,7 +111,7 @@ struct RegistryTests {
         #expect(options(&driver) == RequestOptions(sendsRegistryAuth: true))
     }
 
-    @Test func `flags are completed, and told with a command's usage`() {
+    @Test func `completes flags and lists them in the usage message`() {
         var driver = driver()
         driver.command("image shop_web shop/web:5 --with-registry")
         #expect(
@@ -127,7 +127,7 @@ struct RegistryTests {
         #expect(driver.prompt?.error == "--with-registry-auth is for services")
     }
 
-    @Test func `the same tag is asked for anew, since it may have moved`() throws {
+    @Test func `resolves an unchanged tag again because it may have moved`() throws {
         var demo = DemoCluster()
         demo.builder.update(demo.web) { $0.task.container.image = "shop/web:4@" + Self.digest }
         var driver = driver(demo)
@@ -139,7 +139,7 @@ struct RegistryTests {
         #expect(options(&driver) == RequestOptions(resolvesImage: true))
     }
 
-    @Test func `a pinned image surprises nobody`() {
+    @Test func `shows a pinned image's digest only where it matters`() {
         var demo = DemoCluster()
         demo.builder.update(demo.web) { $0.task.container.image = "shop/web:4@" + Self.digest }
         demo.builder.update(demo.web) { $0.task.container.image = "shop/web:5@" + Self.moved }
@@ -149,7 +149,7 @@ struct RegistryTests {
         driver.command("rollback shop_web")
         #expect(driver.text.contains("image shop/web:5 → shop/web:4"))
         driver.type("<esc>")
-        // What a moved tag left behind differs by its digest alone.
+        // After a tag moves, the two specs differ only in their digest.
         demo.builder.update(demo.web) { $0.task.container.image = "shop/web:5@" + Self.digest }
         driver.show(demo.builder)
         driver.command("rollback shop_web")

@@ -10,7 +10,7 @@ import Testing
 struct ServiceActionTests {
     let demo = DemoCluster()
 
-    /// The services table; `shop_web` is the fourth.
+    /// Opens the services table, where `shop_web` is the fourth row.
     func driver(at row: Int = 4, _ builder: ClusterBuilder? = nil) -> ConsoleDriver {
         var driver = ConsoleDriver(builder ?? demo.builder)
         driver.command("services")
@@ -26,7 +26,7 @@ struct ServiceActionTests {
         return .updateService(id, version: service.meta.version, spec: spec)
     }
 
-    @Test func `scale has the number in its field, and enter does it`() throws {
+    @Test func `scale prefills the replica count, and enter applies it`() throws {
         var driver = driver()
         driver.type("s")
         #expect(driver.dialog?.field.text == "6")
@@ -40,7 +40,7 @@ struct ServiceActionTests {
     }
 
     @Test(arguments: ["x", "-1", "", "1.5", "9999999999"])
-    func `scale takes numbers only`(input: String) {
+    func `scale accepts only whole numbers`(input: String) {
         var driver = driver()
         driver.type("s^u")
         driver.send(.input(.paste(SafeText(sanitizing: input))))
@@ -49,14 +49,14 @@ struct ServiceActionTests {
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `a global service has no replicas to scale`() {
+    @Test func `a global service cannot be scaled`() {
         var driver = driver(at: 3)
         driver.type("s")
         #expect(driver.dialog == nil)
         #expect(driver.text.contains("it has no number of replicas"))
     }
 
-    @Test func `image changes the image and says how it will roll`() throws {
+    @Test func `image changes the image and describes the rollout`() throws {
         var driver = driver()
         driver.type("i")
         #expect(driver.dialog?.field.text == "shop/web:4")
@@ -71,14 +71,14 @@ struct ServiceActionTests {
         )
     }
 
-    @Test func `an image must be a reference`() {
+    @Test func `rejects an invalid image reference`() {
         var driver = driver()
         driver.type("i^uUPPER Case<enter><enter>")
         #expect(driver.text.contains("not an image reference"))
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `environment variables are set and removed`() throws {
+    @Test func `sets and removes environment variables`() throws {
         var driver = driver(at: 1)
         driver.type("eLOG=debug<enter><enter>")
         #expect(
@@ -94,13 +94,13 @@ struct ServiceActionTests {
         )
     }
 
-    @Test func `force update raises the counter`() throws {
+    @Test func `force update increments the counter`() throws {
         var driver = driver()
         driver.type("r<tab><enter>")
         #expect(try driver.takeCommands() == [update(demo.web) { $0.task.forceUpdate = 1 }])
     }
 
-    @Test func `UPD-60 rollback shows field by field what it returns to`() throws {
+    @Test func `UPD-60 rollback shows each field that it restores`() throws {
         var demo = demo
         demo.builder.update(demo.web) {
             $0.task.container.image = "shop/web:5"
@@ -116,7 +116,7 @@ struct ServiceActionTests {
         #expect(driver.takeCommands() == [.rollbackService(demo.web, version: version)])
     }
 
-    @Test func `UPD-60 a field whose sides look the same is left out`() {
+    @Test func `UPD-60 rollback omits a field whose values look the same`() {
         var demo = demo
         demo.builder.update(demo.web) {
             $0.labels["skep.safe-drain"] = "none"
@@ -128,7 +128,7 @@ struct ServiceActionTests {
         #expect(!driver.text.contains("none → none"))
     }
 
-    @Test func `UPD-60 a safe drain is not a release that a rollback could return to`() {
+    @Test func `UPD-60 rollback does not treat a safe drain as an earlier release`() {
         var demo = demo
         demo.builder.update(demo.web) { $0.labels["skep.safe-drain"] = "none" }
         demo.builder.update(demo.web) { $0.labels["skep.safe-drain"] = nil }
@@ -138,7 +138,7 @@ struct ServiceActionTests {
         #expect(!driver.text.contains("none → none"))
     }
 
-    @Test func `UPD-61 without a previous spec a rollback is refused with the reason`() {
+    @Test func `UPD-61 rejects a rollback without a previous spec and gives the reason`() {
         var driver = driver()
         driver.type("^l")
         #expect(driver.text.contains("refused: it has no earlier release"))
@@ -146,7 +146,7 @@ struct ServiceActionTests {
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `UPD-64 a paused update is resumed by sending the same spec`() throws {
+    @Test func `UPD-64 resumes a paused update by sending the same spec`() throws {
         var demo = demo
         demo.builder.change(demo.web) { $0.spec.update?.failureAction = .pause }
         demo.beginUpdate()
@@ -161,13 +161,13 @@ struct ServiceActionTests {
         )
     }
 
-    @Test func `resume is refused when nothing is paused`() {
+    @Test func `rejects resume when no update is paused`() {
         var driver = driver()
         driver.type("Z")
         #expect(driver.text.contains("no update of it is paused"))
     }
 
-    @Test func `remove says that there is no way back`() {
+    @Test func `remove warns that it cannot be undone`() {
         var driver = driver()
         driver.type("^d")
         #expect(driver.text.contains("there is no way back"))

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Console
 
-/// What a service's screens say where nothing comes any more, or the same again and again.
+/// Tests the status of services that have stopped making progress or keep restarting.
 struct StandstillTests {
     private func ends(
         _ policy: RestartPolicy,
@@ -25,7 +25,7 @@ struct StandstillTests {
     }
 
     @Test
-    func `NSN-3 a task of an earlier spec is not waited for, and the boxes say so beforehand`()
+    func `NSN-3 dialogs warn that a pending task with an older spec is not rescheduled`()
         throws
     {
         var live = try LiveCluster()
@@ -60,7 +60,7 @@ struct StandstillTests {
         (UInt64?.some(1), ServiceMode?.none), (nil, nil),
         (1, .replicatedJob(maxConcurrent: 1, totalCompletions: 1)),
     ])
-    func `RST-13 who has used its restarts is not waited for`(
+    func `RST-13 does not wait for a task that has used all its restarts`(
         replicas: UInt64?,
         mode: ServiceMode?
     ) throws {
@@ -76,7 +76,7 @@ struct StandstillTests {
         if mode == nil { #expect(live.words.contains(replicas == nil ? "5 tasks: " : "1 task: ")) }
     }
 
-    @Test func `RST-15 why says of a limit that it is never reached`() throws {
+    @Test func `RST-15 why reports a restart limit that can never be reached`() throws {
         var policy = RestartPolicy(delay: .seconds(3), maxAttempts: 2)
         policy.window = .seconds(2)
         var live = try ends(policy, replicas: 1, mode: nil)
@@ -85,14 +85,14 @@ struct StandstillTests {
         #expect(live.words.contains("never adds up"))
     }
 
-    @Test func `boxes speak of waiting tasks only where the change is about them`() throws {
+    @Test func `dialogs mention pending tasks only if the change affects them`() throws {
         var live = try LiveCluster()
         for name in ["a", "b"] {
             try live.create(name, replicas: 2) {
                 $0.task.placement.constraints = ["node.labels.for==\(name)"]
             }
             live.run(.seconds(10))
-            // Both are of an earlier spec now.
+            // The existing tasks now have an older spec.
             try live.update(name) { $0.mode = .replicated(replicas: 3) }
         }
         live.run(.seconds(10))
@@ -107,7 +107,7 @@ struct StandstillTests {
         #expect(live.words.contains("only a forced update (r) does"))
     }
 
-    @Test func `NSN-3 who is sent away by a change is not said to wait after it`() throws {
+    @Test func `NSN-3 does not predict pending tasks that the change removes`() throws {
         var live = try LiveCluster()
         try live.create("a", replicas: 4) {
             $0.task.placement.constraints = ["node.hostname==node5"]
@@ -126,7 +126,7 @@ struct StandstillTests {
         #expect(live.words.contains("2/2"))
     }
 
-    @Test func `a service that has done its work is complete, and in no trouble`() throws {
+    @Test func `a service whose tasks succeeded is complete and has no problem`() throws {
         let policy = RestartPolicy(condition: .onFailure, delay: .seconds(2))
         var live = try ends(policy, with: "true")
         #expect(live.words.contains("● complete"))
@@ -138,7 +138,10 @@ struct StandstillTests {
         #expect(live.words.contains("nothing is in trouble"))
     }
 
-    @Test func `RST-15 a window that never adds up is said to be one, and restarts go on`() throws {
+    @Test
+    func `RST-15 reports a restart window that never reaches its limit while restarts continue`()
+        throws
+    {
         let policy = RestartPolicy(delay: .seconds(5), maxAttempts: 3, window: .seconds(5))
         var live = try ends(policy)
         #expect(live.words.contains("✗ restarting"))
@@ -147,7 +150,7 @@ struct StandstillTests {
         #expect(live.words.contains("never adds up: the window is no longer than the delay"))
     }
 
-    @Test func `failures that have paused an update are not said to count for nothing`() throws {
+    @Test func `does not claim that failures are uncounted when they paused an update`() throws {
         var live = try LiveCluster()
         try live.create("web", replicas: 4, image: "myapp:v1")
         live.run(.seconds(20))
@@ -159,7 +162,8 @@ struct StandstillTests {
         #expect(live.words.contains("is given up") && !live.words.contains("goes on with this"))
     }
 
-    @Test func `a release that dies after its time of watch is not called running`() throws {
+    @Test func `does not show a release as running if it crashes after the monitor period`() throws
+    {
         var live = try LiveCluster()
         try live.create("web", replicas: 4)
         live.run(.seconds(20))
@@ -177,7 +181,7 @@ struct StandstillTests {
             #expect(live.words.contains("update complete"))
             #expect(live.words.contains("4 of 4 end again and again since"))
         }
-        // One that lasts is trusted again.
+        // A release that keeps running is reported as healthy again.
         try live.update("web") { $0.task.container.command = ["sleep", "1d"] }
         live.run(.seconds(120))
         live.command("services")

@@ -8,9 +8,9 @@ import Testing
 
 @testable import Console
 
-/// The console in Korean.
+/// Tests the console in Korean.
 ///
-/// That every text has Korean words is held by ``ConsoleDriver``.
+/// ``ConsoleDriver`` checks that every text has a Korean translation.
 struct KoreanTests {
     static let screens = [
         "deck", "deck-map", "nodes", "services", "tasks-of-service", "swarm", "rollout",
@@ -19,7 +19,7 @@ struct KoreanTests {
     ]
 
     @Test(arguments: screens)
-    func `screens look as they did in Korean`(name: String) throws {
+    func `Korean screens match their golden files`(name: String) throws {
         let way = try #require(GoldenScreenTests.ways.first { $0.name == name }?.way)
         for (columns, rows) in [(80, 24), (120, 40)] {
             let driver = way.driver(columns, rows)
@@ -27,7 +27,7 @@ struct KoreanTests {
         }
     }
 
-    @Test func `every help page has Korean words`() {
+    @Test func `every help page is translated into Korean`() {
         let gaps = MissingTranslations()
         Wording.$language.withValue(.korean) {
             Wording.$gaps.withValue(gaps) {
@@ -39,7 +39,7 @@ struct KoreanTests {
         #expect(gaps.all == [])
     }
 
-    @Test func `the language is changed on the screen that is seen`() {
+    @Test func `changing the language updates the current screen`() {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.command("describe node node1")
         #expect(driver.text.contains("Availability"))
@@ -54,7 +54,7 @@ struct KoreanTests {
         #expect(driver.prompt?.error == "usage: language en|ko")
     }
 
-    @Test func `an image that is not pinned says so in Korean`() {
+    @Test func `translates the note on an unpinned image`() {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.command("language ko")
         driver.command("describe image postgres:16")
@@ -62,7 +62,7 @@ struct KoreanTests {
         #expect(!driver.text.contains("not pinned"))
     }
 
-    @Test func `what is found in Korean text is marked where it stands`() throws {
+    @Test func `highlights a match at the right position in Korean text`() throws {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.command("language ko")
         driver.command("describe node node1")
@@ -74,7 +74,7 @@ struct KoreanTests {
         #expect(grid.row(row).filter { $0.slot == .match }.count == "active".count)
     }
 
-    @Test func `the order of a table is localized by its column's title`() {
+    @Test func `shows the sort order with the translated column title`() {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.command("language ko")
         driver.command("services")
@@ -84,7 +84,7 @@ struct KoreanTests {
         #expect(driver.text.contains("레플리카 ↑"))
     }
 
-    @Test func `a value that reads like a text stays as it is`() {
+    @Test func `does not translate a value that looks like a catalog key`() {
         var builder = ClusterBuilder()
         builder.node("nodes", role: .manager, leader: true)
         builder.service("services %@ {을}")
@@ -96,7 +96,7 @@ struct KoreanTests {
         #expect(driver.text.contains("서비스 services %@ {을} 스케일"))
     }
 
-    @Test func `a dialog asks in the language that was chosen, and acts the same`() throws {
+    @Test func `a dialog uses the selected language and behaves the same`() throws {
         var driver = ConsoleDriver()
         driver.command("language ko")
         driver.command("drain node4")
@@ -106,8 +106,9 @@ struct KoreanTests {
         #expect(driver.takeCommands().count == 1)
     }
 
-    /// Literals of the sources as keys, with `%@` for each value; pieces that a plus joins also
-    /// together.
+    /// Returns the source's string literals as keys, with `%@` for each value.
+    ///
+    /// Literals joined by `+` are also returned concatenated.
     private static func keys(in source: String) -> Set<String> {
         var keys: Set<String> = []
         var before: (key: String, end: String.Index)?
@@ -139,7 +140,8 @@ struct KoreanTests {
         return keys
     }
 
-    /// One literal, and where it ends; those inside its values are noted as well.
+    /// Returns one literal and its end index, and adds the literals in its interpolations to
+    /// `keys`.
     private static func literal(
         in source: String,
         at start: String.Index,
@@ -176,7 +178,7 @@ struct KoreanTests {
         return (key, index < source.endIndex ? source.index(after: index) : index)
     }
 
-    @Test func `no entry is left that nothing says`() throws {
+    @Test func `the catalog has no unused entries`() throws {
         var used: Set<String> = []
         for target in ["Console", "ConsoleLoop", "Lessons", "Reach", "StackDeployment", "skep"] {
             let folder = Golden.root.appending(path: "Sources/\(target)")
@@ -187,7 +189,7 @@ struct KoreanTests {
             }
         }
         let unused = TranslationCatalog.korean.keys.filter { key in
-            // An amount is counted by its noun: `%@ task` by "task".
+            // The source names a count by its noun alone, so "task" uses the key `%@ task`.
             !used.contains(key)
                 && !(key.hasPrefix("%@ ") && used.contains(String(key.dropFirst(3))))
         }

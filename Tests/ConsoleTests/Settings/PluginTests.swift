@@ -20,7 +20,7 @@ struct PluginTests {
         command: "echo \"$SKEP_NAME\""
     )
 
-    @Test func `a plugin is told the selected object and its output is shown as it comes`() throws {
+    @Test func `passes the selected object to a plugin and streams its output`() throws {
         var driver = driver(look)
         driver.command("nodes")
         _ = driver.takeEffects()
@@ -39,7 +39,7 @@ struct PluginTests {
         #expect(driver.text.contains("ended with 3"))
     }
 
-    /// A console on the page of the plugin that it has just begun to run.
+    /// Returns a console that shows the page of a plugin that has just started.
     private func running() throws -> (driver: ConsoleDriver, id: OperationID) {
         var driver = driver(look)
         driver.command("nodes")
@@ -49,7 +49,7 @@ struct PluginTests {
         return (driver, try #require(id, "nothing was run"))
     }
 
-    @Test func `a plugin that hangs is ended from its page, and says so wherever the user is`()
+    @Test func `stops a hung plugin from its page and reports the exit on any screen`()
         throws
     {
         var (driver, id) = try running()
@@ -67,14 +67,14 @@ struct PluginTests {
         #expect(driver.text.contains("stop: it has ended"))
     }
 
-    @Test func `a plugin that fails behind the user's back is told of`() throws {
+    @Test func `reports a plugin that fails in the background`() throws {
         var (driver, id) = try running()
         driver.type("<esc>")
         driver.send(.pluginOutput(id, [], status: 3))
         #expect(driver.text.contains("▲ Look at it · node1 ended with 3"))
     }
 
-    @Test func `of a flood of output the beginning is kept, and the page says so`() throws {
+    @Test func `keeps the start of excessive output and notes the truncation`() throws {
         var (driver, id) = try running()
         let lines = Array(repeating: SafeText(sanitizing: "y"), count: 6_000)
         for _ in 0..<3 { driver.send(.pluginOutput(id, lines, status: nil)) }
@@ -83,7 +83,7 @@ struct PluginTests {
         #expect(driver.text.contains("running …"))
     }
 
-    @Test func `its key means nothing elsewhere`() {
+    @Test func `a plugin's key does nothing on other screens`() {
         var driver = driver(look)
         driver.command("services")
         _ = driver.takeEffects()
@@ -91,7 +91,7 @@ struct PluginTests {
         #expect(driver.takeEffects().isEmpty)
     }
 
-    @Test func `a plugin that changes things is refused by a console that is read-only`() {
+    @Test func `a read-only console rejects a plugin that changes the cluster`() {
         var plugin = look
         plugin.changesCluster = true
         var driver = driver(plugin, readOnly: true)
@@ -102,7 +102,7 @@ struct PluginTests {
         #expect(driver.text.contains("read-only"))
     }
 
-    @Test func `keys that were moved work where they are, and hints say so`() {
+    @Test func `remapped keys work and appear in the hints`() {
         var settings = ConsoleSettings()
         settings.keymap = Keymap(overrides: [
             "node.drain": [.character("D")], "wide": [],

@@ -8,7 +8,7 @@ import Testing
 
 @testable import Console
 
-/// Specs that are edited as wholes, updates that are held, objects that somebody else changes.
+/// Tests editing whole specs, pausing updates, and concurrent changes by other clients.
 struct LiveTests {
     let demo = DemoCluster()
 
@@ -17,7 +17,7 @@ struct LiveTests {
         after: "{\n    \"Name\": \"worker\",\n    \"Init\": false\n}"
     )
 
-    @Test func `E gives the spec to the editor, and the dialog shows what was changed`() throws {
+    @Test func `E opens the spec in the editor, and the dialog shows the diff`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.command("edit service worker")
@@ -36,7 +36,7 @@ struct LiveTests {
         #expect(reference == .service(demo.worker))
     }
 
-    @Test func `what was not changed, or is no JSON, is not sent`() {
+    @Test func `does not send an unchanged spec or invalid JSON`() {
         var driver = ConsoleDriver(demo.builder)
         let same = SpecEdit(before: edit.before, after: edit.before + "\n")
         driver.send(.editedSpec(.service(demo.worker), .success(same)))
@@ -48,7 +48,8 @@ struct LiveTests {
         #expect(driver.text.contains("no JSON"))
     }
 
-    @Test func `OBJ-4 somebody else's change is told field by field, and asked about again`() throws
+    @Test func `OBJ-4 lists another client's changes by field and asks for confirmation again`()
+        throws
     {
         var demo = demo
         var driver = ConsoleDriver(demo.builder)
@@ -63,7 +64,9 @@ struct LiveTests {
         #expect(driver.dialog?.focus != .accept)
     }
 
-    @Test func `an update is held by its own knobs, and goes on as before`() throws {
+    @Test func `pauses an update through its update config and restores the config on resume`()
+        throws
+    {
         var demo = demo
         demo.beginUpdate()
         let id = try #require(
@@ -96,7 +99,7 @@ struct LiveTests {
         #expect(resumed.task == before.spec.task)
     }
 
-    @Test func `LCK-3 a lost live engine can still be unlocked, and the key is not kept`() {
+    @Test func `LCK-3 can unlock an unreachable live engine and does not store the key`() {
         var demo = demo
         demo.builder.source = .live(context: "prod")
         var driver = ConsoleDriver(demo.builder)
@@ -113,7 +116,7 @@ struct LiveTests {
         #expect(!driver.text.contains("SWMKEY"))
     }
 
-    @Test func `labels of a service are changed by a key and by a command`() throws {
+    @Test func `changes a service's labels by key and by command`() throws {
         var driver = ConsoleDriver(demo.builder)
         let service = try #require(demo.builder.store.service(demo.worker))
         var wanted = service.spec
@@ -139,7 +142,7 @@ struct LiveTests {
         #expect(driver.text.contains("no node or service web5 found"))
     }
 
-    @Test func `a page that shows a token shows the next one, too`() {
+    @Test func `the join token page updates after a rotation`() {
         var demo = demo
         func rotate(to token: String) {
             var cluster = demo.builder.store.cluster
@@ -156,7 +159,7 @@ struct LiveTests {
         #expect(!driver.text.contains("SWMTKN-1-first"))
     }
 
-    @Test func `a secret is rotated to a new one for all that use it`() throws {
+    @Test func `rotates a secret for all services that use it`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("rotate secret shop_password new.txt")
         #expect(driver.text.contains("Rotate secret shop_password to shop_password-v2"))
@@ -186,11 +189,11 @@ struct LiveTests {
     @Test(arguments: [
         ("key", "key-v2"), ("key-v2", "key-v3"), ("key-v9", "key-v10"), ("a-vb", "a-vb-v2"),
     ])
-    func `names of rotated objects count on`(name: String, next: String) {
+    func `increments the version suffix of rotated names`(name: String, next: String) {
         #expect(RotatedName.next(after: name) == next)
     }
 
-    @Test func `x opens a shell in a task that runs, and in no other`() throws {
+    @Test func `x opens a shell only in a running task`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("exec worker.1 cat /etc/hosts")
         let task = try #require(

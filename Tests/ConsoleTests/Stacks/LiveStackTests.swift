@@ -7,7 +7,8 @@ import Testing
 @testable import Console
 
 struct LiveStackTests {
-    /// What the table says of a stack with a plain service and one more, and whether it is in trouble.
+    /// Returns the table row of a stack with a plain service and a customized one, and whether the
+    /// row has a problem.
     private func row(
         _ change: (inout ServiceSpec) -> Void,
         then update: (inout ServiceSpec) -> Void = { _ in }
@@ -31,7 +32,7 @@ struct LiveStackTests {
     @Test(arguments: [
         ServiceMode.replicated(replicas: 1), .replicatedJob(maxConcurrent: 1, totalCompletions: 1),
     ])
-    func `a stack misses nothing that has done its work`(mode: ServiceMode) throws {
+    func `a stack does not count completed tasks as missing`(mode: ServiceMode) throws {
         let row = try row {
             $0.mode = mode
             $0.task.container.command = ["true"]
@@ -40,7 +41,7 @@ struct LiveStackTests {
         #expect(row.words.contains("● running") && !row.isFaulty)
     }
 
-    @Test func `a stack is not called running whose global service has no restarts left`() throws {
+    @Test func `a stack is not running if its global service has no restarts left`() throws {
         let row = try row {
             $0.mode = .global
             $0.task.container.command = ["false"]
@@ -49,7 +50,7 @@ struct LiveStackTests {
         #expect(row.words.contains("✗ app: no restarts left") && row.isFaulty)
     }
 
-    @Test func `a stack whose update stands is in trouble, though all its replicas run`() throws {
+    @Test func `a stack with a stalled update has a problem even if all replicas run`() throws {
         let row = try row {
             $0.update = UpdateConfig(order: .startFirst)
         } then: {
@@ -59,7 +60,8 @@ struct LiveStackTests {
         #expect(row.words.contains("✗ app: update stands 0/1") && row.isFaulty)
     }
 
-    @Test func `a stack's network that others use stays, and the box says so`() throws {
+    @Test func `keeps a stack's network that other services use and says so in the dialog`() throws
+    {
         let labels = [StackLabel.namespace: "S"]
         var live = try LiveCluster()
         try live.perform(.createNetwork(NetworkSpec(name: "S_default", labels: labels)))

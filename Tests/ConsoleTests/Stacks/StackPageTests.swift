@@ -5,7 +5,7 @@ import Testing
 
 @testable import Console
 
-/// The page of a stack's plan, and what can be done from there.
+/// Tests the stack plan page and its actions.
 struct StackPageTests {
     let demo = DemoCluster()
 
@@ -35,7 +35,7 @@ struct StackPageTests {
             "skep stack config -c a.yml -c b.yml | docker stack deploy -c - --prune s"
         ),
     ])
-    func `deploy takes docker's flags`(line: String, docker: String) {
+    func `deploy accepts Docker's flags`(line: String, docker: String) {
         #expect(call("deploy \(line)")?.docker.text == docker)
     }
 
@@ -53,14 +53,14 @@ struct StackPageTests {
             "invalid argument \"maybe\" for \"--prune\" flag: it is true or false"
         ),
     ])
-    func `a wrong flag is named`(line: String, words: String) {
+    func `names an invalid flag in the error`(line: String, words: String) {
         var driver = ConsoleDriver(demo.builder)
         driver.command("deploy \(line)")
         #expect(driver.prompt?.error == words)
         _ = driver.text
     }
 
-    @Test func `changed secrets are planned anew with successors`() {
+    @Test func `replans changed secrets with replacements`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("deploy a.yml s")
         _ = driver.takeEffects()
@@ -81,7 +81,7 @@ struct StackPageTests {
         #expect(driver.takeEffects().last == .deployStack(OperationID(number: 2)))
     }
 
-    @Test func `a deployment that failed half-way is finished, or taken back`() {
+    @Test func `a partly failed deployment can be finished or reverted`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("deploy a.yml s")
         let id = OperationID(number: 1)

@@ -10,7 +10,9 @@ import Testing
 struct TaskActionTests {
     let demo = DemoCluster()
 
-    /// The tasks of the worker service; slot 4 is the fourth row, its old tasks follow.
+    /// Opens the worker service's tasks.
+    ///
+    /// Slot 4 is the fourth row, followed by its old tasks.
     func driver(at row: Int) -> ConsoleDriver {
         var driver = ConsoleDriver(demo.builder)
         driver.command("tasks worker")
@@ -25,7 +27,7 @@ struct TaskActionTests {
         )
     }
 
-    @Test func `kill ends the container, after asking`() throws {
+    @Test func `kill removes the container after confirmation`() throws {
         var driver = driver(at: 1)
         driver.type("^d")
         #expect(driver.text.contains("Another task takes its place after the restart delay of 5s"))
@@ -33,13 +35,13 @@ struct TaskActionTests {
         #expect(try driver.takeCommands() == [.removeContainer(task(slot: 1).id)])
     }
 
-    @Test func `a task that has ended has no container to kill`() {
+    @Test func `rejects kill for a task that has ended`() {
         var driver = driver(at: 5)
         driver.type("^d")
         #expect(driver.text.contains("its state is failed: there is no running container"))
     }
 
-    @Test func `logs of the task and of the one before it`() throws {
+    @Test func `opens the logs of a task and of its predecessor`() throws {
         var driver = driver(at: 4)
         driver.type("l")
         guard case .openLogs(let request, _)? = driver.takeAllEffects().last else {
@@ -55,7 +57,7 @@ struct TaskActionTests {
         #expect(try previous.target == .task(task(slot: 4, 1).id))
     }
 
-    @Test func `p is refused where there was no task before`() {
+    @Test func `rejects p if the slot has no previous task`() {
         var driver = driver(at: 1)
         driver.type("p")
         #expect(driver.text.contains("no task of this slot was before it"))
@@ -69,7 +71,7 @@ struct TaskActionTests {
         #expect(driver.model.selection == .service(demo.worker))
     }
 
-    @Test func `LIF-60 old tasks stand under their slot, newest first, and can be hidden`() {
+    @Test func `LIF-60 lists old tasks under their slot, newest first, and can hide them`() {
         var driver = driver(at: 1)
         #expect(driver.text.contains(" \\_ worker.4  ✗ failed"))
         #expect(driver.model.table?.count == 6)
@@ -82,7 +84,7 @@ struct TaskActionTests {
 struct ObjectActionTests {
     let demo = DemoCluster()
 
-    @Test func `a stack is removed after its name was typed`() {
+    @Test func `removes a stack after its name is typed`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("stacks")
         driver.type("^d")
@@ -103,7 +105,7 @@ struct ObjectActionTests {
     }
 
     @Test(arguments: ["networks", "configs", "secrets", "volumes"])
-    func `what a service uses is not removed`(kind: String) {
+    func `does not remove an object that a service uses`(kind: String) {
         var driver = ConsoleDriver(demo.builder)
         driver.command(kind)
         driver.type("^d")
@@ -112,7 +114,7 @@ struct ObjectActionTests {
         #expect(driver.takeEffects() == [])
     }
 
-    @Test func `what nobody uses is removed`() {
+    @Test func `removes unused objects`() {
         var builder = ClusterBuilder()
         let node = builder.node("a", role: .manager, leader: true)
         let network = builder.network("spare")
@@ -142,7 +144,7 @@ struct ObjectActionTests {
         #expect(driver.model.selection == .service(demo.web))
     }
 
-    @Test func `y asks for the JSON and shows it when it comes`() {
+    @Test func `y loads the JSON and shows it when it arrives`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("y")

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Console
 
-/// The short way of a key that moves a cursor, against the long one.
+/// Compares the fast path for cursor keys with the regular path.
 @Suite struct CursorStepTests {
     private static let moves = ["j", "j", "j", "j", "k", "k", "G", "g", "<C-f>", "<C-b>"]
     private static let others = [
@@ -14,7 +14,9 @@ import Testing
     ]
     private static let sizes = [(80, 24), (200, 50), (120, 12), (30, 6)]
 
-    /// Two consoles that get the same keys; one takes the short way where it can.
+    /// Two consoles that receive the same keys.
+    ///
+    /// One uses the fast path where possible.
     private struct Pair {
         var short: TabTests.TabsDriver
         var long: TabTests.TabsDriver
@@ -52,7 +54,9 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...16)
-    func `a step ends with the same frame, effects and wake as any key`(seed: UInt64) throws {
+    func `the fast path produces the same frame, effects and wakeup as the regular path`(
+        seed: UInt64
+    ) throws {
         var random = SeededGenerator(seed: seed)
         let (columns, rows) = Self.sizes[Int(seed) % Self.sizes.count]
         var pair = Pair(Size(columns: columns, rows: rows), tabs: seed % 3 == 0 ? 2 : 1)
@@ -65,7 +69,7 @@ import Testing
         #expect(pair.steps >= 2)
     }
 
-    @Test func `it writes to the title and two rows, and shares the others with the last frame`()
+    @Test func `redraws the title and two rows and shares the rest with the previous frame`()
         throws
     {
         var pair = Pair(Size(columns: 120, rows: 40))
@@ -82,7 +86,7 @@ import Testing
     }
 
     @Test(arguments: [":", "m", "?", "/"])
-    func `j is no step in a line, a menu or a text`(keys: String) throws {
+    func `j does not use the fast path in a prompt, menu or text page`(keys: String) throws {
         var pair = Pair(Size(columns: 120, rows: 40))
         try pair.type(keys + "j")
         #expect(pair.steps == 0)

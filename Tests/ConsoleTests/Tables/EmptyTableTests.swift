@@ -18,14 +18,14 @@ struct EmptyTableTests {
         ("images", "services name them"), ("volumes", "mounts one"),
         ("tasks", "services make them"),
     ])
-    func `an empty table says what to do next`(command: String, words: String) {
+    func `an empty table suggests a next step`(command: String, words: String) {
         var builder = ClusterBuilder()
         builder.node("n1", role: .manager, leader: true)
         #expect(driver(command, builder).text.contains(words))
     }
 
     @Test
-    func `a live cluster is not told to simulate a node, and a locked one is not called empty`() {
+    func `does not suggest simulated nodes on a live cluster or call a locked one empty`() {
         var builder = ClusterBuilder()
         builder.source = .live(context: "prod")
         var live = driver("nodes", builder)
@@ -38,13 +38,13 @@ struct EmptyTableTests {
         #expect(!live.text.contains("QUORUM"))
     }
 
-    @Test func `a table that a filter has emptied says how to see all`() {
+    @Test func `a table emptied by a filter explains how to clear it`() {
         var driver = driver("services", DemoCluster().builder)
         driver.type("/no such thing<enter>")
         #expect(driver.text.contains("esc takes the filter away"))
     }
 
-    @Test func `where finished tasks are hidden, no trouble means none among the others`() {
+    @Test func `an empty problem list notes that finished tasks are hidden`() {
         var driver = ConsoleDriver(DemoCluster().builder)
         driver.command("tasks")
         driver.type("^z")
@@ -53,7 +53,7 @@ struct EmptyTableTests {
         #expect(driver.model.table?.count == 2, "\(driver.text)")
     }
 
-    @Test func `a machine in no swarm has lost no quorum`() {
+    @Test func `does not report lost quorum for a machine that is not in a swarm`() {
         var driver = ConsoleDriver(ClusterBuilder())
         driver.command("services")
         #expect(driver.text.contains("in no swarm yet"))
@@ -63,7 +63,7 @@ struct EmptyTableTests {
         #expect(driver.text.contains("there is no swarm yet"))
     }
 
-    @Test func `a table without trouble says how to see all, by the key there is`() {
+    @Test func `an empty problem list names the configured key that shows all rows`() {
         var settings = ConsoleSettings()
         settings.keymap = Keymap(overrides: ["faulty": [.character("T")]])
         var builder = ClusterBuilder()

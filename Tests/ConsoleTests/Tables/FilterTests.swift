@@ -6,7 +6,7 @@ import Testing
 
 @testable import Console
 
-/// Filters and orders where what is typed, or what the cells hold, is not what one would wish.
+/// Tests filtering and sorting with unusual input and cell values.
 struct FilterTests {
     let demo = DemoCluster()
 
@@ -21,7 +21,7 @@ struct FilterTests {
         return driver.model.table?.list.entries.map { cluster.name(of: $0.reference).string } ?? []
     }
 
-    /// The names of the rows that a filter keeps.
+    /// Returns the names of the rows that match a filter.
     func kept(_ command: String, _ filter: String) -> [String] {
         var driver = driver(command)
         driver.type("/")
@@ -39,7 +39,7 @@ struct FilterTests {
         ("tasks node2", "!shop_web running", ["shop_api.1", "shop_proxy@node2", "worker.4"]),
         ("nodes", "node4 disk=ssd", ["node4"]),
     ])
-    func `each word is looked for in all columns, and every one must be there`(
+    func `requires every word to match in some column`(
         command: String,
         filter: String,
         wanted: [String]
@@ -53,12 +53,12 @@ struct FilterTests {
     @Test(arguments: [
         "", "   ", "!", "! ", "-l", "-l ", "-r", "-r ", "-f", "-", "!-r", "-l ,", "-l =x",
     ])
-    func `a filter that says nothing yet keeps all rows`(filter: String) {
+    func `an incomplete filter keeps all rows`(filter: String) {
         #expect(kept("services", filter).count == 5)
         #expect(kept("tasks", filter) == kept("tasks", ""))
     }
 
-    @Test func `the selection comes back while a filter is typed, and when it is given up`() {
+    @Test func `restores the selection while a filter is typed and when it is canceled`() {
         var driver = driver("services")
         driver.type("G/")
         driver.send(.input(.paste("-r ^(w")))
@@ -79,7 +79,7 @@ struct FilterTests {
         ("!-l zone=b,disk=ssd", ["node1", "node2", "node3", "node5"]),
         ("-l disk!=hdd,zone", ["node4", "node5"]),
     ])
-    func `several labels are asked for with commas, and others than one`(
+    func `label filters support comma-separated terms and negation`(
         filter: String,
         wanted: [String]
     ) {
@@ -91,7 +91,7 @@ struct FilterTests {
         ("-r *", "/-r * not in effect: nothing stands before *"),
         ("-l =x", "/-l =x not in effect: a label has a name before its ="),
     ])
-    func `a filter that is not in effect is shown as that`(filter: String, words: String) {
+    func `marks an invalid filter as not in effect`(filter: String, words: String) {
         var driver = driver("services")
         driver.type("/")
         driver.send(.input(.paste(SafeText(sanitizing: filter))))
@@ -102,7 +102,7 @@ struct FilterTests {
         #expect(driver.text.contains("services 1/5 ──"))
     }
 
-    @Test func `what is found is shown beside signs and letters of more than one byte`() {
+    @Test func `highlights matches next to multibyte symbols and characters`() {
         var driver = driver("services")
         driver.type("/running<enter>")
         let grid = driver.grid()
@@ -118,7 +118,7 @@ struct FilterTests {
         #expect(driver.text.contains("● running"))
     }
 
-    @Test func `rows with nothing in the column come last, whichever way it is sorted`() {
+    @Test func `sorts empty cells last in both directions`() {
         var driver = driver("services")
         driver.type("P")
         #expect(names(driver).last == "worker")
@@ -133,7 +133,7 @@ struct FilterTests {
         #expect(names(driver) == ascending)
     }
 
-    @Test func `tasks without an error come last as well, and stay so while tasks change`() throws {
+    @Test func `keeps tasks without an error last while tasks change`() throws {
         var demo = demo
         var driver = ConsoleDriver(demo.builder)
         driver.command("tasks worker")
@@ -161,7 +161,7 @@ struct FilterTests {
         }
     }
 
-    @Test func `J on a volume goes to the stack that its label names`() {
+    @Test func `J on a volume goes to the stack in its label`() {
         var demo = demo
         demo.builder.volume("shop_logs", on: demo.nodes[3], stack: "shop")
         var driver = ConsoleDriver(demo.builder)
@@ -173,7 +173,7 @@ struct FilterTests {
         #expect(driver.model.table?.selection == .stack("shop"))
     }
 
-    @Test func `who looks for an age is told that ages are not looked at`() {
+    @Test func `explains that filters do not match ages`() {
         for (filter, isAge) in [("12m", true), ("3d", true), ("m", false), ("12", false)] {
             var driver = ConsoleDriver(demo.builder)
             driver.command("nodes")

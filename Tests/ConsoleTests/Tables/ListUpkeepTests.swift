@@ -6,10 +6,10 @@ import Testing
 
 @testable import Console
 
-/// Lists of tasks that follow what changes, against lists made from scratch.
+/// Compares incrementally updated task lists with lists built from scratch.
 struct ListUpkeepTests {
     @Test(arguments: UInt64(1)...40)
-    func `a list that follows changes is the list made from scratch`(seed: UInt64) {
+    func `an incrementally updated list equals a rebuilt list`(seed: UInt64) {
         var story = ListStory(seed: seed)
         for step in 0..<120 {
             story.step()
@@ -17,11 +17,11 @@ struct ListUpkeepTests {
             Issue.record("seed \(seed), step \(step): \(found)")
             return
         }
-        // Else the test would show nothing.
+        // The test is meaningful only if most updates were incremental.
         #expect(story.followed > story.madeAnew, "seed \(seed)")
     }
 
-    @Test func `a change of one task looks at its place only`() throws {
+    @Test func `a change to one task updates only its slot`() throws {
         var builder = hugeCluster(nodes: 50, tasksPerNode: 100)
         var driver = ConsoleDriver(builder)
         driver.command("tasks")
@@ -36,7 +36,7 @@ struct ListUpkeepTests {
     }
 }
 
-/// A cluster that changes at random, and tables that show it.
+/// A randomly changing cluster and the tables that show it.
 private struct ListStory {
     private var random: SeededGenerator
     private var builder = ClusterBuilder()
@@ -160,7 +160,7 @@ private struct ListStory {
 
     // MARK: - Lists
 
-    /// Lists some of the tables; tells which of them is not as if made from scratch.
+    /// Refreshes a random subset of the tables and describes any that differs from a full rebuild.
     mutating func unlikeScratch() -> String? {
         let reader = RowReader(cluster: cluster, rollouts: RolloutTrackers(), now: builder.now)
         for index in tables.indices where Int.random(in: 0..<3, using: &random) > 0 {

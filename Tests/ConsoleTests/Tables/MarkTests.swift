@@ -17,7 +17,7 @@ struct MarkTests {
         return driver
     }
 
-    @Test func `an action is about all marked objects, each with its own version`() throws {
+    @Test func `applies an action to all marked objects, each with its own version`() throws {
         var driver = driver("services")
         driver.type("<space>jj<space>r")
         let text = driver.text
@@ -37,16 +37,16 @@ struct MarkTests {
         #expect(driver.model.table?.marks.isEmpty == true)
     }
 
-    @Test func `marked services are scaled together to what is typed`() throws {
+    @Test func `scales all marked services to the typed count`() throws {
         var driver = driver("services")
-        // The cursor stands on one that is not marked, and has no number of replicas.
+        // The cursor is on an unmarked service that has no replica count.
         driver.type("<space>jj<space>kk")
         #expect(driver.model.situation.service?.name == "shop_proxy")
         driver.type("s")
         #expect(driver.text.contains("Scale 2 services"))
         #expect(driver.text.contains("service shop_api ·"))
         #expect(!driver.text.contains("service shop_proxy ·"))
-        // They have different numbers: none is offered.
+        // The replica counts differ, so the field is not prefilled.
         #expect(driver.dialog?.field.text == "")
         #expect(!driver.text.contains("✗ a whole number"))
         driver.type("5")
@@ -64,7 +64,7 @@ struct MarkTests {
         }
     }
 
-    @Test func `what is for one object at a time takes none for the marked ones`() {
+    @Test func `rejects single-object actions while rows are marked`() {
         for key in ["L", "E"] {
             var driver = driver("services")
             driver.type("<space>\(key)")
@@ -76,7 +76,7 @@ struct MarkTests {
         }
     }
 
-    @Test func `a range is marked and unmarked`() {
+    @Test func `marks and unmarks a range`() {
         var driver = driver("services")
         driver.type("<space>jj^@")
         #expect(driver.model.table?.marks.count == 4)
@@ -93,7 +93,7 @@ struct MarkTests {
         #expect(driver.text.contains("no other node takes tasks"))
     }
 
-    @Test func `what cannot be done is left out, and localized`() {
+    @Test func `skips and reports objects that the action cannot apply to`() {
         var driver = driver("nodes")
         driver.type("jj<space><space>^d")
         #expect(driver.text.contains("node3: ✗ left out, it is a manager"))
@@ -101,7 +101,7 @@ struct MarkTests {
         #expect(driver.takeCommands() == [.removeNode(demo.nodes[3], force: true)])
     }
 
-    @Test mutating func `a marked object that goes is taken out of the question`() {
+    @Test mutating func `drops a marked object from the dialog when it is removed`() {
         var driver = driver("services")
         driver.type("jjj<space><space>r<tab>")
         #expect(driver.dialog?.parts.count == 2)
@@ -116,7 +116,8 @@ struct MarkTests {
     }
 
     @Test
-    mutating func `marks whose objects go are told, so that no action takes another for them`() {
+    mutating func `reports removed marks so that an action does not hit another object unnoticed`()
+    {
         var driver = driver("services")
         driver.type("G<space>")
         demo.builder.remove(demo.worker)
@@ -129,7 +130,7 @@ struct MarkTests {
         #expect(!driver.text.contains("went with the rows"))
     }
 
-    @Test func `marks that a filter hides are forgotten`() {
+    @Test func `clears marks on rows that a filter hides`() {
         var driver = driver("services")
         driver.type("<space><space>/worker<enter>")
         #expect(driver.model.table?.marks.isEmpty == true)

@@ -30,7 +30,7 @@ struct TableViewTests {
         ("-l com.docker.stack.namespace=shop", ["shop_api", "shop_web"]),
         ("!-l com.docker.stack.namespace", ["worker"]),
     ])
-    func `rows are kept by words, patterns, labels or loose letters, and turned round`(
+    func `filters rows by words, patterns, labels or fuzzy match, with negation`(
         filter: String,
         wanted: [String]
     ) {
@@ -44,7 +44,7 @@ struct TableViewTests {
         for name in others { #expect(!found.contains(name), "\(filter): \(found)") }
     }
 
-    @Test func `a pattern that is only begun keeps all rows and says why`() {
+    @Test func `an incomplete pattern keeps all rows and shows the error`() {
         var driver = driver("services")
         let all = names(driver).count
         driver.type("/-r [a")
@@ -52,14 +52,14 @@ struct TableViewTests {
         #expect(driver.text.contains("a ] is missing"))
     }
 
-    @Test func `tasks are found by their address`() {
+    @Test func `a pattern that matches no task empties the list`() {
         var driver = driver("tasks")
         let all = names(driver).count
         driver.type("/-r ^no_such_thing$<enter>")
         #expect(names(driver).isEmpty && all > 0)
     }
 
-    @Test mutating func `a filter is kept over news and over going away and back`() {
+    @Test mutating func `keeps a filter across snapshots and navigation`() {
         var driver = driver("services")
         driver.type("/web<enter>")
         let kept = names(driver)
@@ -71,9 +71,9 @@ struct TableViewTests {
         #expect(driver.model.table?.filter.text == "web")
     }
 
-    // MARK: - Room
+    // MARK: - Column widths
 
-    @Test mutating func `a name that is very long leaves room for what is localized of it`() {
+    @Test mutating func `a very long name leaves room for the other columns`() {
         let image = "registry.example.com:5000/some/deeply/nested/path/of/an/image:1.2"
         _ = demo.builder.service("far", replicas: 1, image: image)
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 80, rows: 24))
@@ -86,7 +86,7 @@ struct TableViewTests {
         )
     }
 
-    @Test mutating func `nothing is cut where there is room for it`() {
+    @Test mutating func `does not truncate text that fits`() {
         let name = "a-very-long-service-name-that-goes-on-and-on-for-quite-a-while"
         _ = demo.builder.service(name, replicas: 1, image: "nginx:1.27")
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 200, rows: 24))
@@ -97,10 +97,10 @@ struct TableViewTests {
         #expect(driver.text.contains("REPLICAS"))
     }
 
-    // MARK: - Holding the picture
+    // MARK: - Freezing the display
 
     @Test
-    mutating func `a held picture stays while the cluster goes on, and counts what is unseen`() {
+    mutating func `a frozen display stays unchanged and counts the unseen changes`() {
         var driver = driver("services")
         let before = driver.text
         driver.type("F")
@@ -116,7 +116,7 @@ struct TableViewTests {
         #expect(!driver.text.contains("HELD at"))
     }
 
-    @Test func `a picture that is held goes on from every screen`() {
+    @Test func `the display can be unfrozen from every screen`() {
         for command in ["services", "ops", "events", "help", "logs shop_web", "rollout shop_web"] {
             var driver = ConsoleDriver(demo.builder)
             driver.command("freeze")
@@ -127,7 +127,7 @@ struct TableViewTests {
         }
     }
 
-    @Test mutating func `an action on a held picture is about the object as it is now`() {
+    @Test mutating func `an action on a frozen display uses the object's current state`() {
         var driver = driver("services")
         driver.type("F/worker<enter>")
         demo.builder.remove(demo.worker)
@@ -139,7 +139,7 @@ struct TableViewTests {
 
     // MARK: - Columns
 
-    @Test func `columns are chosen, added and taken away, and kept for the next such table`() {
+    @Test func `selects, adds and removes columns, and keeps them for that kind of table`() {
         var driver = driver("nodes")
         driver.command("columns name address status")
         #expect(driver.model.table?.columns.map(\.id) == [.name, .address, .status])
@@ -154,9 +154,9 @@ struct TableViewTests {
         #expect(driver.model.table?.columnChoice == nil)
     }
 
-    // MARK: - Taking away
+    // MARK: - Exporting and copying
 
-    @Test func `a table is exported as it is filtered and sorted`() throws {
+    @Test func `exports a table with its filter and sort order`() throws {
         var driver = driver("services")
         driver.type("/shop<enter>NN")
         driver.command("export csv")
@@ -175,7 +175,7 @@ struct TableViewTests {
     }
 
     @Test(arguments: ["nodes", "services", "tasks", "managers", "stacks"])
-    func `an exported state is a word, without the sign that is for the eye`(screen: String) {
+    func `exports a state without its status symbol`(screen: String) {
         for form in ["csv", "json"] {
             var driver = driver(screen)
             driver.command("export \(form)")
@@ -189,7 +189,7 @@ struct TableViewTests {
         }
     }
 
-    @Test func `JSON and CSV say hostile words without breaking`() throws {
+    @Test func `JSON and CSV exports escape special characters`() throws {
         var builder = demo.builder
         builder.service("a\"b,c\\", replicas: 1, image: "x:1")
         var driver = ConsoleDriver(builder)
@@ -205,7 +205,7 @@ struct TableViewTests {
         #expect(texts[1].contains("\"a\"\"b,c\\\""))
     }
 
-    @Test func `names go to the clipboard, marked ones together`() {
+    @Test func `copies the selected name or all marked names to the clipboard`() {
         var driver = driver("services")
         driver.type("/shop_web<enter>c")
         #expect(driver.takeEffects() == [.copy("shop_web")])
@@ -225,7 +225,7 @@ struct TableViewTests {
         #expect(picture.contains("shop_web"))
     }
 
-    @Test func `on nodes c still means pause, and C copies`() {
+    @Test func `on nodes, c pauses and C copies`() {
         var driver = driver("nodes")
         driver.type("C")
         #expect(driver.takeEffects() == [.copy("node1")])
@@ -235,7 +235,7 @@ struct TableViewTests {
 
     // MARK: - Jumps
 
-    @Test func `from an object to its stack, its image, its node`() {
+    @Test func `jumps from an object to its stack, image or node`() {
         var driver = driver("services")
         driver.type("/shop_web<enter>J")
         #expect(driver.model.surface == .stacks)
@@ -250,7 +250,7 @@ struct TableViewTests {
         #expect(driver.text.contains("it belongs to no stack"))
     }
 
-    @Test func `volumes of a node are reached from the node`() {
+    @Test func `opens a node's volumes from the node`() {
         var driver = driver("nodes")
         driver.type("V")
         #expect(driver.model.surface == .volumes)
@@ -261,7 +261,7 @@ struct TableViewTests {
 
     // MARK: - Views
 
-    @Test func `images are counted by the services that name them`() {
+    @Test func `lists the images that services reference`() {
         var driver = driver("images")
         #expect(driver.text.contains("shop/web"))
         driver.type("d")
@@ -270,7 +270,7 @@ struct TableViewTests {
         #expect(driver.prompt?.error?.contains("docker image rm") == true)
     }
 
-    @Test func `tokens are written out only when that is asked for`() {
+    @Test func `reveals tokens only on request`() {
         var builder = demo.builder
         builder.store.beginTransaction()
         var swarm = builder.store.cluster
@@ -290,7 +290,7 @@ struct TableViewTests {
         #expect(driver.dialog?.dockerLine.contains("--rotate") == true)
     }
 
-    @Test mutating func `events have a page, the newest on top`() {
+    @Test mutating func `the events page lists the newest event first`() {
         var driver = driver("events")
         #expect(driver.text.contains("Nothing has happened yet"))
         demo.beginUpdate()
@@ -303,7 +303,7 @@ struct TableViewTests {
         #expect(page.lines.count == driver.model.events.events.count)
     }
 
-    @Test func `aliases are listed with what they stand for`() {
+    @Test func `lists aliases with their expansions`() {
         var settings = ConsoleSettings()
         settings.aliases = [CommandAlias(name: "w", line: "tasks shop_web")]
         var driver = ConsoleDriver(demo.builder, settings: settings)
@@ -320,13 +320,13 @@ struct AliasTests {
         return ConsoleDriver(settings: settings)
     }
 
-    @Test func `an alias stands for a line, and what follows it goes along`() {
+    @Test func `an alias expands to a command and passes on its arguments`() {
         var driver = driver([CommandAlias(name: "grow", line: "scale shop_web")])
         driver.command("grow 9")
         #expect(driver.dialog?.dockerLine.contains("shop_web=9") == true)
     }
 
-    @Test func `an alias may be called like what it stands for, and circles are refused`() {
+    @Test func `an alias can share its command's name, but cycles are rejected`() {
         var driver = driver([
             CommandAlias(name: "nodes", line: "nodes"), CommandAlias(name: "a", line: "b"),
             CommandAlias(name: "b", line: "a"),

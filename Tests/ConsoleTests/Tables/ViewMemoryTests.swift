@@ -9,7 +9,7 @@ import Testing
 
 @testable import Console
 
-/// What a console keeps for the next one, and what it takes over while it runs.
+/// Tests the view settings that persist across restarts, and reloading the configuration.
 struct ViewMemoryTests {
     private func memory(_ driver: inout ConsoleDriver) -> [ViewMemory] {
         driver.takeEffects().compactMap {
@@ -18,7 +18,7 @@ struct ViewMemoryTests {
         }
     }
 
-    /// A console that is started anew with what another one has kept.
+    /// Returns a new console that starts with another console's saved view settings.
     private func next(after memory: ViewMemory, columns: [String: [String]] = [:]) -> ConsoleDriver
     {
         var settings = ConsoleSettings()
@@ -27,7 +27,7 @@ struct ViewMemoryTests {
         return ConsoleDriver(size: Size(columns: 120, rows: 40), settings: settings)
     }
 
-    @Test func `the order of a table is kept over a restart, for its kind`() throws {
+    @Test func `persists the sort order for each kind of table across restarts`() throws {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.command("tasks")
         driver.type("NN")
@@ -38,19 +38,19 @@ struct ViewMemoryTests {
         #expect(again.text.contains("by name ↓"))
         again.command("services")
         #expect(!again.text.contains(" by name"))
-        // The third time the natural order is back, and kept as well.
+        // The third press restores the default order, which is also saved.
         driver.type("N")
         #expect(memory(&driver).last?.text.contains("order") == false)
     }
 
-    @Test func `the deck begins as it was sorted`() throws {
+    @Test func `restores the dashboard's sort order`() throws {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.type("N")
         let again = next(after: try #require(memory(&driver).last))
         #expect(again.text.contains("services 1/5 by name"))
     }
 
-    @Test func `columns that were chosen are kept, unless the configuration has others`() throws {
+    @Test func `persists selected columns unless the configuration sets others`() throws {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.command("services")
         driver.command("columns name mode")
@@ -66,11 +66,11 @@ struct ViewMemoryTests {
     @Test(arguments: [
         "services", "services order", "services order name sideways", "\u{0}\u{1}\u{2}",
     ])
-    func `a damaged memory is told from a sound one`(text: String) {
+    func `rejects corrupt saved settings`(text: String) {
         #expect(ViewMemory(text) == nil)
     }
 
-    @Test func `columns that the first release knew are known`() throws {
+    @Test func `recognizes every column of the first release`() throws {
         let names = try String(
             contentsOf: Golden.root
                 .appending(path: "Tests/EndToEndTests/Released/0.1.0/columns.txt"),
@@ -81,7 +81,7 @@ struct ViewMemoryTests {
         #expect(names.filter { ColumnID(rawValue: String($0)) == nil } == [])
     }
 
-    @Test func `what another version says is left out`() {
+    @Test func `ignores unknown settings from another version`() {
         let memory = ViewMemory(
             "tasks order warmth up\ntasks shape round about\ntasks columns name warmth\n"
         )
@@ -91,7 +91,7 @@ struct ViewMemoryTests {
 }
 
 struct ReconfigurationTests {
-    @Test func `a changed configuration holds at once`() throws {
+    @Test func `applies a changed configuration immediately`() throws {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.command("services")
         var new = ConsoleSettings()
@@ -113,7 +113,7 @@ struct ReconfigurationTests {
         #expect(driver.text.contains("태스크 · shop_web"))
     }
 
-    @Test func `what was chosen by hand stays where the configuration did not change`() {
+    @Test func `keeps manual choices for settings that the configuration did not change`() {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.command("language ko")
         driver.command("services")
@@ -123,7 +123,7 @@ struct ReconfigurationTests {
         #expect(!driver.text.contains("shop/api:2.1"))
     }
 
-    @Test func `a wrong configuration is told, and changes nothing`() {
+    @Test func `reports an invalid configuration and keeps the previous one`() {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         let before = driver.model.settings
         driver.send(.misconfigured("config.yml:3: unknown key \"teme\""))

@@ -5,12 +5,12 @@ import Testing
 
 @testable import Console
 
-/// Tables that have more columns than there is room for.
+/// Tests tables with more columns than fit on the screen.
 struct WideTableTests {
-    /// All but those of use, which nodes are asked for.
+    /// All columns except the usage columns, which require querying the nodes.
     private static let usual = TableKind.nodes.columns.filter { !$0.id.isUsage }
 
-    /// The words of the heading, and whether a sign on the frame says that there is more.
+    /// Returns the header's words and whether the border shows a scroll indicator on each side.
     func heading(_ driver: ConsoleDriver) -> (words: [String], left: Bool, right: Bool) {
         let rows = driver.text.split(separator: "\n").map(String.init)
         guard let row = rows.first(where: { $0.contains("NAME") }) else {
@@ -29,7 +29,7 @@ struct WideTableTests {
         return driver
     }
 
-    @Test func `a long name is cut before the state of a service goes out of sight`() {
+    @Test func `truncates a long name before hiding the service's status`() {
         var builder = ClusterBuilder()
         builder.node("node1", role: .manager, leader: true)
         let name = "a-service-with-a-name-of-more-than-forty-cells"
@@ -43,7 +43,7 @@ struct WideTableTests {
         #expect(driver.text.contains("STATUS") && driver.text.contains("a-service-with-a-name"))
     }
 
-    @Test func `all columns are reached on a narrow screen, and the name stays beside them`() {
+    @Test func `scrolls to every column on a narrow screen and pins the name`() {
         var driver = driver("nodes")
         driver.type("^w")
         var seen = Set(heading(driver).words)
@@ -65,7 +65,7 @@ struct WideTableTests {
         #expect(!heading(driver).left && heading(driver).right)
     }
 
-    @Test func `the usual columns are gone through as well, and back`() {
+    @Test func `scrolls through the default columns in both directions`() {
         var driver = driver("services")
         let usual = heading(driver)
         #expect(!usual.words.contains("MODE") && !usual.left && !usual.right)
@@ -75,14 +75,14 @@ struct WideTableTests {
         #expect(heading(driver).words == usual.words)
     }
 
-    @Test func `where all have room nothing is localized to be out of sight`() {
+    @Test func `shows no scroll indicator when all columns fit`() {
         var driver = driver("nodes", columns: 200)
         driver.type("^w")
         #expect(!heading(driver).left && !heading(driver).right)
         #expect(heading(driver).words.count == Self.usual.count)
     }
 
-    @Test func `the column that is chosen or sorted by is in sight on a narrow screen`() {
+    @Test func `keeps the selected or sorted column visible on a narrow screen`() {
         var driver = driver("services", columns: 60)
         #expect(!heading(driver).words.contains("STACK"))
         driver.type("P")
@@ -93,7 +93,7 @@ struct WideTableTests {
         #expect(driver.model.table?.order == nil)
     }
 
-    @Test func `^w begins with the first columns again`() {
+    @Test func `^w resets the horizontal scroll position`() {
         var driver = driver("nodes")
         driver.type("^w<right><right>^w")
         #expect(!heading(driver).left)

@@ -7,9 +7,9 @@ import Testing
 
 @testable import Console
 
-/// Several clusters in one console.
+/// Tests several clusters in one console.
 struct TabTests {
-    /// Tabs on made-up clusters, and all that they have wanted so far.
+    /// Drives tabs on fake clusters and collects their effects.
     struct TabsDriver {
         var tabs: ConsoleTabs
         private(set) var effects: [TabEffect] = []
@@ -51,7 +51,7 @@ struct TabTests {
             effects += tabs.update(message, of: id)
         }
 
-        /// What was wanted since the last call, without log streams.
+        /// Returns the effects since the last call, except for log streams.
         mutating func take() -> [TabEffect] {
             defer { effects = [] }
             return effects.filter {
@@ -76,7 +76,7 @@ struct TabTests {
         return demo
     }
 
-    /// A simulated cluster and a live one; the live one is shown.
+    /// Opens a simulated cluster and a live cluster, with the live cluster shown.
     private func two(size: Size = Size(columns: 120, rows: 40)) -> TabsDriver {
         var driver = TabsDriver(size: size)
         driver.open(DemoCluster().builder)
@@ -84,7 +84,7 @@ struct TabTests {
         return driver
     }
 
-    @Test func `a cluster alone looks as if there were no tabs`() {
+    @Test func `a single cluster shows no tab bar`() {
         var driver = TabsDriver()
         driver.open(DemoCluster().builder)
         let alone = ConsoleDriver(
@@ -93,7 +93,7 @@ struct TabTests {
         #expect(driver.text == alone.text)
     }
 
-    @Test func `a stack that is moved is planned on the other tab's cluster`() throws {
+    @Test func `moving a stack plans it on the other tab's cluster`() throws {
         var driver = two()
         driver.type("<f6>")
         _ = driver.take()
@@ -110,7 +110,7 @@ struct TabTests {
         #expect(services.map(\.name) == ["shop_api", "shop_db", "shop_proxy", "shop_web"])
     }
 
-    @Test func `each tab has its badge, and the keys go to the one that is shown`() {
+    @Test func `each tab has a badge, and keys go to the active tab`() {
         var driver = two()
         #expect(driver.bar.contains("1 demo  SIM"))
         #expect(driver.bar.contains("2 production  LIVE"))
@@ -128,13 +128,13 @@ struct TabTests {
         (":tab demo<enter>", 0), (":tab<enter>", 0), (":tab prod<enter>", 1),
         (":tab previous<enter>", 0), ("<alt-9>", 1), (":tab nosuch<enter>", 1), ("<f6><f6>", 1),
     ])
-    func `tabs are reached by key, number and name`(keys: String, shown: Int) {
+    func `selects tabs by key, number and name`(keys: String, shown: Int) {
         var driver = two()
         driver.type(keys)
         #expect(driver.tabs.shown == shown)
     }
 
-    @Test func `each tab wears the theme of its cluster`() {
+    @Test func `each tab uses its cluster's theme`() {
         var driver = two()
         #expect(driver.take().contains(.wear(theme: "nord")))
         driver.type("<alt-1>")
@@ -146,7 +146,7 @@ struct TabTests {
         #expect(driver.take() == [])
     }
 
-    @Test func `a tab that nobody sees takes in what its cluster tells`() {
+    @Test func `a background tab receives its cluster's snapshots`() {
         var driver = two()
         var demo = DemoCluster()
         demo.beginUpdate()
@@ -156,7 +156,7 @@ struct TabTests {
         #expect(driver.text.contains("updating"))
     }
 
-    @Test func `a tab that nobody sees asks no node for what is used`() {
+    @Test func `a background tab does not query nodes for usage`() {
         var driver = two()
         let isAsking = { (tabs: ConsoleTabs) in tabs.tabs[1].model.usageWatch.asked != nil }
         driver.type(":services<enter>U")
@@ -172,7 +172,7 @@ struct TabTests {
         #expect(isAsking(driver.tabs))
     }
 
-    @Test func `the bar says what is wrong in the tabs that nobody sees`() throws {
+    @Test func `the tab bar shows problems in background tabs`() throws {
         var driver = two()
         #expect(!driver.bar.contains("✗"))
         var demo = DemoCluster()
@@ -192,7 +192,7 @@ struct TabTests {
         #expect(driver.grid(16, 12).text.prefix { $0 != "\n" }.contains("✗"))
     }
 
-    @Test func `a socket is called by its file in the bar`() {
+    @Test func `the tab bar labels a socket by its file name`() {
         var driver = two()
         driver.open(Self.live("unix:///run/user/1000/skep/east.sock").builder)
         #expect(driver.bar.contains("3 east.sock  LIVE"))
@@ -204,7 +204,7 @@ struct TabTests {
         #expect(driver.tabs.shown == 2)
     }
 
-    @Test func `what fails in a tab that nobody sees is localized in the one that is seen`() {
+    @Test func `reports a background tab's failure in the active tab`() {
         var driver = two()
         driver.send(.notice("cannot write it", .failure), to: driver.ids[0])
         #expect(driver.text.contains("demo: cannot write it"))
@@ -212,7 +212,7 @@ struct TabTests {
         #expect(!driver.text.contains("nothing much"))
     }
 
-    @Test func `another cluster is asked for by name, and why it cannot be had is localized`() {
+    @Test func `attach requests another cluster by name and shows that it is opening`() {
         var driver = two()
         _ = driver.take()
         driver.type(":attach tcp://10.0.0.9:2375<enter>")
@@ -220,7 +220,7 @@ struct TabTests {
         #expect(driver.text.contains("opening tcp://10.0.0.9:2375 …"))
     }
 
-    @Test func `what takes a tab's place leaves the others where they are`() {
+    @Test func `replacing a tab keeps the other tabs in place`() {
         var driver = two()
         let asker = driver.ids[0]
         driver.type(":tab 1<enter>")
@@ -232,13 +232,13 @@ struct TabTests {
         #expect(driver.take().contains(.end(asker)))
         #expect(driver.tabs.tabs.map(\.id) == [driver.ids[2], driver.ids[1]])
         #expect(driver.tabs.focusedID == driver.ids[2])
-        // Whoever asks for a tab of its own stays.
+        // A tab that opens an additional tab stays open.
         driver.type(":attach other<enter>")
         driver.open(DemoCluster().builder, for: driver.ids[2])
         #expect(driver.tabs.tabs.count == 3)
     }
 
-    @Test func `the docker contexts that there are complete the command`() {
+    @Test func `attach completes the names of Docker contexts`() {
         var settings = ConsoleSettings()
         settings.contexts = ["production", "staging"]
         var driver = ConsoleDriver(settings: settings)
@@ -248,7 +248,7 @@ struct TabTests {
         #expect(driver.prompt?.candidates == ["demo", "default"])
     }
 
-    @Test func `a tab that is closed gives its session back, and the last one ends the console`() {
+    @Test func `closing a tab ends its session, and closing the last tab quits`() {
         var driver = two()
         _ = driver.take()
         driver.type(":tab close<enter>")
@@ -261,7 +261,7 @@ struct TabTests {
         #expect(driver.take() == [.quit])
     }
 
-    @Test func `a tab with something in flight is closed when asked twice`() {
+    @Test func `closing a tab with an operation in progress takes two attempts`() {
         var driver = two()
         driver.type(":scale worker 2<enter><tab><tab><enter>")
         driver.type(":tab close<enter>")
@@ -271,7 +271,7 @@ struct TabTests {
         #expect(driver.tabs.tabs.count == 1)
     }
 
-    @Test func `^c says what is in flight in other tabs before it quits`() {
+    @Test func `^c warns about operations in other tabs before quitting`() {
         var driver = two()
         driver.type(":scale worker 2<enter><tab><tab><enter>")
         driver.type("<alt-1>")
@@ -283,7 +283,7 @@ struct TabTests {
         #expect(driver.take() == [.quit])
     }
 
-    @Test func `two tabs stand side by side where there is room`() {
+    @Test func `shows two tabs side by side if the screen is wide enough`() {
         var driver = two()
         driver.type(":split<enter>")
         #expect(driver.text.contains("side by side needs 160 columns, and there are 120"))
@@ -301,20 +301,20 @@ struct TabTests {
         )
     }
 
-    @Test func `the mouse chooses a tab, and reaches into the half under it`() {
+    @Test func `a click selects a tab or acts on the half of a split under the pointer`() {
         var driver = two(size: Size(columns: 200, rows: 50))
         driver.send(.input(.mouse(MouseEvent(.press, at: Position(row: 0, column: 3)))))
         #expect(driver.tabs.shown == 0)
         driver.type(":split<enter>")
         driver.send(.input(.mouse(MouseEvent(.press, at: Position(row: 10, column: 150)))))
         #expect(driver.tabs.shown == 1)
-        // The services of the left half begin below the bar, the header, the crumbs and a frame.
+        // In the left half, the services start below the tab bar, header, breadcrumbs and border.
         driver.send(.input(.mouse(MouseEvent(.press, at: Position(row: 8, column: 4)))))
         #expect(driver.tabs.shown == 0)
         #expect(driver.tabs.tabs[0].model.deckServiceIndex == 2)
     }
 
-    @Test func `two clusters in tabs look as they did`() throws {
+    @Test func `two tabs match their golden files`() throws {
         for (columns, rows) in Golden.sizes {
             var driver = two(size: Size(columns: columns, rows: rows))
             var demo = DemoCluster()
@@ -326,7 +326,7 @@ struct TabTests {
         }
     }
 
-    @Test func `two clusters side by side look as they did`() throws {
+    @Test func `a split view matches its golden files`() throws {
         for (columns, rows) in Golden.sizes {
             var driver = two(size: Size(columns: columns, rows: rows))
             driver.type("<alt-1>:nodes<enter><alt-2>:services<enter>:split<enter>")
@@ -336,7 +336,7 @@ struct TabTests {
 }
 
 extension ConsoleModel {
-    /// The row of the deck's list of services that is selected.
+    /// The selected row in the dashboard's service list.
     fileprivate var deckServiceIndex: Int? {
         guard case .deck(let deck) = pages.top.body else { return nil }
         return deck.services.index

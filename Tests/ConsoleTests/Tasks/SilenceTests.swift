@@ -4,7 +4,7 @@ import Testing
 
 @testable import Console
 
-/// What waits without a word in Swarm says why in skep.
+/// Tests that skep explains waits for which Swarm gives no reason.
 struct SilenceTests {
     var builder = ClusterBuilder()
 
@@ -12,7 +12,9 @@ struct SilenceTests {
         spec.endpoint = EndpointSpec(ports: [PortConfig(targetPort: 80, publishedPort: 8_080)])
     }
 
-    @Test mutating func `UPD-61 a task whose service got back a port of another one says so`()
+    @Test
+    mutating func
+        `UPD-61 explains a task whose service rolled back to a port that another service uses`()
         throws
     {
         let web = builder.service("web") { Self.publish(&$0) }
@@ -28,7 +30,9 @@ struct SilenceTests {
         #expect(WaitReason.reason(task, in: builder.store) == nil)
     }
 
-    @Test mutating func `NSN-3 a waiting task of an older spec says that it may be let lie`() throws
+    @Test
+    mutating func `NSN-3 warns that the scheduler may skip a pending task with an older spec`()
+        throws
     {
         let web = builder.service("web", replicas: 2)
         let id = builder.task(web, slot: 1, on: nil, .pending)
@@ -41,7 +45,7 @@ struct SilenceTests {
         )
     }
 
-    @Test func `a task on a network that is full says so`() throws {
+    @Test func `explains that a task is waiting for an address on a full network`() throws {
         var live = try LiveCluster()
         try live.perform(
             .createNetwork(NetworkSpec(name: "tiny", subnets: [Subnet(subnet: "10.77.0.0/29")]))
@@ -58,7 +62,8 @@ struct SilenceTests {
         #expect(live.words.contains("✗ waits: no address or port is free for it"))
     }
 
-    @Test mutating func `GLB-3 a rollback of a global service without tasks says why it stays`()
+    @Test
+    mutating func `GLB-3 explains why the rollback of a global service without tasks is stalled`()
         throws
     {
         let agent = builder.service("agent", replicas: nil)

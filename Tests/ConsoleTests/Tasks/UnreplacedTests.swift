@@ -5,9 +5,10 @@ import Testing
 
 @testable import Console
 
-/// A box promises no replacement that the restart policy will not bring.
+/// Tests that a dialog predicts a replacement task only if the restart policy creates one.
 struct UnreplacedTests {
-    /// A replica whose container was killed so often, and the name of the node that it runs on.
+    /// Returns a cluster whose replica was killed `kills` times, and the name of the replica's
+    /// node.
     private func replica(_ policy: RestartPolicy, kills: Int) throws -> (LiveCluster, String) {
         var live = try LiveCluster()
         let id = try live.create("web") {
@@ -32,7 +33,7 @@ struct UnreplacedTests {
         ],
         ["drain NODE", "fault kill NODE", "leave NODE", "rm node NODE", "kill web.1"]
     )
-    func `RST-10 what a box says of a replacement comes true`(
+    func `RST-10 a dialog predicts correctly whether a task is replaced`(
         story: (policy: RestartPolicy, kills: Int, isReplaced: Bool),
         line: String
     ) throws {
@@ -51,7 +52,7 @@ struct UnreplacedTests {
         #expect((task.id != old) == story.isReplaced)
     }
 
-    @Test func `a safe drain replaces what the policy would not`() throws {
+    @Test func `a safe drain replaces a task that the restart policy would not`() throws {
         var (live, node) = try replica(RestartPolicy(condition: .none), kills: 0)
         live.command("safe-drain \(node)")
         #expect(live.words.contains("1 task moves: web (1)"))

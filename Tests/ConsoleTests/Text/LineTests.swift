@@ -4,7 +4,7 @@ import Testing
 @testable import Console
 
 struct LineTests {
-    @Test func `a line is cut once, though a wide letter leaves a column free`() {
+    @Test func `truncates a line once, even if a wide character leaves a column free`() {
         let line: Line = [Span("◐ "), Span("목표"), Span(" ✔ web")]
         #expect(line.truncated(toWidth: 5).text == "◐ 목…")
         #expect(line.truncated(toWidth: 6).text == "◐ 목…")

@@ -14,22 +14,23 @@ struct PatternTests {
         ("[]]", "]", true), ("한글", "이 한글", true), ("(?:ab)+c", "ababc", true), ("a|", "z", true),
         ("[a-c-]", "-", true), ("{", "a{b", true), ("a{x", "a{x", true), ("$", "abc", true),
     ])
-    func `a pattern finds what it says`(pattern: String, text: String, isFound: Bool) throws {
+    func `matches the supported pattern syntax`(pattern: String, text: String, isFound: Bool) throws
+    {
         #expect(try Pattern(pattern).isFound(in: text) == isFound)
     }
 
     @Test(arguments: ["(", ")", "[a", "*a", "a{200}", "\\", "[b-a]", "[é]", "(a{90}){90}"])
-    func `what is no pattern is refused in words`(pattern: String) {
+    func `rejects an invalid pattern with an error`(pattern: String) {
         #expect(throws: Pattern.Problem.self) { try Pattern(pattern) }
     }
 
-    @Test func `matches are the first, and there the longest`() throws {
+    @Test func `returns leftmost-longest matches`() throws {
         #expect(try Pattern("a+").ranges(in: "baab aaa") == [1..<3, 5..<8])
         #expect(try Pattern("a|ab").ranges(in: "ab") == [0..<2])
         #expect(try Pattern("x*").ranges(in: "abc") == [])
     }
 
-    @Test func `a pattern that is made to hold others up takes steps in proportion to the text`()
+    @Test func `matches a pathological pattern in linear time`()
         throws
     {
         let pattern = try Pattern("(a*)*(a*)*(a|aa)+b")

@@ -7,18 +7,18 @@ import Testing
 
 @testable import Console
 
-/// Raw views of what the console knows itself, and the jumps from there.
+/// Tests raw views of data that the console already has, and navigation from them.
 struct RawTextTests {
     var demo = DemoCluster()
 
-    /// What the page on top says, read as JSON.
+    /// Parses the current page as JSON.
     private func json(_ driver: ConsoleDriver) throws -> JSONValue {
         guard case .text(let page) = driver.model.pages.top.body else { return .null }
         let text = page.lines.map(\.text.string).joined(separator: "\n")
         return try JSONValue(bytes: Array(text.utf8))
     }
 
-    /// The console after an update has begun, with events to look at.
+    /// Returns a console in which an update has started and produced events.
     private mutating func driver(_ command: String) -> ConsoleDriver {
         var driver = ConsoleDriver(demo.builder)
         demo.beginUpdate()
@@ -28,7 +28,7 @@ struct RawTextTests {
         return driver
     }
 
-    @Test mutating func `the raw view of the swarm is what the engine's API has, without tokens`()
+    @Test mutating func `the swarm's raw view matches the Engine API and hides tokens`()
         throws
     {
         demo.builder.store.beginTransaction()
@@ -57,7 +57,7 @@ struct RawTextTests {
     )
 
     @Test(arguments: [false, true])
-    mutating func `a live engine is asked for its swarm, and its tokens are hidden`(reveals: Bool)
+    mutating func `loads the swarm from a live engine and hides its tokens`(reveals: Bool)
         throws
     {
         demo.builder.source = .live(context: "production")
@@ -76,10 +76,10 @@ struct RawTextTests {
         #expect(driver.text.contains("the cluster does not tell it"))
     }
 
-    @Test mutating func `the raw view of an image names its services, tasks and nodes`() throws {
+    @Test mutating func `an image's raw view lists its services, tasks and nodes`() throws {
         var driver = driver("images")
         driver.type("/postgres<enter>y")
-        // Nobody is asked for it.
+        // The view needs no request.
         #expect(!driver.takeEffects().contains { if case .stopAsking = $0 { false } else { true } })
         let image = try json(driver)
         #expect(image["Repository"]?.text == "postgres")
@@ -97,7 +97,7 @@ struct RawTextTests {
         #expect(driver.text.contains("json of postgres:16"))
     }
 
-    @Test mutating func `the raw view of an image leaves tasks of another image and dead ones out`()
+    @Test mutating func `an image's raw view omits dead tasks and tasks of other images`()
         throws
     {
         var driver = driver("images")
@@ -110,7 +110,7 @@ struct RawTextTests {
         #expect(Set(listed) == Set(users.map(\.id.description)))
     }
 
-    @Test mutating func `an event's raw view has the shape of docker events`() throws {
+    @Test mutating func `an event's raw view uses the format of docker events`() throws {
         demo.builder.change(demo.nodes[3]) { $0.spec.availability = .drain }
         var driver = ConsoleDriver(DemoCluster().builder)
         driver.show(demo.builder)
@@ -133,7 +133,7 @@ struct RawTextTests {
         #expect(driver.model.surface == .eventPage)
     }
 
-    @Test mutating func `all events are a line each, the newest at the end`() throws {
+    @Test mutating func `Y shows one event per line with the newest last`() throws {
         var driver = driver("events")
         driver.type("Y")
         guard case .text(let page) = driver.model.pages.top.body else {
@@ -148,7 +148,7 @@ struct RawTextTests {
         #expect(driver.model.surface == .eventPage)
     }
 
-    @Test mutating func `keys of events lead to what they are about, its owner and its node`() {
+    @Test mutating func `event keys open the event's object, its owner and its node`() {
         var driver = driver("events")
         let index = driver.model.shownEvents.reversed().firstIndex {
             if case .task = $0.subject { true } else { false }
@@ -169,7 +169,7 @@ struct RawTextTests {
         #expect(driver.model.selection == .task(id))
     }
 
-    @Test func `where no event is chosen its keys say so`() {
+    @Test func `event keys report when no event is selected`() {
         for key in ["<enter>", "d", "y", "Y", "J", "o"] {
             var driver = ConsoleDriver(demo.builder)
             driver.command("events")
@@ -181,7 +181,7 @@ struct RawTextTests {
     }
 
     @Test(arguments: ["swarm", "ops", "aliases", "messages"])
-    func `a key that leads nowhere says so`(command: String) {
+    func `reports a key that has no action on the screen`(command: String) {
         for key in ["d", "u", "J", "o"] {
             var driver = ConsoleDriver(demo.builder)
             driver.command(command)
@@ -194,13 +194,13 @@ struct RawTextTests {
                 : "\(key) does nothing on this screen; ? lists its keys"
             #expect(driver.model.messages.entries.last?.words.string == words, "\(command)")
             #expect(driver.model.surface == surface)
-            // It is about this key only.
+            // The next key dismisses the message.
             driver.type("j")
             #expect(driver.model.toasts.toasts.isEmpty)
         }
     }
 
-    @Test func `the raw view of the operation log has what was asked and what came of it`() throws {
+    @Test func `the operations log's raw view includes each request and its result`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("update worker")
         driver.type("<tab><enter>")
@@ -221,7 +221,7 @@ struct RawTextTests {
         #expect(driver.model.surface == .operations)
     }
 
-    @Test func `the raw view of aliases is what each stands for`() throws {
+    @Test func `the raw view of aliases lists their expansions`() throws {
         var settings = ConsoleSettings()
         settings.aliases = [CommandAlias(name: "w", line: "tasks \"shop_web\"")]
         var driver = ConsoleDriver(demo.builder, settings: settings)
@@ -234,7 +234,7 @@ struct RawTextTests {
         #expect(driver.text.contains("The console's"))
     }
 
-    @Test mutating func `J leads from an image to its stack, unless it has none or several`() {
+    @Test mutating func `J goes from an image to its stack if it has exactly one`() {
         var driver = driver("images")
         driver.type("/postgres<enter>J")
         #expect(driver.model.selection == .stack("shop"))

@@ -7,11 +7,11 @@ import Testing
 
 @testable import Console
 
-/// Raw views, and taking texts away.
+/// Tests raw views and copying text.
 struct RawViewTests {
     let demo = DemoCluster()
 
-    @Test func `the raw view of a stack is that of its parts`() throws {
+    @Test func `a stack's raw view consists of its objects`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("stacks")
         _ = driver.takeEffects()

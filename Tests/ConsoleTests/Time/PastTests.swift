@@ -7,9 +7,9 @@ import Testing
 
 @testable import Console
 
-/// Looking at the past, and going on from there.
+/// Tests viewing history and branching from a past time.
 struct PastTests {
-    /// A cluster whose worker fails, is started again, and runs; a snapshot each second.
+    /// Returns a cluster with one snapshot per second in which a task fails and is replaced.
     private func story(
         _ columns: Int = 120,
         _ rows: Int = 40,
@@ -56,7 +56,7 @@ struct PastTests {
         return (driver, demo)
     }
 
-    @Test func `the past is shown under a banner, and changes nothing`() {
+    @Test func `shows history under a banner and blocks changes`() {
         var (driver, _) = story()
         driver.command("services")
         #expect(!driver.text.contains("THE PAST"))
@@ -75,7 +75,7 @@ struct PastTests {
         #expect(driver.takeCommands() == [])
     }
 
-    @Test func `each step shows what was seen then`() {
+    @Test func `each step shows the state at that time`() {
         var (driver, demo) = story()
         driver.command("tasks shop_db")
         func states() -> [TaskState] {
@@ -95,7 +95,7 @@ struct PastTests {
         #expect(states() == [.failed, .running])
     }
 
-    @Test func `braces go from event to event`() {
+    @Test func `braces jump between events`() {
         var (driver, demo) = story()
         driver.type("{")
         #expect(driver.model.past != nil)
@@ -108,7 +108,7 @@ struct PastTests {
         #expect(driver.model.past?.moment == first)
     }
 
-    @Test func `what happens meanwhile is taken in behind the past`() {
+    @Test func `keeps receiving snapshots while history is shown`() {
         var (driver, demo) = story()
         driver.type("<f8>")
         let shown = driver.model.past?.moment
@@ -121,7 +121,7 @@ struct PastTests {
         #expect(driver.model.cluster?.store.task(task) != nil)
     }
 
-    @Test func `the scheduler is not asked about the past, nor is it looked ahead of`() {
+    @Test func `why and whatif are unavailable in history`() {
         var (driver, _) = story()
         driver.type("<f8>")
         driver.command("why worker")
@@ -131,14 +131,14 @@ struct PastTests {
         #expect(driver.prompt?.error == "only the present is looked ahead of: F8 goes there")
     }
 
-    @Test func `branch asks in the present, and another time line begins anew`() throws {
+    @Test func `branch is confirmed in the present and starts a new timeline`() throws {
         var (driver, demo) = story()
         driver.type("<lt><lt><lt>")
         let moment = try #require(driver.model.past?.moment)
         driver.type("B")
         #expect(driver.model.past == nil)
         #expect(driver.dialog?.contents.title.english.hasPrefix("Branch at") == true)
-        // An idle cluster tells nothing, and its time passes all the same.
+        // An idle cluster sends no snapshots, but its time still advances.
         driver.type("<esc>")
         driver.pass(.seconds(300))
         driver.type("<lt><lt><lt>B")
@@ -158,7 +158,7 @@ struct PastTests {
         #expect(driver.model.pastBook.count == 1)
     }
 
-    @Test func `who branches a demo is told that what is kept of it goes with the demo`() throws {
+    @Test func `warns that a branch of a demo is deleted when the demo ends`() throws {
         var settings = ConsoleSettings()
         settings.isForgotten = true
         var (driver, _) = story(settings: settings)
@@ -177,7 +177,7 @@ struct PastTests {
         )
     }
 
-    @Test func `a live cluster's past can be looked at, and no more`() {
+    @Test func `a live cluster's history can be viewed but not branched`() {
         var (driver, _) = story(live: true)
         driver.type("<f8>")
         #expect(driver.text.contains("THE PAST"))
@@ -186,7 +186,7 @@ struct PastTests {
         #expect(driver.text.contains("a live cluster's time is everybody's"))
     }
 
-    @Test func `the book is bounded, and old moments are kept wider apart`() throws {
+    @Test func `bounds the history and thins out older snapshots`() throws {
         var book = SnapshotHistory()
         var builder = ClusterBuilder()
         for _ in 0..<2_000 {
@@ -200,7 +200,7 @@ struct PastTests {
         #expect(moments[1] - moments[0] > moments[book.count - 1] - moments[book.count - 2])
     }
 
-    @Test func `the past with its line of time`() throws {
+    @Test func `renders history with its timeline`() throws {
         for (columns, rows) in Golden.sizes + [(100, 30)] {
             var (driver, _) = story(columns, rows)
             driver.type("<f8><lt>")
@@ -208,7 +208,7 @@ struct PastTests {
         }
     }
 
-    @Test func `n and s step a clock that stands still`() {
+    @Test func `n and s step a paused clock`() {
         var (driver, _) = story()
         driver.type("<f9>ns")
         #expect(driver.takeEffects() == [.step(.event), .step(.time(.seconds(1)))])

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Console
 
-/// The console on a recording.
+/// Tests the console while it replays a recording.
 struct ReplayTests {
     private func status(position: Int64 = 65, isPlaying: Bool = true) -> ReplayStatus {
         ReplayStatus(
@@ -43,7 +43,7 @@ struct ReplayTests {
         return driver
     }
 
-    @Test func `a recording says loudly that it is one, and where it is`() {
+    @Test func `shows a prominent replay banner with the position`() {
         let driver = driver(status())
         #expect(driver.text.contains("REPLAY ▶ ×2 1:05 of 10:00"))
         #expect(driver.text.contains("F8 pause"))
@@ -53,13 +53,13 @@ struct ReplayTests {
         #expect(self.driver(status(isPlaying: false)).text.contains("REPLAY Ⅱ"))
     }
 
-    @Test func `the recording of a simulated cluster has a clock as well`() {
+    @Test func `a recording of a simulated cluster has clock controls`() {
         var driver = driver(status(), of: .simulated(name: "demo"))
         driver.type("<f9> ")
         #expect(driver.takeEffects() == [.setClock(ClockState(isPaused: true, speed: 2))])
     }
 
-    @Test func `the operation log of a recording says that there is none`() {
+    @Test func `explains that a recording has no operations log`() {
         var driver = driver(status())
         driver.command("ops")
         #expect(driver.text.contains("A recording does not hold what was asked"))
@@ -79,13 +79,13 @@ struct ReplayTests {
         ("<f9> ", .setClock(ClockState(isPaused: true, speed: 2))),
         ("<f9>n", .step(.event)), ("<f9>:seek 25%<enter>", .seek(.part(0.25))),
     ])
-    func `the keys of the past go about in it`(keys: String, effect: ConsoleEffect) {
+    func `the history keys seek in the recording`(keys: String, effect: ConsoleEffect) {
         var driver = driver(status())
         driver.type(keys)
         #expect(driver.takeEffects() == [effect])
     }
 
-    @Test func `the bar of its pace offers nothing that would change it`() {
+    @Test func `the speed bar offers no action that changes the cluster`() {
         var driver = driver(status())
         driver.type("<f9>")
         #expect(driver.text.contains("next event") && !driver.text.contains("fault"))
@@ -93,7 +93,7 @@ struct ReplayTests {
         #expect(driver.prompt == nil)
     }
 
-    @Test func `a time of the day is one after the beginning`() throws {
+    @Test func `resolves a time of day to a time after the recording's start`() throws {
         let driver = driver(status())
         let start = ClusterBuilder.epoch
         let day: Int64 = 86_400_000_000_000
@@ -108,7 +108,7 @@ struct ReplayTests {
         }
     }
 
-    @Test func `there is no other time in it, and no place to seek where there is no recording`() {
+    @Test func `a recording cannot be branched, and seek requires a recording`() {
         var driver = driver(status())
         driver.type("B")
         #expect(
@@ -122,7 +122,7 @@ struct ReplayTests {
         #expect(live.takeEffects() == [])
     }
 
-    @Test func `what is shown is looked ahead of, and nothing can be done about it`() {
+    @Test func `forecasts from the displayed state but cannot apply the change`() {
         var driver = driver(status())
         driver.command("whatif drain node2")
         let asked = driver.takeEffects().compactMap { effect -> ForecastRequest? in
@@ -149,7 +149,7 @@ struct ReplayTests {
         #expect(!driver.text.contains("makes it"))
     }
 
-    @Test func `going back in it forgets what comes after`() {
+    @Test func `seeking backward discards later events`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(nil)
         func show(_ position: Int64, era: UInt64) {
@@ -174,7 +174,7 @@ struct ReplayTests {
         #expect(driver.text.contains("REPLAY"))
     }
 
-    @Test func `a recording looks as it did`() throws {
+    @Test func `a replay matches its golden files`() throws {
         for (columns, rows) in Golden.sizes {
             let driver = driver(status(), size: Size(columns: columns, rows: rows))
             try Golden.check(driver.grid(columns, rows), "replay")

@@ -5,10 +5,10 @@ import Testing
 @testable import Console
 
 @Suite struct UsageReadingTests {
-    @Test func `an engine's answer is read as docker stats counts`() throws {
+    @Test func `computes usage from an engine's response as docker stats does`() throws {
         let reading = try #require(UsageReading(try JSONValue(bytes: Array(Self.answer.utf8))))
         #expect(reading.processorTime == 2_500_000_000)
-        // Without the files that the kernel can forget.
+        // Memory excludes the reclaimable file cache.
         #expect(reading.memory == 40_000_000 - 10_000_000)
         #expect(reading.memoryLimit == 64_000_000)
         #expect(reading.received == 1_100)
@@ -18,18 +18,18 @@ import Testing
         #expect(!reading.isSimulated)
     }
 
-    @Test func `the first kernel's groups name the same files otherwise`() throws {
+    @Test func `reads the cgroup v1 name of the file cache`() throws {
         let answer = Self.answer.replacing("inactive_file", with: "total_inactive_file")
         let reading = try #require(UsageReading(try JSONValue(bytes: Array(answer.utf8))))
         #expect(reading.memory == 30_000_000)
     }
 
-    @Test func `a container that does not run uses nothing that could be told`() throws {
+    @Test func `a stopped container has no reading`() throws {
         let answer = #"{"read": "0001-01-01T00:00:00Z", "cpu_stats": {}, "memory_stats": {}}"#
         #expect(UsageReading(try JSONValue(bytes: Array(answer.utf8))) == nil)
     }
 
-    @Test func `a kernel without groups for memory still tells of the processor`() throws {
+    @Test func `reports CPU usage on a kernel without memory cgroups`() throws {
         let answer = """
             {"read": "2026-02-01T10:00:00Z", "cpu_stats": {"cpu_usage": {"total_usage": 5}},
              "memory_stats": {}}
@@ -39,7 +39,7 @@ import Testing
         #expect(reading.memory == 0)
     }
 
-    @Test func `numbers that no machine has can be added and shown`() throws {
+    @Test func `sums and formats extreme values without overflow`() throws {
         let most = "9223372036854775807"
         let answer = """
             {"read": "2026-02-01T10:00:00Z", "cpu_stats": {"cpu_usage": {"total_usage": 0}},
@@ -60,7 +60,7 @@ import Testing
         #expect(!UsageText.cores(sum.processors).isEmpty)
     }
 
-    @Test func `two readings tell what is used in a second`() throws {
+    @Test func `derives per-second rates from two readings`() throws {
         let first = try #require(UsageReading(try JSONValue(bytes: Array(Self.answer.utf8))))
         var second = first
         second.at = first.at + .seconds(4)
@@ -71,7 +71,7 @@ import Testing
         #expect(usage.sent == 1_000)
         #expect(usage.received == 0)
         #expect(usage.memory == 30_000_000)
-        // It was started anew, and counts from nothing.
+        // The counters went backward, as after a container restart.
         #expect(Usage(from: second, to: first) == nil)
     }
 

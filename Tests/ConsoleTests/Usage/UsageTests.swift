@@ -7,9 +7,9 @@ import Testing
 @testable import Console
 
 @Suite struct UsageTests {
-    // MARK: - Asking
+    // MARK: - Polling
 
-    @Test func `nodes are asked while somebody looks, for what is in sight`() throws {
+    @Test func `polls nodes for the visible rows only while usage is shown`() throws {
         var driver = ConsoleDriver()
         driver.command("services")
         #expect(driver.usageCall == nil)
@@ -22,7 +22,7 @@ import Testing
         #expect(driver.takeEffects().contains(.stopAsking(first.id)))
     }
 
-    @Test func `rows that are scrolled by are not asked for`() throws {
+    @Test func `does not poll rows that are only scrolled past`() throws {
         var driver = ConsoleDriver(hugeCluster(nodes: 50, tasksPerNode: 20))
         driver.command("tasks")
         driver.type("U")
@@ -36,16 +36,16 @@ import Testing
         #expect(effects.count == 2)
     }
 
-    @Test func `the past has no use that anybody could ask for`() {
+    @Test func `stops polling while the display is frozen`() {
         var driver = ConsoleDriver()
         driver.command("tasks")
         driver.type("UF")
         #expect(driver.takeEffects().contains { if case .stopAsking = $0 { true } else { false } })
     }
 
-    // MARK: - Showing
+    // MARK: - Display
 
-    @Test func `use is added up for services, stacks and nodes`() throws {
+    @Test func `sums usage for services, stacks and nodes`() throws {
         let demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
@@ -56,13 +56,13 @@ import Testing
         driver.command("nodes")
         driver.type("U")
         driver.measure(demo.builder.store) { _ in (0.25, 10 << 20) }
-        // node4 runs five tasks on four processors.
+        // node4 runs five tasks on four CPUs.
         let tasks = demo.builder.store.tally(on: demo.nodes[3]).running
         let share = RowReader.percent(0.25 * Double(tasks) / 4)
         #expect(driver.line("node4")?.contains(share) == true)
     }
 
-    @Test func `the biggest user comes first, and others when that changes`() throws {
+    @Test func `sorts by highest usage and reorders when usage changes`() throws {
         let demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("top")
@@ -74,7 +74,7 @@ import Testing
             #expect(driver.model.table?.selection == .task(big.id))
         }
         #expect(driver.text.contains(" by cpu ↓"))
-        // Whoever was chosen further down is kept, wherever it goes.
+        // A selection below the first row follows its task when the order changes.
         driver.type("j")
         let chosen = try #require(driver.model.table?.selection)
         driver.measure(store) {
@@ -83,13 +83,13 @@ import Testing
         #expect(driver.model.table?.selection == chosen)
     }
 
-    @Test func `a node that does not answer costs its own cells, and says why`() throws {
+    @Test func `an unreachable node affects only its own cells and shows the reason`() throws {
         let demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("nodes")
         driver.type("U")
         let call = try #require(driver.usageCall)
-        // What it told before is not what is used now.
+        // Earlier readings must not be shown as current usage.
         driver.measure(demo.builder.store) { _ in (0.25, 100 << 20) }
         let refusal = EngineError(status: 0, message: "connection refused")
         driver.send(
@@ -100,7 +100,7 @@ import Testing
         #expect(driver.text.contains("node2 tells nothing of what is used there"))
     }
 
-    @Test func `a service's page proposes limits after a minute`() throws {
+    @Test func `a service's page suggests limits after a minute`() throws {
         let demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("describe service shop_api")
@@ -114,7 +114,7 @@ import Testing
         #expect(driver.text.contains("▇") || driver.text.contains("█"))
     }
 
-    @Test func `figures go on when a node's clock was set back`() throws {
+    @Test func `keeps updating after a node's clock is set back`() throws {
         let store = DemoCluster().builder.store
         let task = try #require(store.allTasks.first { $0.state == .running })
         let node = try #require(task.nodeID)
@@ -133,7 +133,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...20)
-    func `a sum is that of its parts, whatever comes when`(seed: UInt64) throws {
+    func `totals equal the sum of their parts for any order of responses`(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let store = DemoCluster().builder.store
         let running = store.allTasks.filter { $0.state == .running }
@@ -176,7 +176,7 @@ extension UsageReading {
 }
 
 extension ConsoleDriver {
-    /// What nodes were last asked for, among the effects that nobody has taken.
+    /// The latest usage request among the effects that have not been taken yet.
     fileprivate var usageCall: (id: NodeCallID, call: UsageCall)? {
         for effect in effects.reversed() {
             if case .askNodes(.usage(let call), let id) = effect { return (id, call) }
@@ -188,7 +188,7 @@ extension ConsoleDriver {
         text.split(separator: "\n").first { $0.contains(name) }.map(String.init)
     }
 
-    /// Lets all running tasks use so much for a second: processors, and bytes of memory.
+    /// Reports one second of usage for every running task, as CPUs and bytes of memory.
     fileprivate mutating func measure(_ store: Store, _ use: (TaskID) -> (Double, Int64)) {
         guard let asked = model.usageWatch.asked?.id else {
             Issue.record("nobody asks")

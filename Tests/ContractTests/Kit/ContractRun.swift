@@ -2,14 +2,14 @@ import Foundation
 import ProgramKit
 import Testing
 
-/// One script, told to a real cluster and to skep's, answer by answer.
+/// Runs one script against a real cluster and skep, and compares each response.
 ///
-/// A real engine under load answers some things late. So a script that differs is told again from
-/// its start, to fresh machines, and at last with no other beside it: what differs each time fails,
-/// what does not is noted aloud.
+/// A real engine responds late under load. A script that differs is therefore rerun from the start
+/// on fresh machines, and finally with no other script running. A difference that occurs every time
+/// fails the test. Other differences are reported as warnings.
 struct ContractRun {
     let script: ContractScript
-    /// The docker program.
+    /// The path of the Docker client.
     let client: String
     let known: [KnownDifferences.Row]
 
@@ -17,7 +17,7 @@ struct ContractRun {
     static let gate = Gate(room: room)
     private static let patience = Duration.seconds(90)
 
-    /// The two clusters with what has been remembered of each.
+    /// The two clusters, each with the variables captured from its output.
     private struct Pair {
         let real: [String]
         let skep: [String]
@@ -46,7 +46,7 @@ struct ContractRun {
         for finding in standing.all { Issue.record("\(finding.text)") }
     }
 
-    /// Tells the script when there is room for so many machines.
+    /// Runs the script once there is capacity for `room` machines.
     private func attempt(taking room: Int) async -> Findings {
         await Self.gate.enter(room)
         let findings = await attempt()
@@ -54,7 +54,7 @@ struct ContractRun {
         return findings
     }
 
-    /// Notes aloud what proves nothing.
+    /// Reports inconclusive findings as warnings.
     private func warn(_ findings: Findings) {
         for finding in findings.all {
             Issue.record("did not differ each time: \(finding.text)", severity: .warning)
@@ -64,7 +64,7 @@ struct ContractRun {
         }
     }
 
-    /// Tells the script once.
+    /// Runs the script once.
     private func attempt() async -> Findings {
         defer { Whereabouts.shared.leave(name) }
         Whereabouts.shared.enter(name, "machines start")
@@ -84,7 +84,7 @@ struct ContractRun {
         return findings
     }
 
-    /// The script and who reads it.
+    /// The names of the script and its client.
     private var name: String { "\(script.name) with \(client)" }
 
     private func tell(
@@ -101,7 +101,7 @@ struct ContractRun {
             real: lab.machines.map(\.socket),
             skep: (1...script.nodes).map { cluster.socket($0) }
         )
-        // Another version of the API has other fields: both are asked in the real engine's.
+        // Fields differ between API versions, so both sides use the real engine's version.
         let version = try await ShellRun.run(
             "docker -H unix://\(pair.real[0]) version --format '{{.Server.APIVersion}}'",
             environment: Lab.environment
@@ -187,7 +187,7 @@ struct ContractRun {
         answer.text.trimmingCharacters(in: .whitespacesAndNewlines)
     }
 
-    /// Asks both at the same time; each may be asked again until it says what is awaited.
+    /// Runs a command on both sides concurrently, retrying each until it prints the awaited text.
     private func ask(
         _ command: ContractScript.Command,
         _ pair: Pair,

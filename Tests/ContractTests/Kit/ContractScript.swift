@@ -1,36 +1,39 @@
-/// A conversation with a cluster: docker commands that two engines are asked to answer alike.
+/// A sequence of Docker commands to which two engines must respond identically.
 ///
-/// The format is explained in `Scripts/README.md`.
+/// `Scripts/README.md` describes the format.
 struct ContractScript: Equatable, Sendable {
     var name: String
-    /// How many machines it needs.
+    /// The number of machines that the script needs.
     var nodes = 1
     var steps: [Step] = []
 
     enum Step: Equatable, Sendable {
         case command(Command)
-        /// A machine loses its power, or gets it back.
+        /// Powers a machine off or on.
         case power(node: Int, isOn: Bool, line: Int)
     }
 
-    /// One line of shell, and how its two answers are compared.
+    /// A shell command and the rules for comparing its two outputs.
     struct Command: Equatable, Sendable {
-        /// Whose engine it is for.
+        /// The node whose engine receives the command.
         var node = 1
         var text: String
-        /// Where it stands in its file.
+        /// The line number in the script file.
         var line: Int
-        /// The variable that takes its output.
+        /// The variable that stores the output.
         var variable: String?
-        /// It is repeated until both answers are the same and stay so.
+        /// Whether to retry until both outputs match and stay the same.
         var isEventual = false
-        /// It is repeated on each engine until the answer has this text.
+        /// Text to wait for.
+        ///
+        /// The command is retried on each engine until its output contains the text.
         var awaited: String?
-        /// The order of its lines is left open.
+        /// Whether to ignore the order of lines.
         var isSorted = false
-        /// It shows progress, of which only the end is sure.
+        /// Whether the output is a progress display, of which only the final state is
+        /// deterministic.
         var showsProgress = false
-        /// Only whether it succeeds counts.
+        /// Whether to compare only success or failure.
         var isQuiet = false
     }
 
@@ -40,9 +43,9 @@ struct ContractScript: Equatable, Sendable {
         var description: String { "line \(line): \(text)" }
     }
 
-    /// Reads a script.
+    /// Parses a script.
     ///
-    /// - Throws: ``Mistake``, with the line.
+    /// - Throws: ``Mistake`` with the line number.
     init(name: String, _ text: String) throws {
         self.name = name
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
@@ -64,7 +67,7 @@ struct ContractScript: Equatable, Sendable {
         }
     }
 
-    /// Words that say how answers are compared, whose engine is asked, and the line of shell.
+    /// Parses the comparison modifiers, the target node and the shell command.
     private static func command(_ line: Substring, number: Int) throws -> Command {
         var command = Command(text: "", line: number)
         var rest = line

@@ -2,9 +2,9 @@ import Foundation
 import ProgramKit
 import Synchronization
 
-/// A process of namespaces of its own, that lives as long as this value keeps its input open.
+/// A process in its own namespaces that runs as long as this value keeps its stdin open.
 ///
-/// Should the tests be killed, their end of the pipe closes, and everything in it ends, too.
+/// If the tests are killed, their end of the pipe closes and every process in the namespaces exits.
 final class Enclosure: Sendable {
     private struct State {
         var process: ChildProcess?
@@ -12,13 +12,15 @@ final class Enclosure: Sendable {
     }
     private let state = Mutex(State())
 
-    /// It says that it is ready in seconds, or never.
+    /// The startup timeout.
+    ///
+    /// The process reports readiness within seconds or not at all.
     private static let patience = 30_000
 
-    /// The process whose network namespace it is.
+    /// The process that owns the network namespace.
     var pid: Int32? { state.withLock { $0.process?.id } }
 
-    /// Runs a script as the first process of new namespaces, and waits for its line `ready`.
+    /// Runs a script as the first process of new namespaces and waits for it to print `ready`.
     func start(_ namespaces: [String], script: String, _ arguments: [String]) throws {
         let input = try ChildProcess.pipe()
         let output = try ChildProcess.pipe()
@@ -56,12 +58,12 @@ final class Enclosure: Sendable {
         }
     }
 
-    /// Lets the script go on.
+    /// Lets the script continue.
     func proceed() {
         try? state.withLock { try $0.input?.write(contentsOf: Data("go\n".utf8)) }
     }
 
-    /// As if the power were cut.
+    /// Kills all processes, like a power failure.
     func end() {
         let ended = state.withLock { state in
             defer { state = State() }

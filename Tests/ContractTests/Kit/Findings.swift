@@ -1,17 +1,17 @@
-/// What one telling of a script found to differ.
+/// The differences found in one run of a script.
 struct Findings: Equatable {
     var all: [Finding] = []
-    /// Why it was not told to its end.
+    /// The reason that the run ended early.
     var stop: Stop?
 
-    /// Told to its end, and all the same.
+    /// Whether the run finished without differences.
     var isClean: Bool { all.isEmpty && stop == nil }
 
-    /// What ends a telling early, and says nothing against skep.
+    /// A reason to end a run early that does not count as a failure of skep.
     enum Stop: Equatable, CustomStringConvertible {
         case muchDiffers
         case timeIsUp(told: Int, steps: Int)
-        /// The real machines did not come up, or were lost.
+        /// The real machines failed to start or were lost.
         case noRealMachines(String)
 
         var description: String {
@@ -26,25 +26,26 @@ struct Findings: Equatable {
 
     struct Finding: Equatable {
         var place: Place
-        /// For the reader: where it was, and what was said on both sides.
+        /// A readable description of the location and both outputs.
         var text: String
     }
 
-    /// What two tellings of the same script have in common, whatever was said there.
+    /// Identifies a finding across runs of the same script, regardless of the output.
     enum Place: Hashable {
-        /// The command in that line of the script.
+        /// The command on this line of the script.
         case line(Int)
-        /// A known difference that was not met.
+        /// A known difference that did not occur.
         case row(String)
-        /// skep's machines: they did not start, or a command could not be run.
+        /// skep's machines failed to start, or a command could not be run.
         case machines
     }
 
-    /// A second telling, held against the first.
+    /// Compares this run with the first run.
     ///
-    /// A telling that broke off excuses nothing that the other one found.
+    /// An aborted run does not clear any difference that the other run found.
     ///
-    /// - Returns: what differed both times, as it was the second time, and what did only once.
+    /// - Returns: The differences found in both runs, as seen in the second, and those found in
+    ///   only one.
     func weighed(against first: Findings) -> (repeated: [Finding], single: [Finding]) {
         let before = Set(first.all.map(\.place))
         let now = Set(all.map(\.place))

@@ -1,10 +1,10 @@
-/// Lets no more machines run at a time than there is room for; who comes first goes first.
+/// Limits the number of machines that run at once, admitting callers in arrival order.
 actor Gate {
     private let room: Int
     private var used = 0
     private var waiting: [(machines: Int, caller: CheckedContinuation<Void, Never>)] = []
 
-    /// - Parameter room: for so many machines; a larger cluster runs alone.
+    /// - Parameter room: The maximum number of machines. A larger cluster runs alone.
     init(room: Int) { self.room = room }
 
     func enter(_ machines: Int) async {

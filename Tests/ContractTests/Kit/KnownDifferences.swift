@@ -1,15 +1,15 @@
 import Foundation
 
-/// What a real engine and skep are known to say differently: the table of `docs/dev/fidelity.md`.
+/// The known differences between a real engine and skep, from the table in `docs/dev/fidelity.md`.
 ///
-/// A difference holds for the scripts that it names, and must be found in each of them.
+/// A difference applies to the scripts that it names and must occur in each of them.
 struct KnownDifferences: Equatable, Sendable {
     var rows: [Row]
 
     struct Row: Equatable, Sendable {
         var name: String
         var scripts: [String]
-        /// `nil` = it says nothing there.
+        /// `nil` means that this side prints nothing there.
         var real: String?
         var skep: String?
         var reason: String
@@ -19,7 +19,7 @@ struct KnownDifferences: Equatable, Sendable {
 
     init(rows: [Row] = []) { self.rows = rows }
 
-    /// Reads the table below ``heading``.
+    /// Parses the table below ``heading``.
     init(page: String) {
         rows = []
         guard let start = page.range(of: Self.heading) else { return }
@@ -51,11 +51,11 @@ struct KnownDifferences: Equatable, Sendable {
     }
 }
 
-/// Two answers to one command, with the known differences taken out.
+/// The two outputs of one command, with the known differences removed.
 struct Comparison: Equatable {
     var real: [String]
     var skep: [String]
-    /// Names of the known differences that were met.
+    /// The names of the known differences that occurred.
     var met: Set<String> = []
 
     var isSame: Bool { real == skep }
@@ -67,7 +67,7 @@ struct Comparison: Equatable {
         for row in known {
             let (inReal, lines) = Self.taking(row.real, named: row.name, from: self.real)
             let (inSkep, others) = Self.taking(row.skep, named: row.name, from: self.skep)
-            // A difference that only one of two sides shows is another one.
+            // If only one side matches, this is not the known difference.
             guard inReal == (row.real != nil), inSkep == (row.skep != nil) else { continue }
             self.real = lines
             self.skep = others
@@ -75,10 +75,10 @@ struct Comparison: Equatable {
         }
     }
 
-    /// The lines with a mark where the pattern was.
+    /// Returns the lines with each match of the pattern replaced by a placeholder.
     ///
-    /// `*` stands for anything without a space, `**`
-    /// for anything; of a pattern that starts with `^`, all of the line is meant, and left out.
+    /// `*` matches any text without spaces, and `**` matches any text. A pattern that starts with
+    /// `^` matches a whole line, which is removed.
     private static func taking(
         _ pattern: String?,
         named name: String,
@@ -109,7 +109,7 @@ struct Comparison: Equatable {
         return (found, result)
     }
 
-    /// The lines that differ, real ones with `-`, skep's with `+`.
+    /// The differing lines, prefixed with `-` for the real engine and `+` for skep.
     var report: String {
         let changes = skep.difference(from: real)
         var text: [(Int, Int, String)] = []

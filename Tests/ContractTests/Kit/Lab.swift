@@ -1,11 +1,12 @@
 import Foundation
 import ProgramKit
 
-/// A real cluster: several dockerd in namespaces of their own, on a switch in another.
+/// A real cluster: several dockerd instances in separate namespaces, connected by a switch in
+/// another namespace.
 ///
-/// Nothing of the host's network, mounts or cgroups is left behind, whatever becomes of the test.
+/// The lab leaves nothing in the host's network, mounts or cgroups, however the test ends.
 final class Lab: Sendable {
-    /// Whether it can be made here, and why not.
+    /// The reason that a lab cannot be created on this machine, or `nil`.
     static let obstacle: String? = {
         guard geteuid() == 0 else { return "only root can start a dockerd of its own" }
         let missing = ["dockerd", "docker", "ip", "iptables", "unshare", "nsenter", "busybox"]
@@ -13,7 +14,7 @@ final class Lab: Sendable {
         return missing.isEmpty ? nil : "not installed: \(missing.joined(separator: ", "))"
     }()
 
-    /// What is kept of the tests' own environment.
+    /// The variables kept from the test process's environment.
     static let environment: [String: String] = {
         let path = ProcessInfo.processInfo.environment["PATH"] ?? ""
         return ["PATH": path + ":/usr/sbin:/sbin", "HOME": "/nonexistent", "LC_ALL": "C"]
@@ -43,7 +44,7 @@ final class Lab: Sendable {
         while read -r go; do :; done
         """
 
-    /// Makes a lab, lends it out, and takes every trace of it away.
+    /// Creates a lab, runs `body` with it, and removes it completely.
     static func with(_ count: Int, _ body: (Lab) async throws -> Void) async throws {
         let lab = try Lab(count)
         let result: Result<Void, any Error>

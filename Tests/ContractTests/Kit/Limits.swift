@@ -1,25 +1,26 @@
 import Foundation
 import Synchronization
 
-/// How long the scripts may take altogether: `SKEP_CONTRACT_MINUTES`, or no end.
+/// The total time limit for all scripts: `SKEP_CONTRACT_MINUTES`, or unlimited by default.
 ///
-/// A machine on which a real swarm is too slow to be compared with must not hold up everything else.
+/// A machine on which a real swarm is too slow for a comparison must not block the other tests.
 enum Limits {
-    /// Set when the first script asks.
+    /// The deadline, which is set when the first script reads it.
     static let end: ContinuousClock.Instant? = ProcessInfo.processInfo
         .environment["SKEP_CONTRACT_MINUTES"].flatMap(Double.init)
         .map { ContinuousClock.now + .seconds($0 * 60) }
 
     static var isTimeUp: Bool { end.map { ContinuousClock.now >= $0 } ?? false }
 
-    /// A telling ends with so many differences: what follows would but echo them, and each may
-    /// have been waited for.
+    /// A run stops after this many differences.
+    ///
+    /// Later ones would only repeat them, and each can cost a timeout.
     static let differences = 3
 }
 
-/// Where each script is, said on standard error once a minute.
+/// Prints each script's position to stderr once a minute.
 ///
-/// The tests' own output comes when it likes: a run that somebody had to end would tell nothing.
+/// The test runner's output is delayed, so a killed run would otherwise leave no trace.
 final class Whereabouts: Sendable {
     static let shared = Whereabouts()
 

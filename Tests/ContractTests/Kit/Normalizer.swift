@@ -1,11 +1,11 @@
-/// Takes out of an answer what two engines never have in common: ids, times, sizes, addresses.
+/// Masks the values that always differ between two engines: IDs, times, sizes and addresses.
 ///
-/// What is left has to be the same, line by line.
+/// The remaining output must match line by line.
 enum Normalizer {
     /// - Parameters:
-    ///   - text: what a command printed.
-    ///   - command: how it is compared.
-    /// - Returns: the lines that count.
+    ///   - text: The command's output.
+    ///   - command: The command, which determines how the output is compared.
+    /// - Returns: The lines to compare.
     static func lines(_ text: String, for command: ContractScript.Command) -> [String] {
         var lines = text.replacing("\r", with: "").split(
             separator: "\n",
@@ -17,11 +17,11 @@ enum Normalizer {
         return command.isSorted ? lines.filter { !$0.isEmpty }.sorted() : lines
     }
 
-    /// One line, with placeholders for what differs by nature.
+    /// Returns a line with placeholders for the values that always differ.
     static func line(_ text: String) -> String {
         var line = text
         masks(&line)
-        // Columns are as wide as what is in them.
+        // Column widths depend on their content.
         let indentation = line.prefix { $0 == " " || $0 == "\t" }
         var rest = String(line.dropFirst(indentation.count))
         rest.replace(/\s{2,}/, with: "  ")
@@ -66,7 +66,7 @@ enum Normalizer {
         line.replace(hash.wordBoundaryKind(.simple), with: "<hash>")
         line.replace(id.wordBoundaryKind(.simple)) { isMixed($0.0) ? "<id>" : String($0.0) }
         line.replace(short.wordBoundaryKind(.simple)) { isMixed($0.0) ? "<short>" : String($0.0) }
-        // Where only ids can be, one may have no digit.
+        // In positions that can only hold an ID, also mask IDs that have no digit.
         line.replace(/^[0-9a-z]{12}(?=\s|$)/, with: "<short>")
         line.replace(/\.[a-z]{12}@/, with: ".<short>@")
         line.replace(/"ID":"[0-9a-z]{12}"/, with: #""ID":"<short>""#)
@@ -84,14 +84,15 @@ enum Normalizer {
         line.replace(age, with: "<age>")
     }
 
-    /// Ids have digits and letters; words and numbers have not.
+    /// IDs contain both digits and letters, unlike words and numbers.
     private static func isMixed(_ word: Substring) -> Bool {
         word.contains(where: \.isNumber) && word.contains(where: \.isLetter)
     }
 
-    /// The end of a progress display: how far it came, what each task was last, and the verdict.
+    /// Reduces a progress display to its final state: the overall progress, the tasks and the
+    /// result.
     ///
-    /// How often it is drawn, and in which order tasks get ahead, is a matter of time.
+    /// The number of redraws and the order in which tasks advance depend on timing.
     static func settled(_ lines: [String]) -> [String] {
         var kept: [String] = []
         var overall: String?
@@ -99,7 +100,7 @@ enum Normalizer {
         var verdict: String?
         for line in lines {
             if line == "job progress: waiting for tasks" {
-                // Said only by a client that looks before the first task is there.
+                // A client prints this only if it polls before the first task exists.
                 continue
             } else if line.hasPrefix("overall progress:") || line.hasPrefix("job progress:") {
                 overall = line
@@ -108,7 +109,7 @@ enum Normalizer {
             } else if let match = line.firstMatch(of: /^(\d+[\/]\d+|<short>|<id>):\s?/) {
                 tasks[String(match.1)] = line
             } else if line.hasPrefix("verify:") {
-                // The service that comes next has a display of its own.
+                // The next service has its own progress display.
                 verdict =
                     line.hasPrefix("verify: Waiting") ? "verify: Waiting" : "verify: converged"
             } else if !kept.contains(line) || line.isEmpty {
@@ -116,7 +117,7 @@ enum Normalizer {
             }
         }
         if let overall { kept.append(overall) }
-        // A display without a terminal tells no task's end, only its first state.
+        // Without a terminal, the display prints only a task's first state, not its final state.
         kept += tasks.keys.sorted()
         if let verdict { kept.append(verdict) }
         return kept

@@ -1,12 +1,12 @@
 import Foundation
 import ProgramKit
 
-/// A registry that asks for a password, on the loopback of every machine of a lab.
+/// A password-protected registry on the loopback interface of every machine in a lab.
 ///
-/// Each machine has a server of its own, all of them with the same images: so an image has one name
-/// everywhere, and engines need no leave to speak plainly to it.
+/// Each machine runs its own server with the same images. An image therefore has one name
+/// everywhere, and engines can use plain HTTP without extra configuration.
 struct PrivateRegistry {
-    /// What is missing here; `nil` where it can be had.
+    /// The missing prerequisites, or `nil` if the registry can run here.
     static let obstacle: String? = {
         let missing = ["docker-registry", "htpasswd"].filter { Installed.path(of: $0) == nil }
         return missing.isEmpty ? nil : "not installed: \(missing.joined(separator: ", "))"
@@ -17,7 +17,7 @@ struct PrivateRegistry {
     private let machines: [RealMachine]
     private let folder: ScratchFolder
 
-    /// Starts the servers, which end with their machines.
+    /// Starts the servers, which exit with their machines.
     static func start(on machines: [RealMachine]) async throws -> PrivateRegistry {
         let registry = PrivateRegistry(machines: machines, folder: try ScratchFolder("registry"))
         let path = registry.folder.path
@@ -49,12 +49,12 @@ struct PrivateRegistry {
         guard answer.code == 0 else { throw LabError(text: "no registry: \(answer.text)") }
     }
 
-    /// One machine's server answers nobody any more.
+    /// Kills one machine's registry server.
     func close(_ machine: RealMachine) async throws {
         _ = try await machine.run("kill -9 $(cat \(folder.path)/\(machine.number).pid)")
     }
 
-    /// A home whose docker knows a password for it.
+    /// Returns an environment whose Docker configuration has a password for the registry.
     func home(password: String) throws -> [String: String] {
         let path = "\(folder.path)/home-\(password)"
         try FileManager.default.createDirectory(
@@ -67,9 +67,9 @@ struct PrivateRegistry {
         return Lab.environment.merging(["HOME": path]) { $1 }
     }
 
-    /// Puts an image of the lab there under another name.
+    /// Pushes one of the lab's images to the registry under another name.
     ///
-    /// - Returns: the name with its digest.
+    /// - Returns: The name with its digest.
     func push(_ image: String, as name: String) async throws -> String {
         let engine = "docker -H unix://\(machines[0].socket)"
         try await succeed("\(engine) tag \(image) \(name) && \(engine) push -q \(name)")

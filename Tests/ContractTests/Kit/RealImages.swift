@@ -1,15 +1,15 @@
 import Foundation
 import ProgramKit
 
-/// Small images under the names that the notes use, made of busybox and nothing from a network.
+/// Small images with the names that the notes use, built from BusyBox without network access.
 ///
-/// Their programs do what the catalogue says of the simulated ones, as far as a script can see.
+/// As far as a script can observe, their programs behave like the simulated images in the catalog.
 actor RealImages {
     private static let shared = RealImages()
     private var folder: ScratchFolder?
     private var made: Task<String, any Error>?
 
-    /// The path of an archive that `docker load` takes; made once.
+    /// Returns the path of an archive for `docker load`, which is built once.
     static func archive() async throws -> String { try await shared.path() }
 
     private func path() async throws -> String {
@@ -100,7 +100,7 @@ actor RealImages {
         """,
     ]
 
-    /// Builds an archive as `docker save` writes it: one layer, and a description for each image.
+    /// Builds an archive in the `docker save` format, with one layer and a config for each image.
     private static func make(below folder: String) async throws -> String {
         let files = FileManager.default
         let system = folder + "/root"

@@ -6,7 +6,7 @@ struct LabError: Error, CustomStringConvertible {
     var description: String { text }
 }
 
-/// One real machine: a dockerd with namespaces, data and socket of its own.
+/// A real machine: a dockerd with its own namespaces, data and socket.
 final class RealMachine: Sendable {
     let number: Int
     let socket: String
@@ -23,7 +23,7 @@ final class RealMachine: Sendable {
         )
     }
 
-    /// What runs as the machine's first process: it waits to be wired, then starts the daemon.
+    /// The machine's first process, which waits for its network and then starts the daemon.
     private static let script = """
         set -e
         hostname "node$1"
@@ -44,7 +44,7 @@ final class RealMachine: Sendable {
         while read -r go; do :; done
         """
 
-    /// Starts the machine on the switch's network, and waits until its engine answers.
+    /// Starts the machine on the switch's network and waits until its engine responds.
     func powerOn(switch hub: Int32, group: String) async throws {
         try await OwnThread.run { [self] in
             try? FileManager.default.removeItem(atPath: folder + "/exec")
@@ -81,7 +81,9 @@ final class RealMachine: Sendable {
         }
     }
 
-    /// Runs a line of shell in the machine's network; what it leaves running ends with the machine.
+    /// Runs a shell command in the machine's network.
+    ///
+    /// Background processes exit with the machine.
     func run(_ line: String) async throws -> ShellAnswer {
         guard let pid = enclosure.pid else { throw LabError(text: "node\(number) is gone") }
         let inside = "nsenter --net=/proc/\(pid)/ns/net --pid=/proc/\(pid)/ns/pid_for_children"

@@ -7,7 +7,7 @@ import ProgramKit
 import SwarmModel
 import SwarmStore
 
-/// skep's engines, each at a socket of its own: machines that are in no swarm yet.
+/// skep's engines, each with its own socket, on machines that have not joined a swarm yet.
 struct ServedCluster {
     let host: ClusterHost
     let session: HostSession
@@ -15,7 +15,7 @@ struct ServedCluster {
     private let folder: ScratchFolder
     private let names: [String]
 
-    /// Serves so many machines while the body runs.
+    /// Serves `count` machines while `body` runs.
     static func with(_ count: Int, _ body: (ServedCluster) async throws -> Void) async throws {
         let cluster = try await ServedCluster(count)
         let result: Result<Void, any Error>

@@ -1,22 +1,22 @@
 import Foundation
 import ProgramKit
 
-/// What a command printed on both streams, and its exit code.
+/// A command's combined stdout and stderr, and its exit code.
 struct ShellAnswer: Sendable {
     let text: String
     let code: Int32
 
-    /// As it is compared: the code counts only when it is a failure.
+    /// The text to compare, which includes the exit code only on failure.
     var whole: String { code == 0 ? text : text + "\n[exit \(code)]" }
 }
 
-/// Lines of shell, run with docker pointed at an engine.
+/// Runs shell commands with `docker` pointed at an engine.
 enum ShellRun {
-    /// The project's root, where the stacks are.
+    /// The project's root directory, which contains the stacks.
     static let root = URL(filePath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-    /// Runs a line; one that takes longer than a minute is ended.
+    /// Runs a command with a one-minute timeout.
     static func run(_ line: String, environment: [String: String]) async throws -> ShellAnswer {
         let answer = try await Command(
             ["sh", "-c", line],

@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// What was said on both sides, for who wants to read it: `SKEP_CONTRACT_TRANSCRIPTS=FOLDER`.
+/// Writes both sides' output for inspection if `SKEP_CONTRACT_TRANSCRIPTS=DIRECTORY` is set.
 final class Transcript: Sendable {
     static let shared = Transcript()
 

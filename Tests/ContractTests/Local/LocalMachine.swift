@@ -2,15 +2,16 @@ import Foundation
 import ProgramKit
 import Testing
 
-/// A machine with `skep local` on it, and the engine that runs its replicas.
+/// A machine that runs `skep local` and the engine for its replicas.
 ///
-/// It has namespaces of its own, so that nothing outlives it and ending them is a loss of power.
-/// In its shell `docker` speaks to skep, and `engine` is docker's command for the engine itself.
+/// The machine has its own namespaces, so no process outlives it and ending them acts as a power
+/// failure. In its shell, `docker` connects to skep and `engine` runs the Docker CLI against the
+/// engine.
 final class LocalMachine: Sendable {
     enum Runtime: String, CaseIterable, Sendable {
         case process, docker, podman
 
-        /// Those of this machine, or of them the ones that `SKEP_LOCAL_RUNTIMES` names.
+        /// The runtimes on this machine, limited to those in `SKEP_LOCAL_RUNTIMES` if it is set.
         static let found = allCases.filter { runtime in
             let chosen = ProcessInfo.processInfo.environment["SKEP_LOCAL_RUNTIMES"]
             return chosen?.contains(runtime.rawValue) != false && (runtime != .podman || hasPodman)
@@ -30,7 +31,7 @@ final class LocalMachine: Sendable {
         folder = try ScratchFolder("local")
     }
 
-    /// Lends one out, with the notes' images and a cluster of three nodes.
+    /// Runs `body` with a machine that has the notes' images and a three-node cluster.
     static func with(_ runtime: Runtime, _ body: (LocalMachine) async throws -> Void) async throws {
         let machine = try LocalMachine(runtime)
         defer { machine.enclosure.end() }
@@ -67,7 +68,7 @@ final class LocalMachine: Sendable {
         while read -r go; do :; done
         """
 
-    /// Ends all that runs, and starts the engine.
+    /// Kills all processes and starts the engine.
     func boot() async throws {
         try await OwnThread.run { [enclosure] in
             enclosure.end()
@@ -90,7 +91,7 @@ final class LocalMachine: Sendable {
                 "dockerd --data-root $HOME/data --storage-driver vfs --exec-opt native.cgroupdriver=cgroupfs -H $ENGINE"
             )
         case .podman:
-            // Podman's own limits are above what a build machine may grant.
+            // Podman's default ulimits can exceed what a build machine allows.
             try await run(
                 #"printf '[containers]\ndefault_ulimits=["nofile=1024:1024","nproc=4096:4096"]\n' >$HOME/conf"#
             )
@@ -116,7 +117,7 @@ final class LocalMachine: Sendable {
 
     func killSkep() async throws { try await kill("skep") }
 
-    /// Runs a program beside the test; what it prints is in `$HOME/NAME.log`.
+    /// Runs a program in the background and writes its output to `$HOME/NAME.log`.
     func start(_ name: String, _ line: String) async throws {
         try await run(
             "setsid \(line) </dev/null >>$HOME/\(name).log 2>&1 & echo $! >/run/\(name).own"
@@ -132,7 +133,7 @@ final class LocalMachine: Sendable {
         try await run("kill -\(signal) $(cat /run/\(name).own)")
     }
 
-    // MARK: - Its shell
+    // MARK: - Shell
 
     private func answer(to line: String) async throws -> ShellAnswer {
         let spaces = "/proc/\(try #require(enclosure.pid))/ns"
@@ -155,7 +156,7 @@ final class LocalMachine: Sendable {
         )
     }
 
-    /// What a line prints that has to succeed.
+    /// Runs a command that must succeed and returns its output.
     @discardableResult
     func run(_ line: String) async throws -> String {
         let answer = try await answer(to: line)
@@ -163,7 +164,7 @@ final class LocalMachine: Sendable {
         return answer.text
     }
 
-    /// Runs a line until it prints that.
+    /// Repeats a command until it prints `text`.
     func wait(_ line: String, for text: String) async throws {
         let deadline = ContinuousClock.now + .seconds(180)
         while case let answer = try await answer(to: line), answer.text != text {
@@ -194,7 +195,7 @@ final class LocalMachine: Sendable {
         try await wait("docker service inspect -f '{{.UpdateStatus.State}}' \(service)", for: state)
     }
 
-    /// The line that runs a script in a service's first replica, by way of skep.
+    /// Returns the command that runs a script in a service's first replica through skep.
     func inside(_ service: String, _ script: String) -> String {
         "skep exec \(service).1 sh -c '\(script)'"
     }

@@ -1,13 +1,15 @@
 import Testing
 
-// What containers have and processes have not; the notes' chapters 12 to 14 among it.
+// Tests features that need containers rather than processes, including chapters 12 to 14 of the
+// notes.
 extension LocalReplicaTests {
     @Test(arguments: Runtime.engines)
-    func `chapter 12: a service is killed, updated and rolled back, and found by its name`(
+    func `chapter 12: a service is killed, updated, rolled back and resolved by name`(
         runtime: Runtime
     ) async throws {
         try await LocalMachine.with(runtime) { machine in
-            // First: netavark 1.4 lets all networks through once any has lost its last container.
+            // This runs first because netavark 1.4 stops isolating networks once any network loses
+            // its last container.
             try await machine.run(
                 "docker network create -d overlay front; docker network create -d overlay back"
             )
@@ -50,7 +52,7 @@ extension LocalReplicaTests {
     }
 
     @Test(arguments: Runtime.engines)
-    func `chapter 13: secrets are in memory, and a volume is its node's and outlives the stack`(
+    func `chapter 13: secrets stay in memory, and a node's volume outlives the stack`(
         runtime: Runtime
     ) async throws {
         try await LocalMachine.with(runtime) { machine in
@@ -88,9 +90,10 @@ extension LocalReplicaTests {
     }
 
     @Test(arguments: Runtime.engines)
-    func `chapter 14: a release that falls ill rolls itself back`(runtime: Runtime) async throws {
+    func `chapter 14: an unhealthy release rolls back automatically`(runtime: Runtime) async throws
+    {
         try await LocalMachine.with(runtime) { machine in
-            // A busy machine must not be taken for an illness.
+            // A busy machine must not cause a health check timeout.
             try await machine.run(
                 "sed 's/timeout: 3s/timeout: 60s/' stacks/numbers/prod-healthcheck.yml >$HOME/health.yml"
             )
@@ -113,7 +116,7 @@ extension LocalReplicaTests {
     }
 
     @Test(arguments: Runtime.engines)
-    func `a container is what its service says`(runtime: Runtime) async throws {
+    func `a container matches its service's spec`(runtime: Runtime) async throws {
         try await LocalMachine.with(runtime) { machine in
             try await machine.run(
                 "echo x | docker secret create key -; engine volume create theirs"
@@ -154,7 +157,7 @@ extension LocalReplicaTests {
                 state("typo") + "'Failed|file not found' | xargs",
                 for: "Failed file not found"
             )
-            // The image's own check has not passed yet.
+            // The image's own health check has not passed yet.
             try await machine.wait("engine ps | grep -c _late", for: "1")
             try await machine.wait(state("late") + "Starting", for: "Starting")
 

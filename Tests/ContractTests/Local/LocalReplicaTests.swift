@@ -3,7 +3,7 @@ import Foundation
 import ProgramKit
 import Testing
 
-/// What Swarm promises, of replicas that run for real under `skep local`.
+/// Tests Swarm's guarantees with real replicas under `skep local`.
 @Suite(
     .enabled(
         if: Lab.obstacle == nil,
@@ -19,7 +19,7 @@ struct LocalReplicaTests {
             "SKIPPED: nothing was tried on Podman: install podman and aardvark-dns"
         )
     )
-    func `a cluster keeps its runtime, and needs its engine to end`() async throws {
+    func `a cluster keeps its runtime and needs its engine to shut down`() async throws {
         try await LocalMachine.with(.podman) { machine in
             try await machine.killSkep()
             let other = try await machine.run(
@@ -38,7 +38,7 @@ struct LocalReplicaTests {
         .enabled(if: Installed.path(of: "curl") != nil, "SKIPPED: no curl"),
         arguments: Runtime.found
     )
-    func `an update of ten replicas under load loses no request`(runtime: Runtime) async throws {
+    func `an update of ten replicas under load drops no request`(runtime: Runtime) async throws {
         try await LocalMachine.with(runtime) { machine in
             let serve = "mkdir $$; cd $$; echo $V >index.html; exec busybox httpd -f -p ${PORT:-80}"
             try await machine.create(
@@ -60,9 +60,10 @@ struct LocalReplicaTests {
         }
     }
 
-    /// `SKEP_KILL_ROUNDS` asks for more rounds.
+    /// Set `SKEP_KILL_ROUNDS` to run more rounds.
     @Test(arguments: Runtime.found)
-    func `whoever is killed, what runs is what was asked`(runtime: Runtime) async throws {
+    func `converges to the desired state whichever process is killed`(runtime: Runtime) async throws
+    {
         let rounds =
             ProcessInfo.processInfo.environment["SKEP_KILL_ROUNDS"].flatMap { Int($0) } ?? 10
         try await LocalMachine.with(runtime) { machine in
@@ -94,7 +95,7 @@ struct LocalReplicaTests {
     }
 
     @Test(arguments: Runtime.engines)
-    func `an engine that hangs has its nodes down, and one that is killed leaves no orphan`(
+    func `a hung engine's nodes go down, and a killed engine leaves no orphans`(
         runtime: Runtime
     ) async throws {
         try await LocalMachine.with(runtime) { machine in
@@ -114,7 +115,7 @@ struct LocalReplicaTests {
         }
     }
 
-    /// Waits until the machine's processes are those of the tasks that run, and so many.
+    /// Waits until the machine has exactly `count` processes and they match the running tasks.
     @discardableResult
     private func settle(_ machine: LocalMachine, _ count: Int) async throws -> String {
         let tasks = "$(docker service ps -q -f desired-state=running nap)"

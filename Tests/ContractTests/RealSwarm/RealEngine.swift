@@ -8,13 +8,13 @@ import StackDeployment
 import SwarmModel
 import Synchronization
 
-/// A swarm of real dockerd, with docker's and skep's hands on its first manager.
+/// A swarm of real dockerd instances, controlled by Docker and skep through its first manager.
 struct RealEngine {
     let lab: Lab
     private let files: ScratchFolder
 
-    /// Begins a swarm of so many nodes, three of them managers; lends it out, and takes every trace of
-    /// it away.
+    /// Creates a swarm of `nodes` nodes with up to three managers, runs `body` with it, and removes
+    /// it completely.
     static func with(
         _ nodes: Int = 1,
         _ body: (RealEngine) async throws -> Void
@@ -38,9 +38,9 @@ struct RealEngine {
 
     private var socket: String { lab.machines[0].socket }
 
-    // MARK: - By docker
+    // MARK: - Docker
 
-    /// Runs a docker command that must succeed.
+    /// Runs a Docker command that must succeed.
     @discardableResult
     func docker(
         _ line: String,
@@ -61,17 +61,17 @@ struct RealEngine {
         return path
     }
 
-    /// Whether a command has left a file where it ran.
+    /// Returns whether a command created this file in its working directory.
     func hasFile(_ name: String) -> Bool {
         FileManager.default.fileExists(atPath: "\(files.path)/\(name)")
     }
 
-    /// Deploys as docker does, and waits until docker calls the services converged.
+    /// Deploys with Docker and waits until Docker reports that the services have converged.
     func deployByDocker(_ file: String, as stack: String) async throws {
         try await docker("stack deploy --detach=false -c \(file) \(stack)")
     }
 
-    /// An object as `docker inspect` has it.
+    /// Returns an object as `docker inspect` prints it.
     func inspect(_ kind: String, _ name: String) async throws -> JSONValue {
         let text = try await docker("\(kind) inspect \(name)")
         guard let object = try JSONValue(bytes: Array(text.utf8)).elements.first else {
@@ -80,15 +80,15 @@ struct RealEngine {
         return object
     }
 
-    /// The version of a service: another one after every change that anybody makes.
+    /// Returns a service's version, which increases with every change by any client.
     func version(of service: String) async throws -> Int64 {
         try await inspect("service", service)["Version"]?["Index"]?.integer ?? 0
     }
 
-    /// The ids of a stack's tasks that are to run, once as many run as are wanted.
+    /// Waits until `count` tasks of a stack are running and returns their IDs.
     func runningTasks(of stack: String, count: Int) async throws -> [String] {
         try await awaited("\(stack) with \(count) running tasks") {
-            // Docker calls it a failure when there is no task yet.
+            // Docker returns an error if the stack has no tasks yet.
             let listed = try? await docker(
                 "stack ps --no-trunc -f desired-state=running "
                     + "--format '{{.ID}} {{.CurrentState}}' \(stack)"
@@ -101,9 +101,9 @@ struct RealEngine {
         }
     }
 
-    /// Asks for something again and again until it is there.
+    /// Polls until `look` returns a value.
     ///
-    /// Engines do not tell when that is.
+    /// Engines send no notification for these conditions.
     func awaited<Value>(
         _ what: String,
         _ look: () async throws -> Value?
@@ -115,7 +115,7 @@ struct RealEngine {
         throw LabError(text: "there is no \(what) yet")
     }
 
-    /// The specs of a stack's services as the engine keeps them, with names where ids stand.
+    /// Returns the stored specs of a stack's services, with IDs replaced by names.
     func specs(of stack: String) async throws -> [String: String] {
         let names = try await docker(
             """
@@ -137,12 +137,12 @@ struct RealEngine {
         return specs
     }
 
-    /// Removes a stack, and waits until nothing of it is left.
+    /// Removes a stack and waits until all of its objects are deleted.
     func remove(_ stack: String) async throws {
         let label = "label=com.docker.stack.namespace=\(stack)"
         try await awaited("end of \(stack)") {
             _ = try? await docker("stack rm \(stack)")
-            // Some may take days to end.
+            // Some containers have a grace period of days.
             _ = try? await docker("rm -f $(docker -H unix://\(socket) ps -aq -f \(label))")
             let left =
                 try await docker("network ls -q -f \(label)")
@@ -151,9 +151,9 @@ struct RealEngine {
         }
     }
 
-    /// Ends the engine as a power cut does, starts it again, and waits until its swarm answers.
+    /// Cuts the engine's power, restarts it, and waits until its swarm responds.
     ///
-    /// A manager whose stored spec makes it end does so again here.
+    /// A manager that crashes on a stored spec crashes again here.
     func restart() async throws {
         try await lab.machines[0].powerOff()
         try await lab.powerOn(1)
@@ -162,7 +162,7 @@ struct RealEngine {
         }
     }
 
-    /// Sends the engine JSON as it is, past all that skep makes sure of.
+    /// Posts raw JSON to the engine, bypassing skep's validation.
     func post(_ path: String, _ body: JSONValue) async throws {
         let answer = try await Command(
             [
@@ -175,11 +175,11 @@ struct RealEngine {
         guard answer.code == 0 else { throw LabError(text: answer.output) }
     }
 
-    // MARK: - By skep
+    // MARK: - skep
 
-    /// Runs a line of shell in which `skep` and `docker` speak to the first manager.
+    /// Runs a shell command in which `skep` and `docker` connect to the first manager.
     ///
-    /// What skep keeps for its user is gone with the swarm.
+    /// skep's user state is deleted with the swarm.
     func shell(_ line: String) async throws -> Command.Answer {
         let folder = URL(filePath: Installed.skep).deletingLastPathComponent().path
         let own = [
@@ -212,7 +212,7 @@ struct RealEngine {
 
     /// Deploys as `:deploy` does.
     ///
-    /// - Returns: the lines that the screen shows.
+    /// - Returns: The lines that the screen shows.
     @discardableResult
     func deployBySkep(
         _ files: String...,
@@ -249,7 +249,7 @@ struct RealEngine {
     }
 }
 
-/// What a deployment reports, from whichever task it does.
+/// Collects a deployment's progress lines from any concurrent task.
 private final class ReportedLines: Sendable {
     private let lines = Mutex<[String]>([])
     var all: [String] { lines.withLock { $0 } }

@@ -5,7 +5,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// docker and skep take turns on one real swarm, and nobody can tell who acted.
+/// Tests that Docker and skep can take turns on a real swarm with identical results.
 @Suite(
     .serialized,
     .enabled(
@@ -31,7 +31,9 @@ struct RealSwarm {
         """
 
     @Test(.timeLimit(.minutes(10)), arguments: [1, 5])
-    func `UPD-5 docker, skep and docker again leave the same tasks`(nodes: Int) async throws {
+    func `UPD-5 deploying with Docker, skep and Docker again keeps the same tasks`(nodes: Int)
+        async throws
+    {
         try await RealEngine.with(nodes) { engine in
             let file = try engine.file("shop.yml", Self.stack)
             try await engine.deployByDocker(file, as: "shop")
@@ -64,9 +66,9 @@ struct RealSwarm {
         """
     }
 
-    /// A manager that is sent a service without `Placement` ends for good: moby#37883.
+    /// A service without `Placement` can crash a manager permanently: moby#37883.
     @Test(.timeLimit(.minutes(10)))
-    func `managers live on, whoever changes a placement`() async throws {
+    func `managers survive a placement change by any client`() async throws {
         try await RealEngine.with { engine in
             let bound = try engine.file("bound.yml", Self.stack(constraint: "node.role == manager"))
             let free = try engine.file("free.yml", Self.stack(constraint: ""))
@@ -112,9 +114,9 @@ struct RealSwarm {
         }
     }
 
-    /// Other clients leave the placement out, as skep once did.
+    /// Other clients can omit the placement.
     @Test(.timeLimit(.minutes(10)))
-    func `a service that came without a placement can be changed and rolled back`() async throws {
+    func `a service created without a placement can be updated and rolled back`() async throws {
         try await RealEngine.with { engine in
             let spec: JSONValue = [
                 "Name": "shop_web", "Labels": ["com.docker.stack.namespace": "shop"],
@@ -149,7 +151,7 @@ struct RealSwarm {
     }
 
     @Test(.timeLimit(.minutes(60)))
-    func `an engine keeps the same specs, whoever deploys`() async throws {
+    func `Docker and skep deploy identical specs`() async throws {
         try await RealEngine.with { engine in
             var compared = 0
             for item in StackCase.all {
@@ -158,7 +160,8 @@ struct RealSwarm {
                     "stack deploy --detach --resolve-image never \(files) shop",
                     environment: item.environment
                 )
-                // What an engine refuses, such as a missing external network, is another test's.
+                // Other tests cover stacks that the engine rejects, such as one with a missing
+                // external network.
                 let wanted = deployed == nil ? [:] : try await engine.specs(of: "shop")
                 try await engine.remove("shop")
                 guard deployed != nil else { continue }

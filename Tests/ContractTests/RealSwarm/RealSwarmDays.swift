@@ -2,9 +2,10 @@ import Foundation
 import ProgramKit
 import Testing
 
-/// The commands for scripts on a real swarm, on good days and bad ones.
+/// Tests the scripting commands on a real swarm, in both success and failure cases.
 ///
-/// Each test begins one swarm for all that it tells, since that takes longer than most commands.
+/// Each test runs all of its cases on one swarm, because creating a swarm takes longer than most
+/// commands.
 @Suite(
     .serialized,
     .enabled(
@@ -13,7 +14,7 @@ import Testing
     )
 )
 struct RealSwarmDays {
-    /// Services of so many replicas, and what their containers do.
+    /// Returns a stack file with the given replica count and container command.
     private static func stack(
         _ command: String = "web shop",
         replicas: Int = 5,
@@ -108,7 +109,7 @@ struct RealSwarmDays {
                 """
         ),
         .init(
-            // More than a pipe holds, and nobody reads it.
+            // The output exceeds the pipe's buffer, and the reader never reads it.
             line: """
                 set -o pipefail
                 timeout --preserve-status -s INT 2 \
@@ -161,7 +162,7 @@ struct RealSwarmDays {
     ]
 
     @Test(.timeLimit(.minutes(10)))
-    func `five nodes: what commands say and do`() async throws {
+    func `commands have the expected output and effect on five nodes`() async throws {
         try await RealEngine.with(5) { engine in
             let crash = "sh -c 'echo cannot start; exit 1'"
             let files = [
@@ -177,7 +178,7 @@ struct RealSwarmDays {
     }
 
     @Test(.timeLimit(.minutes(10)))
-    func `nodes that restart while a connection to them is open`() async throws {
+    func `handles nodes that restart while a connection to them is open`() async throws {
         try await RealEngine.with(5) { engine in
             _ = try engine.file("good.yml", Self.stack())
             let start = ScriptDay(line: "skep deploy -c good.yml shop --wait --timeout 60s")
@@ -186,9 +187,9 @@ struct RealSwarmDays {
         }
     }
 
-    // MARK: - Machines that go away
+    // MARK: - Machine failures
 
-    /// Cuts the power of a machine once something is so, and gives it back.
+    /// Cuts a machine's power once a condition holds, then restores it.
     private func restart(
         _ number: Int,
         of engine: RealEngine,
@@ -207,9 +208,9 @@ struct RealSwarmDays {
         try await engine.lab.powerOn(number)
     }
 
-    /// The manager that skep is attached to goes away in the middle of a deployment.
+    /// Restarts the manager that skep is attached to during a deployment.
     private func loseManager(_ engine: RealEngine) async throws {
-        // What ran on the machine fails with it, which would pause the update.
+        // The machine's tasks fail with it, which would otherwise pause the update.
         let next = Self.stack("web next", update: ", failure_action: continue")
         _ = try engine.file("next.yml", next)
         let day = ScriptDay(
@@ -226,7 +227,7 @@ struct RealSwarmDays {
         try await end
     }
 
-    /// Nodes restart while a connection to them is open, as by `ssh {} reboot`.
+    /// Restarts nodes while a connection to them is open, as `ssh {} reboot` does.
     private func maintain(_ engine: RealEngine) async throws {
         let command = "-- sh -c 'touch $SKEP_NODE; exit 255'"
         let times = "--steady 5s --node-timeout 60s"
@@ -238,7 +239,7 @@ struct RealSwarmDays {
         )
         async let end: Void = both.pass(on: engine)
         for number in [4, 5] {
-            // One is back before the managers miss it, the other is not.
+            // node4 returns before the managers mark it as down, and node5 returns afterward.
             try await restart(number, of: engine, when: "command", isGoneLong: number == 5) {
                 engine.hasFile("node\(number)")
             }
@@ -270,12 +271,12 @@ struct RealSwarmDays {
     }
 
     @Test(.timeLimit(.minutes(5)))
-    func `a sole manager that comes back is waited for`() async throws {
+    func `waits for a single manager to restart`() async throws {
         try await RealEngine.with { engine in
             _ = try engine.file("one.yml", Self.stack(replicas: 1))
             let day = ScriptDay(
                 line: "skep deploy -c one.yml shop --wait --timeout 100s",
-                // How much of its absence is seen depends on its speed.
+                // Whether skep notices the outage depends on how fast the manager restarts.
                 says: ["shop_web: done"],
                 question: "service ls --format '{{.Name}} {{.Replicas}}'",
                 answer: "shop_web 1/1",

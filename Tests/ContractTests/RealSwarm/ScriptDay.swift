@@ -2,22 +2,24 @@ import Foundation
 import ProgramKit
 import Testing
 
-/// A command without a screen on a real swarm, and what must come of it.
+/// A non-interactive command on a real swarm, and its expected result.
 struct ScriptDay: Sendable {
-    /// A line of shell, in which `skep` speaks to the first manager.
+    /// A shell command in which `skep` connects to the first manager.
     let line: String
-    /// How the line ends.
+    /// The expected exit code.
     var code: Int32 = 0
-    /// What standard error says, among other things.
+    /// Texts that stderr must contain.
     var says: [String] = []
-    /// What docker is asked afterwards, and has to answer.
+    /// A Docker command to run afterward, and its expected output.
     var question = ""
     var answer = ""
-    /// Whether the answer is awaited: after a loss of power docker counts replaced tasks as running
-    /// until their nodes have reported again.
+    /// Whether to poll for the output.
+    ///
+    /// After a power failure, Docker counts replaced tasks as running until their nodes report
+    /// again.
     var isEventual = false
 
-    /// Runs the line, and asks docker how the swarm is.
+    /// Runs the command and checks the swarm's state with Docker.
     func pass(on engine: RealEngine) async throws {
         let told = try await engine.shell(line)
         #expect(told.code == code, "\(line)\n\(told.errors)\(told.output)")

@@ -1,15 +1,16 @@
 import Foundation
 
-/// Stack files that belong together, and the variables that they are read with.
+/// A set of stack files and the variables used to interpolate them.
 struct StackCase: Sendable {
     let name: String
     let files: [String]
     let environment: [String: String]
 
-    /// Those of the tests of stack files: `NAME.yaml`, `NAME.over1.yaml` and so on, `NAME.env`.
+    /// The cases from the stack file tests: `NAME.yaml`, `NAME.over1.yaml` and so on, and
+    /// `NAME.env`.
     ///
-    /// `SKEP_STACK_CASES` names a folder of others, each in a folder of its own: `stack.yaml`,
-    /// `over*.yaml`, `env`.
+    /// `SKEP_STACK_CASES` names a directory of other cases. Each case is a subdirectory with
+    /// `stack.yaml`, `over*.yaml` and `env`.
     static let all: [StackCase] = {
         let manager = FileManager.default
         if let folder = ProcessInfo.processInfo.environment["SKEP_STACK_CASES"] {
