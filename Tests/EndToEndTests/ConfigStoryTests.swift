@@ -6,7 +6,7 @@ import Testing
 extension EndToEndTests {
     /// Tests the files in the user's directories, both at run time and across restarts.
     @Suite struct ConfigStoryTests {
-        @Test func `reloads the configuration and theme while the console runs`() throws {
+        @Test func `reloads the configuration while the console runs`() throws {
             let home = try Home()
             try home.write("aliases:\n  first: nodes\n", to: "config/skep/config.yml")
             let skep = try Skep.quietCluster(in: home)

@@ -182,7 +182,7 @@ extension EndToEndTests {
             ("docker node update --availability drain node5", .asks("Drain", "node5")),
             ("docker node update --availability drain node3", .asks("Drain", "node3")),
             ("docker swarm leave --force", .asks("Leave", "Node left the swarm.")),
-            // The remaining managers elect a leader meanwhile.
+            // The remaining managers elect a leader in the meantime.
             ("docker node update --availability active node5", .asks("Activate", "node5")),
             ("docker node promote node5", .asks("Promote", "promoted to a manager")),
             ("docker node ls", .answers("Unreachable", "node5")),

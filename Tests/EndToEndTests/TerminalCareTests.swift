@@ -107,7 +107,7 @@ extension EndToEndTests {
             #expect(shell.terminal.attributes == shell.terminal.attributesBefore)
         }
 
-        @Test func `redraws after fg if the terminal was resized meanwhile`() throws {
+        @Test func `redraws after fg if the terminal was resized while suspended`() throws {
             let home = try Home()
             let shell = try Skep.shell(in: home)
             try shell.type("\(Skep.binary) demo --seed 7 --state \(home.state)<enter>")

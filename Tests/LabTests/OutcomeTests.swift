@@ -85,8 +85,8 @@ extension LabTests {
         await session.close()
         try lab.docker("m1", "service", "rm", name)
         for row in book.rows {
-            // Swarm's rules determine which tasks move and how many run meanwhile. Timing depends
-            // on the machine and is only recorded. Tasks that were already being replaced are not
+            // Swarm's rules determine which tasks move and how many keep running. Timing depends on
+            // the machine and is only recorded. Tasks that were already being replaced are not
             // caused by the action.
             let moves = (Set(row.forecast.moves), Set(row.outcome.moves))
             #expect(moves.0.isSubset(of: moves.1), "\(row.deed)")

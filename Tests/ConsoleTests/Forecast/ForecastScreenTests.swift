@@ -74,7 +74,7 @@ struct ForecastScreenTests {
         #expect(driver.dialog == nil)
     }
 
-    @Test func `refreshes a forecast at most every three seconds and keeps the old one meanwhile`()
+    @Test func `keeps the old forecast until a refresh, at most every three seconds`()
         throws
     {
         var demo = ForecastDemo()

@@ -18,7 +18,7 @@ struct LiveCluster {
     /// Whether the console sees only the data that the Engine API exposes.
     private var isAttached = false
     private var requests: RequestID = 0
-    /// The notifications sent to a user who is not watching the console.
+    /// The notifications sent while the user is not watching the console.
     private(set) var notices: [SafeText] = []
     /// The requests made by a lesson.
     private(set) var wishes: [LessonWish] = []

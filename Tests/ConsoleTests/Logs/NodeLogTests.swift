@@ -82,7 +82,7 @@ struct NodeLogTests {
         #expect(driver.text.contains("64 of 100 tasks"))
     }
 
-    @Test func `logs end at the past time being viewed`() {
+    @Test func `ends logs at the selected time in history`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 120, rows: 40))
         driver.command("logs shop_db")
@@ -107,7 +107,7 @@ struct NodeLogTests {
         driver.type(">")
         #expect(driver.text.contains("written in second 3"))
         #expect(!driver.text.contains("written in second 4"))
-        // Lines that arrive meanwhile do not appear in the history view.
+        // Lines that arrive later do not appear in the history view.
         driver.send(.logLines(stream, [line(task, demo.builder.now, "late news")], ended: false))
         driver.pass(.milliseconds(500))
         #expect(!driver.text.contains("late news"))
@@ -116,7 +116,7 @@ struct NodeLogTests {
         #expect(!driver.text.contains("lines until"))
     }
 
-    @Test func `shows a rollout's progress as of the past time being viewed`() {
+    @Test func `shows a rollout's progress at the selected time in history`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 120, rows: 40))
         demo.beginUpdate()
