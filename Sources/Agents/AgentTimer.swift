@@ -1,23 +1,25 @@
 import Basics
 
-/// Something whose time has come, and when that was.
+/// A timer that has fired, with the time at which it was due.
 struct DueTimer: Codable, Sendable {
     let moment: Moment
     let wake: AgentTimer
 }
 
-/// What the agents wait for.
+/// The timers of the agents and the dispatcher.
 enum AgentTimer: Codable, Sendable {
-    /// The next step of a container; out of date if its own count differs.
+    /// The next step of a container.
+    ///
+    /// The timer is stale if the container's `wake` count differs.
     case container(slot: Int32, wake: UInt32)
-    /// Changes to be sent to a node (DIS-31).
+    /// Sends pending assignment changes to a node (DIS-31).
     case delivery(session: Int32)
-    /// Reports to be written (DIS-6).
+    /// Writes queued status updates to the store (DIS-6).
     case flush
-    /// An agent finds its way to the dispatcher.
+    /// An agent registers with the dispatcher.
     case registration(session: Int32, number: UInt32)
-    /// No beat for too long (DIS-2, DIS-3).
+    /// A node's heartbeat times out (DIS-2, DIS-3).
     case expiry(session: Int32, epoch: UInt32)
-    /// Down for a day (LIF-20).
+    /// A node has been down for 24 hours, so its tasks are orphaned (LIF-20).
     case orphaning(session: Int32, epoch: UInt32)
 }

@@ -1,10 +1,13 @@
 package import Basics
 import SwarmModel
 
-// What containers answer to connections. No store: load balancers follow the machines.
+// How containers respond to connections. Load balancing uses the actual container state, not the
+// store.
 extension Agents {
-    /// Whether a task's container takes connections: its process runs, is healthy if anybody asks,
-    /// and is not about to stop (AGT-26, AGT-29).
+    /// Whether a task's container accepts connections.
+    ///
+    /// Its process must be running, healthy if it has a health check, and not about to stop
+    /// (AGT-26, AGT-29).
     package func serves(_ task: TaskID, now: Moment) -> Bool {
         guard let slot = containerSlot(of: task), let container = containers[slot],
             container.phase == .started, let runningAt = container.runningAt, runningAt <= now
@@ -12,14 +15,15 @@ extension Agents {
         return container.ending.map { $0.moment > now } ?? true
     }
 
-    /// Whether a task's container has a process, healthy or not, that nobody has told to stop.
+    /// Whether a task's container has a process, healthy or not, that is not being stopped.
     package func hasProcess(_ task: TaskID) -> Bool {
         containerSlot(of: task).flatMap { containers[$0] }?.phase == .started
     }
 
-    /// The path that people ask a task's application for, and the ports that its image exposes.
+    /// The main request path of a task's application, and the ports that its image exposes.
     ///
-    /// - Returns: `nil` if there is no container; no ports when nobody knows them.
+    /// - Returns: `nil` if the task has no container. The port list is empty if the ports are
+    ///   unknown.
     package func front(of task: TaskID) -> (path: String, ports: [UInt32])? {
         guard let profile = profile(of: task) else { return nil }
         let ports = profile.exposedPorts.filter { $0.hasSuffix("/tcp") || !$0.contains("/") }
@@ -27,9 +31,9 @@ extension Agents {
         return (Self.mainAnswer(of: profile)?.path ?? "/", ports)
     }
 
-    /// The HTTP status of the request that comes after `others` more have been sent now.
+    /// The HTTP status of the next request, assuming that `others` requests are sent before it.
     ///
-    /// - Returns: `nil` if there is nobody to answer.
+    /// - Returns: `nil` if the task has no running process.
     package func status(of task: TaskID, after others: Int, now: Moment) -> Int? {
         guard let slot = containerSlot(of: task), let container = containers[slot],
             let age = container.age(at: now), let profile = profile(of: task)
@@ -47,7 +51,7 @@ extension Agents {
         return images.profiles[Int(container.image)]
     }
 
-    /// What it is there for, rather than what health probes ask.
+    /// The application's main response, as opposed to its health check endpoint.
     private static func mainAnswer(of profile: ImageProfile) -> HTTPAnswer? {
         let test = profile.healthCheck?.test.joined(separator: " ") ?? ""
         return profile.answers.first { $0.path == "/" || !test.contains($0.path) }

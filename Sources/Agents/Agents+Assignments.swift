@@ -3,13 +3,15 @@ import GoTemplate
 package import SwarmModel
 package import SwarmStore
 
-// What the dispatcher sends to the nodes, and what their agents make of it.
+// Assignments that the dispatcher sends to nodes, and how the agents handle them.
 extension Agents {
-    /// Changes that are collected for a node before they are sent (DIS-31).
+    /// How long the dispatcher batches a node's assignment changes before it sends them (DIS-31).
     private static let deliveryDelay = Duration.milliseconds(100)
     private static let deliveryLimit = 100
 
-    /// Notes what a node has to be told; a change of the status alone is not sent (DIS-32).
+    /// Queues an assignment change for the task's node.
+    ///
+    /// Status-only changes are not sent (DIS-32).
     mutating func observeTask(before: SwarmTask?, after: SwarmTask?, now: Moment) {
         guard let after else {
             if let before { forgetCommand(of: before.id) }
@@ -44,7 +46,7 @@ extension Agents {
         sessions[slot] = session
     }
 
-    /// Sends a node what has changed, once nothing more has for a while.
+    /// Sends a node its pending changes once no new change has arrived for the batching delay.
     mutating func deliver(to slot: Int32, _ store: Store, now: Moment) {
         guard let session = sessions[slot], session.isConnected, !session.pending.isEmpty else {
             sessions[slot]?.isDeliveryDue = false
@@ -59,7 +61,7 @@ extension Agents {
         for id in session.pending { assign(id, to: slot, store, now: now) }
     }
 
-    /// What the agent does about one task it is told of.
+    /// Handles one task assignment on the agent.
     mutating func assign(_ id: TaskID, to session: Int32, _ store: Store, now: Moment) {
         let known = containerSlot(of: id)
         guard let task = store.task(id), task.nodeID == sessions[session]?.node else {
@@ -73,7 +75,9 @@ extension Agents {
         }
     }
 
-    /// Follows a desired state that was raised; a lower one is ignored (LIF-3).
+    /// Applies a higher desired state.
+    ///
+    /// A lower desired state is ignored (LIF-3).
     private mutating func follow(_ desired: TaskState, _ slot: Int32, at now: Moment) {
         guard let container = containers[slot], desired > container.desired else { return }
         containers[slot]?.desired = desired
@@ -84,7 +88,7 @@ extension Agents {
         }
     }
 
-    /// Takes a task on: a container is made for it (AGT-20).
+    /// Accepts a task and creates a container for it (AGT-20).
     private mutating func accept(_ task: SwarmTask, _ session: Int32, _ store: Store, now: Moment) {
         let (recipe, refusal) = recipe(for: task, store)
         var container = newContainer(task, recipe, session, now: now)
@@ -112,7 +116,8 @@ extension Agents {
         }
     }
 
-    /// Takes over a container that ran before this machine knew of it, in the state that its task has.
+    /// Adopts a container that existed before the agents knew about it, in its task's current
+    /// state.
     package mutating func adopt(_ task: SwarmTask, _ store: Store, now: Moment) {
         guard task.isLive, task.state >= .assigned, let node = task.nodeID,
             let session = sessionSlot(of: node), sessions[session]?.isPowered == true,
@@ -151,7 +156,7 @@ extension Agents {
         var acceptedAt = now + .nanoseconds(DurationRange.answer.draw(using: &chance))
         var preparingAt = acceptedAt + .nanoseconds(DurationRange.answer.draw(using: &chance))
         let replica = replicaLife(of: task)
-        // A runtime may be faster than chance.
+        // A real runtime may be faster than the random delays.
         if replica != nil { (acceptedAt, preparingAt) = (now, now) }
         return Container(
             task: task.id,
@@ -181,7 +186,9 @@ extension Agents {
         return recipe.health?.watch(images.profiles[Int(recipe.image)], seed, id)
     }
 
-    /// What a task's container is made from, and why its node will not make it; empty = it will.
+    /// Returns the template for a task's container and the node's rejection message.
+    ///
+    /// The message is empty if the node accepts the task.
     private mutating func recipe(
         for task: SwarmTask,
         _ store: Store
@@ -206,7 +213,7 @@ extension Agents {
         }
     }
 
-    /// Simulated nodes run containers, and attach those they did not start.
+    /// Simulated nodes support only container tasks and network attachment tasks.
     private func unsupportedRuntime(of spec: TaskSpec) -> String {
         switch spec.runtime {
         case .container, .attachment: ""
@@ -218,7 +225,7 @@ extension Agents {
         if let newestRecipe, newestRecipe.spec === spec { return newestRecipe }
         let image =
             if replicas != .simulation || spec.value.isAttachment {
-                // A runtime knows its images itself.
+                // A real runtime manages its own images.
                 images.positionOfAttachment()
             } else {
                 images.position(of: spec.value.container.image, in: catalog)
@@ -229,7 +236,7 @@ extension Agents {
         return recipe
     }
 
-    /// Takes a container away, whatever it was doing (DIS-37, AGT-30).
+    /// Removes a container in any phase (DIS-37, AGT-30).
     mutating func remove(_ slot: Int32) {
         guard let container = containers[slot] else { return }
         endCommand(slot, at: .zero)
@@ -253,6 +260,6 @@ extension TaskSpec {
 }
 
 extension DurationRange {
-    /// What an agent needs to take a task on, and to begin with it.
+    /// How long an agent takes to accept a task, and then to start preparing it.
     fileprivate static let answer = DurationRange(.milliseconds(2), .milliseconds(15))
 }

@@ -2,11 +2,12 @@ package import Basics
 import ContainerShell
 import SwarmModel
 
-// What users do to a container at its node's engine. No store: the swarm learns of it by reports.
+// Container operations that users run directly on a node's engine. They do not write to the store,
+// so the swarm sees them only through status updates.
 extension Agents {
-    /// Removes a task's container by force, as `docker container rm -f` does.
+    /// Force-removes a task's container, like `docker container rm -f`.
     ///
-    /// - Returns: whether there was one.
+    /// - Returns: whether the container existed.
     @discardableResult
     package mutating func removeContainer(of task: TaskID, now: Moment) -> Bool {
         timePassed(now: now)
@@ -19,13 +20,14 @@ extension Agents {
         return true
     }
 
-    /// Stops a task's container by hand, as `docker container stop` does.
+    /// Stops a task's container, like `docker container stop`.
     ///
     /// - Parameters:
-    ///   - task: whose container.
-    ///   - grace: how long the process may take to end; `nil` = what its service grants.
-    ///   - now: the moment.
-    /// - Returns: whether there was one that ran.
+    ///   - task: the task that owns the container.
+    ///   - grace: how long the process may take to exit, or `nil` for the service's stop grace
+    ///     period.
+    ///   - now: the current time.
+    /// - Returns: whether the container was running.
     @discardableResult
     package mutating func stopContainer(
         of task: TaskID,
@@ -45,9 +47,9 @@ extension Agents {
         return true
     }
 
-    /// Sends a task's container a signal by hand, as `docker container kill` does.
+    /// Sends a signal to a task's container, like `docker container kill`.
     ///
-    /// - Returns: whether there was one that ran.
+    /// - Returns: whether the container was running.
     @discardableResult
     package mutating func sendSignal(
         _ signal: UInt8,
@@ -59,7 +61,7 @@ extension Agents {
             return false
         }
         if container.replica != nil {
-            // What the process makes of another signal is its own affair, and is reported.
+            // The real process handles any other signal itself, and the runtime reports the result.
             return signal != StopSignal.kill || stopReplica(slot, by: signal, grace: 0, at: now)
         }
         if signal == StopSignal.kill {
@@ -85,9 +87,11 @@ extension Agents {
         return slot
     }
 
-    /// Sends a container requests, as a client would; they count for its health.
+    /// Sends client requests to a container.
     ///
-    /// - Returns: whether there is a process to take them.
+    /// The requests count toward its simulated health.
+    ///
+    /// - Returns: whether a process is running to receive them.
     @discardableResult
     package mutating func sendRequests(_ count: Int, to task: TaskID, now: Moment) -> Bool {
         timePassed(now: now)

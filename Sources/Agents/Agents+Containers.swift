@@ -1,12 +1,12 @@
 import Basics
 import SwarmModel
 
-// What a node's engine does with a container, step by step. No store: this goes on without one.
+// The container lifecycle on a node's engine. It runs without access to the store.
 extension Agents {
     private static let laneTime = Duration.milliseconds(40)
     static let killed: Int32 = 137
 
-    /// The next step of a container whose time has come.
+    /// Advances a container whose timer has fired.
     mutating func takeNextStep(_ slot: Int32, at moment: Moment) {
         guard let container = containers[slot] else { return }
         switch container.phase {
@@ -24,20 +24,20 @@ extension Agents {
 
     // MARK: Preparing
 
-    /// Pulls the image if it must, and creates the container (AGT-28).
+    /// Pulls the image if necessary and creates the container (AGT-28).
     mutating func prepare(_ slot: Int32, at now: Moment) {
         guard let container = containers[slot] else { return }
         if container.replica != nil { return noteOrders() }
         guard container.image >= 0 else { return reject(slot) }
         let profile = images.profiles[Int(container.image)]
         var begin = max(container.preparingAt, imageReadyAt(container, profile))
-        // One engine creates one container at a time, more or less.
+        // An engine creates roughly one container at a time.
         begin = max(begin, sessions[container.session]?.laneFreeAt ?? begin)
         sessions[container.session]?.laneFreeAt = begin + Self.laneTime
         wake(slot, at: begin + drawn(profile.create, container, .create))
     }
 
-    /// Reports that there is no container, and why.
+    /// Rejects the task with an error, without creating a container.
     mutating func reject(_ slot: Int32, _ error: String = missingImageMark) {
         guard let container = containers[slot] else { return }
         let time = drawn(DurationRange(.milliseconds(40), .milliseconds(90)), container, .create)
@@ -47,10 +47,11 @@ extension Agents {
         finish(slot, ending)
     }
 
-    /// Stands for the text that names the image, which the report fills in.
+    /// A placeholder that the status report replaces with the full message, including the image
+    /// name.
     static let missingImageMark = "No such image"
 
-    /// From when on the image is on the node's disk; pulls it if nobody has yet.
+    /// Returns when the image is available on the node, and starts a pull if none has started.
     private mutating func imageReadyAt(_ container: Container, _ profile: ImageProfile) -> Moment {
         guard !preloadsImages, let session = sessions[container.session] else {
             return container.preparingAt
@@ -69,7 +70,7 @@ extension Agents {
         return from
     }
 
-    /// Its container is created; starts it if it is wanted already.
+    /// Marks a container as created, and starts it if its desired state is already past `ready`.
     mutating func becomeReady(_ slot: Int32, at moment: Moment) {
         containers[slot]?.phase = .ready
         containers[slot]?.readyAt = moment
@@ -79,7 +80,9 @@ extension Agents {
 
     // MARK: Starting and running
 
-    /// Starts a container that is created; ends before the process runs if a file is missing.
+    /// Starts a created container.
+    ///
+    /// If a file is missing, the container fails before its process runs.
     mutating func start(_ slot: Int32, at now: Moment) {
         guard let container = containers[slot], container.image >= 0 else { return }
         let isReal = container.replica != nil
@@ -118,7 +121,7 @@ extension Agents {
         awaitNextChange(slot, at: moment)
     }
 
-    /// Waits for whatever comes first in the life of a process; for nothing if nothing will.
+    /// Sets a timer for the next event of a process, or cancels the timer if no event is expected.
     mutating func awaitNextChange(_ slot: Int32, at now: Moment) {
         guard let container = containers[slot], container.phase == .started,
             let startedAt = container.startedAt
@@ -156,9 +159,9 @@ extension Agents {
         awaitNextChange(slot, at: moment)
     }
 
-    // MARK: Ending
+    // MARK: Stopping
 
-    /// The process has ended, not because the swarm wanted it (AGT-27, LIF-7).
+    /// Records that the process exited without a shutdown request from the swarm (AGT-27, LIF-7).
     mutating func end(_ slot: Int32, code: Int32, at moment: Moment, suffix: String = "") {
         var ending = Container.Ending(state: code == 0 ? .complete : .failed, moment: moment)
         ending.exitCode = code
@@ -166,7 +169,9 @@ extension Agents {
         finish(slot, ending)
     }
 
-    /// The engine found it unhealthy and stops it; how the process takes it decides (AGT-26).
+    /// Stops an unhealthy container.
+    ///
+    /// The exit code of its process determines the task state (AGT-26).
     mutating func stopUnhealthy(_ slot: Int32, at moment: Moment) {
         guard let stop = stop(slot, at: moment) else { return }
         end(
@@ -177,7 +182,9 @@ extension Agents {
         )
     }
 
-    /// The swarm wants it gone: out of the load balancer first, then the stop signal (AGT-29).
+    /// Shuts down a container at the swarm's request.
+    ///
+    /// The container leaves the load balancer first and then receives the stop signal (AGT-29).
     mutating func shutDown(_ slot: Int32, at now: Moment) {
         guard let container = containers[slot], !container.isOver || isStoppedByOthers(container)
         else { return }
@@ -203,15 +210,18 @@ extension Agents {
         queueReport(slot, at: now)
     }
 
-    /// Has the process stop: a command is carried out to its end, else the image knows how it ends.
+    /// Stops the process.
+    ///
+    /// A simulated command runs until it exits. Otherwise, the image profile determines the result.
     mutating func stop(_ slot: Int32, at moment: Moment) -> (time: Duration, code: Int32)? {
         let signal = containers[slot]?.stopSignal ?? StopSignal.terminate
         if let stop = stopCommand(slot, by: signal, at: moment) { return stop }
         return stopping(slot)
     }
 
-    /// How long the process takes to end after the stop signal, or another one, and with what;
-    /// killed in the end.
+    /// Returns the stop time and exit code of a process after the stop signal or another signal.
+    ///
+    /// A process that exceeds the grace period is killed.
     func stopping(
         _ slot: Int32,
         by other: UInt8? = nil
@@ -225,14 +235,16 @@ extension Agents {
         return (.nanoseconds(time), StopSignal.exitCode(profile.stopExitCode, on: signal))
     }
 
-    /// The node lost power, and the container with it; noticed when it is back.
+    /// Fails a container that was lost when its node lost power.
+    ///
+    /// The agent detects this after the node restarts.
     mutating func lose(_ slot: Int32, _ task: SwarmTask, at now: Moment) {
         containers[slot]?.startingAt = task.milestones.starting ?? now
         if task.state == .running { containers[slot]?.runningAt = task.milestones.running ?? now }
         end(slot, code: 255, at: now)
     }
 
-    /// Sets the end of a container, now or some time ahead.
+    /// Records how a container ends, either now or at a later time.
     mutating func finish(_ slot: Int32, _ ending: Container.Ending) {
         endCommand(slot, at: ending.moment)
         containers[slot]?.ending = ending
@@ -251,6 +263,6 @@ extension Agents {
 }
 
 extension DurationRange {
-    /// What an engine needs to give up a container that never ran.
+    /// How long an engine takes to discard a container that never ran.
     fileprivate static let briefly = DurationRange(.milliseconds(20), .milliseconds(80))
 }

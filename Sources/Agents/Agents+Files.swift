@@ -3,11 +3,11 @@ import GoTemplate
 import SwarmModel
 package import SwarmStore
 
-// Secrets and configs on their way to the nodes that need them.
+// Delivery of secrets and configs to the nodes that need them.
 extension Agents {
-    /// The secrets that a node was sent and still has: those its live tasks use, by id.
+    /// The IDs of the secrets that a node holds, which are the secrets that its live tasks use.
     ///
-    /// One that was removed since stays until its last task there is over.
+    /// A removed secret stays on the node until the last task that uses it there terminates.
     ///
     /// - Complexity: O(containers of the node).
     /// - Source: DIS-33, DIS-34, SEC-7.
@@ -17,15 +17,18 @@ extension Agents {
         return Set(users.flatMap(\.secrets).map(\.id)).sorted()
     }
 
-    /// The configs that a node was sent and still has, like its secrets.
+    /// The IDs of the configs that a node holds.
+    ///
+    /// The same rules apply as for secrets.
     package func configs(on node: NodeID, in store: Store) -> [ConfigID] {
         let used = users(on: sessionSlot(of: node), store).flatMap(\.configs).map(\.id)
         return Set(used).sorted()
     }
 
-    /// Why the container cannot be started: a secret or config that is gone by the time the task
-    /// is sent, and that no other task has brought to the node (DIS-34, DIS-35); empty = nothing is
-    /// missing.
+    /// Returns the start error for a missing secret or config, or an empty string.
+    ///
+    /// A file is missing if it was removed before the task was sent and no other task brought it to
+    /// the node (DIS-34, DIS-35).
     func missingFile(_ spec: ContainerSpec, on session: Int32, _ store: Store) -> String {
         let text = "starting container failed: unable to get"
         for secret in spec.secrets where store.secret(secret.id) == nil {
@@ -43,10 +46,9 @@ extension Agents {
         return ""
     }
 
-    /// Why the container cannot be started although all files are there: a template in one of them
-    /// is faulty; empty = none is.
+    /// Returns the start error for a config with an invalid template, or an empty string.
     ///
-    /// Secrets are sealed here: a template that asks for one gets a text in its place.
+    /// Secrets are encrypted here, so a template that references a secret gets placeholder text.
     ///
     /// - Source: LIF-52.
     func faultyFile(_ task: SwarmTask, _ store: Store) -> String {
@@ -72,7 +74,7 @@ extension Agents {
         return ""
     }
 
-    /// What the live tasks of a node run, as far as they had all they need.
+    /// The container specs of a node's live tasks, excluding tasks that have a start error.
     private func users(on session: Int32?, _ store: Store) -> [ContainerSpec] {
         guard let session = session.flatMap({ sessions[$0] }) else { return [] }
         return session.containers.compactMap { slot in

@@ -3,7 +3,7 @@ import SwarmStore
 
 // Ports that containers bind on their nodes.
 extension Agents {
-    /// A port and protocol of a node.
+    /// A port and protocol on a node.
     private struct Binding: Hashable {
         let transport: PortConfig.TransportProtocol
         let port: UInt32
@@ -14,13 +14,14 @@ extension Agents {
         }
     }
 
-    /// Where a kernel looks for ports that nobody chose.
+    /// The ephemeral port range, from which the kernel picks unspecified ports.
     private static let ephemeral = UInt32(32_768)..<60_768
 
-    /// The host-mode ports as the node has bound them; one left open gets the next free port of the
-    /// ephemeral range.
+    /// Returns the host-mode ports as bound on the node.
     ///
-    /// O(tasks of the node) if one is left open.
+    /// An unspecified port gets the next free ephemeral port.
+    ///
+    /// O(tasks on the node) if a port is unspecified.
     ///
     /// - Source: AGT-31.
     func boundHostPorts(of task: SwarmTask, seed: UInt64, _ store: Store) -> [PortConfig] {

@@ -2,25 +2,29 @@ package import Basics
 import SwarmModel
 package import SwarmStore
 
-// Machines that come and go, and how the dispatcher notices.
+// Nodes that join, leave and fail, and how the dispatcher detects these changes.
 extension Agents {
     private static let orphanDelay = Duration.seconds(86_400)
-    /// The longest a silent node goes unnoticed, in periods.
+    /// The number of heartbeat periods after which a silent node is marked down.
     private static let gracePeriods: Int64 = 3
-    /// How often an agent may register again within eight seconds.
+    /// The maximum number of times that an agent may re-register within eight seconds.
     private static let attemptsMaximum: UInt8 = 3
 
-    // MARK: Orders
+    // MARK: Commands
 
-    /// A machine joins the swarm under this id, and its agent registers at once.
+    /// Joins a machine to the swarm with this node ID.
     ///
-    /// Nodes that are seen to be created join by themselves.
+    /// Its agent registers immediately.
+    ///
+    /// Nodes whose creation is observed in the store join automatically.
     package mutating func join(_ node: NodeID, now: Moment) {
         guard sessionSlot(of: node) == nil else { return }
         addSession(for: node, standing: .unknown, now: now)
     }
 
-    /// Switches a machine off: its containers are gone at once, its node is missed later.
+    /// Powers off a machine.
+    ///
+    /// Its containers are removed immediately, and its heartbeat times out later.
     package mutating func powerOff(_ node: NodeID, now: Moment) {
         timePassed(now: now)
         guard let slot = sessionSlot(of: node), sessions[slot]?.isPowered == true else { return }
@@ -32,7 +36,9 @@ extension Agents {
         loseContact(slot, now: now)
     }
 
-    /// Switches a machine on again; its agent registers within seconds.
+    /// Powers a machine back on.
+    ///
+    /// Its agent registers within seconds.
     package mutating func powerOn(_ node: NodeID, now: Moment) {
         guard let slot = sessionSlot(of: node), sessions[slot]?.isPowered == false else { return }
         sessions[slot]?.isPowered = true
@@ -43,14 +49,16 @@ extension Agents {
         )
     }
 
-    /// Cuts a node's link to the managers: its containers run on, unseen.
+    /// Disconnects a node from the managers.
+    ///
+    /// Its containers keep running, but their status is not reported.
     package mutating func disconnect(_ node: NodeID, now: Moment) {
         guard let slot = sessionSlot(of: node), sessions[slot]?.isLinked == true else { return }
         sessions[slot]?.isLinked = false
         loseContact(slot, now: now)
     }
 
-    /// Mends a node's link.
+    /// Reconnects a node to the managers.
     package mutating func reconnect(_ node: NodeID, now: Moment) {
         guard let slot = sessionSlot(of: node), sessions[slot]?.isLinked == false else { return }
         sessions[slot]?.isLinked = true
@@ -61,45 +69,55 @@ extension Agents {
         )
     }
 
-    /// Sets a machine's clock wrong by so much; what its agent reports bears that clock's time.
+    /// Skews a machine's clock by `offset`.
+    ///
+    /// Its agent timestamps status updates with the skewed clock.
     package mutating func skewClock(of node: NodeID, by offset: Duration) {
         guard let slot = sessionSlot(of: node) else { return }
         sessions[slot]?.clockOffset = offset == .zero ? nil : offset
         if offset != .zero { hasSkewedClocks = true }
     }
 
-    /// The node leaves the swarm: its containers stop, and it stays in the list until it is missed.
+    /// Makes a node leave the swarm.
+    ///
+    /// Its containers stop, and it stays listed as ready until its heartbeat times out.
     package mutating func leave(_ node: NodeID, now: Moment) {
         guard let slot = sessionSlot(of: node) else { return }
         powerOff(node, now: now)
         sessions[slot]?.hasLeft = true
     }
 
-    /// No manager leads: containers run on, and what they report is kept.
+    /// Pauses the dispatcher while there is no leader.
+    ///
+    /// Containers keep running, and their status updates are queued.
     package mutating func pauseDispatch() { isDispatching = false }
 
-    /// There is a dispatcher again; what was kept is delivered with the next `run`.
+    /// Resumes the dispatcher.
+    ///
+    /// The next `run` delivers the queued status updates.
     package mutating func resumeDispatch() { isDispatching = true }
 
-    /// Whether a machine is switched on and in the swarm.
+    /// Whether a machine is powered on and in the swarm.
     package func isPoweredOn(_ node: NodeID) -> Bool {
         sessionSlot(of: node).flatMap { sessions[$0] }.map { $0.isPowered && !$0.hasLeft } ?? false
     }
 
-    /// Whether a machine left the swarm and will not come back as this node.
+    /// Whether a machine has left the swarm and cannot return with this node ID.
     package func hasLeft(_ node: NodeID) -> Bool {
         sessionSlot(of: node).flatMap { sessions[$0]?.hasLeft } ?? false
     }
 
-    /// Whether a node's link to the managers holds.
+    /// Whether a node's network link to the managers is up.
     package func isLinked(_ node: NodeID) -> Bool {
         sessionSlot(of: node).flatMap { sessions[$0]?.isLinked } ?? false
     }
 
-    // MARK: Following the store
+    // MARK: Store changes
 
-    /// A node that is created gets an agent: registered already if it is created ready, switched
-    /// off if it is created down, else about to register.
+    /// Creates an agent for a new node, or removes the agent of a deleted node.
+    ///
+    /// A node that is created ready starts registered, a node that is created down starts powered
+    /// off, and any other node registers shortly.
     mutating func observeNode(before: Node?, after: Node?, now: Moment) {
         if let after, before == nil, sessionSlot(of: after.id) == nil {
             switch after.status.state {
@@ -135,12 +153,12 @@ extension Agents {
         sessions.remove(slot)
     }
 
-    // MARK: Being missed
+    // MARK: Heartbeat failures
 
-    /// The node falls silent.
+    /// Stops a node's heartbeats.
     ///
-    /// Its beats are not played; when it would be missed is worked out from its phase: three of
-    /// the periods it was told after its last beat (DIS-1, DIS-2, DIS-10).
+    /// Individual heartbeats are not simulated. The timeout is computed instead, as three of the
+    /// node's assigned periods after its last heartbeat (DIS-1, DIS-2, DIS-10).
     private mutating func loseContact(_ slot: Int32, now: Moment) {
         guard let session = sessions[slot] else { return }
         let wasConnected = session.isConnected
@@ -162,7 +180,7 @@ extension Agents {
         )
     }
 
-    /// Makes what was expected of a node so far out of date, also for those who get its slot.
+    /// Invalidates a node's pending timers, including for any session that later reuses its slot.
     private mutating func startEpoch(_ slot: Int32) -> UInt32 {
         epochCount &+= 1
         sessions[slot]?.epoch = epochCount
@@ -187,7 +205,9 @@ extension Agents {
         )
     }
 
-    /// No beat came: the node is down, and orphans its tasks a day later (DIS-2, DIS-4).
+    /// Marks a node as down after a heartbeat timeout.
+    ///
+    /// Its tasks are orphaned 24 hours later (DIS-2, DIS-4).
     mutating func expire(_ slot: Int32, _ store: inout Store, now: Moment) {
         guard let session = sessions[slot], var node = store.node(session.node) else { return }
         node.status.state = .down
@@ -205,7 +225,7 @@ extension Agents {
         deadlines.add(.orphaning(session: slot, epoch: epoch), at: now + Self.orphanDelay)
     }
 
-    /// Down for a day: nobody expects its tasks back (LIF-20).
+    /// Orphans the tasks of a node that has been down for 24 hours (LIF-20).
     func orphanTasks(of slot: Int32, _ store: inout Store, now: Moment) {
         guard let session = sessions[slot], session.standing == .down else { return }
         for var task in store.tasks(on: session.node)
@@ -216,9 +236,11 @@ extension Agents {
         }
     }
 
-    // MARK: Registering
+    // MARK: Registration
 
-    /// An agent opens a session: the node is ready, gets all its tasks, and reports what it kept
+    /// Opens a session for an agent.
+    ///
+    /// The node becomes ready, receives all its assignments and sends its queued status updates
     /// (DIS-5, DIS-30, AGT-3).
     mutating func register(_ slot: Int32, _ store: inout Store, now: Moment) {
         guard let session = sessions[slot], session.canConnect, !session.isConnected,
@@ -247,7 +269,9 @@ extension Agents {
         for container in sessions[slot]?.containers ?? [] { queueReport(container, at: now) }
     }
 
-    /// Whether an agent may open a session; one that has opened several of late may not (DIS-8).
+    /// Whether an agent may open a session.
+    ///
+    /// Repeated registrations are rate-limited (DIS-8).
     private mutating func isAdmitted(_ slot: Int32, now: Moment) -> Bool {
         if let last = sessions[slot]?.registeredAt {
             let earlier = now - last > .seconds(8) ? 0 : sessions[slot]?.attempts ?? 0
@@ -260,10 +284,11 @@ extension Agents {
         return true
     }
 
-    /// Another manager leads, and nobody has beaten for it yet.
+    /// Resets all sessions after a leader change, because the new leader has received no
+    /// heartbeats.
     ///
-    /// Those who live register within seconds, managers first; the others are missed after twice
-    /// the usual time (DIS-3).
+    /// Live nodes register within seconds, managers first. The other nodes are marked down after
+    /// twice the usual timeout (DIS-3).
     package mutating func leaderChanged(_ store: inout Store, now: Moment) {
         isDispatching = true
         for slot in 0..<Int32(sessions.slotEnd) {
@@ -273,7 +298,7 @@ extension Agents {
             sessions[slot]?.isConnected = false
             sessions[slot]?.registeredAt = nil
             let epoch = startEpoch(slot)
-            // What the store says counts: what the last leader wanted to write may be lost.
+            // Trust the store, because the previous leader's pending writes may have been lost.
             if node.status.state == .down {
                 sessions[slot]?.standing = .down
                 awaitOrphaning(slot, now: now)

@@ -2,12 +2,14 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-// What the agents tell the managers.
+// Task status updates that agents send to the managers.
 extension Agents {
-    /// Notes that a container has something new to report; only the newest is told (AGT-6).
+    /// Queues a status update for a container.
     ///
-    /// Reports are written on the next beat. The dispatcher's other limit, 10,000 reports, never
-    /// comes first here: what happens within a beat happens at one instant.
+    /// Only the latest status is sent (AGT-6).
+    ///
+    /// Updates are written on the next tick. The dispatcher's other limit, 10,000 updates, is never
+    /// reached first, because all events within a tick happen at the same instant.
     mutating func queueReport(_ slot: Int32, at now: Moment) {
         guard containers[slot]?.isReportQueued == false else { return }
         containers[slot]?.isReportQueued = true
@@ -17,7 +19,7 @@ extension Agents {
         deadlines.add(.flush, at: Self.beat(notBefore: now + .nanoseconds(1)))
     }
 
-    /// Writes what the agents have reported, as far as their nodes can be reached.
+    /// Writes the queued status updates of all connected nodes.
     mutating func flush(_ store: inout Store, now: Moment) {
         let slots = outbox
         outbox = []
@@ -50,18 +52,18 @@ extension Agents {
         } else {
             queueReport(slot, at: now)
         }
-        // A last word is kept until it is agreed on; then the task is seen to be over.
+        // Keep the final status until it is committed, at which point the task is no longer live.
         if container.phase == .ended, !wasLive { remove(slot) }
     }
 
-    /// Keeps a report until the node is reached again (AGT-4).
+    /// Holds a status update until the node reconnects (AGT-4).
     private mutating func hold(_ slot: Int32) {
         guard let container = containers[slot], !container.isReportHeld else { return }
         containers[slot]?.isReportHeld = true
         sessions[container.session]?.held.append(slot)
     }
 
-    /// Queues the reports again that a node kept while it could not be reached.
+    /// Requeues the status updates that a node held while it was disconnected.
     mutating func releaseReports(of session: Int32, now: Moment) {
         guard let held = sessions[session]?.held, !held.isEmpty else { return }
         sessions[session]?.held = []
@@ -71,7 +73,9 @@ extension Agents {
         }
     }
 
-    /// Takes a report over; older ones than what is known are dropped (DIS-23, LIF-2, LIF-10).
+    /// Writes a status update to the store.
+    ///
+    /// An update that is older than the stored status is dropped (DIS-23, LIF-2, LIF-10).
     private func write(
         _ report: ContainerReport,
         of container: Container,
@@ -134,7 +138,7 @@ extension Agents {
         hasSkewedClocks ? sessions[container.session]?.clockOffset ?? .zero : .zero
     }
 
-    /// Several steps may be told at once; each keeps its own moment all the same.
+    /// Records the time of each state transition, because one status update can cover several.
     private func noteMilestones(
         of container: Container,
         upTo report: ContainerReport,
@@ -163,7 +167,9 @@ extension Agents {
         return ContainerStatus(id: id, pid: pid, exitCode: report.exitCode)
     }
 
-    /// Named volumes come into being on the node when a container first needs them, and stay.
+    /// Creates named volumes on the node when a container first needs them.
+    ///
+    /// The volumes outlive the container.
     private func createVolumes(for task: SwarmTask, _ store: inout Store, now: Moment) {
         guard let node = task.nodeID, !task.spec.value.container.mounts.isEmpty,
             let container = try? task.container(on: store.node(node)?.description)

@@ -2,28 +2,29 @@ package import Basics
 import SwarmModel
 package import SwarmStore
 
-/// The dispatcher's side, every node's agent, and the containers they run: simulated.
+/// Simulates the dispatcher, the agent on every node, and their containers.
 ///
-/// Works like the other machines of the core: `observe` what the store changed, `run` to write.
-/// Whatever an agent does by itself happens in ``timePassed(now:)``, also while no manager leads;
-/// what needs the dispatcher waits for ``run(_:now:)``. Orders such as ``powerOff(_:now:)`` take
-/// effect in the machine at once, and in the store with the next `run`.
+/// Like the other controllers, this type receives store changes in `observe` and writes in `run`.
+/// Agent-side work happens in ``timePassed(now:)``, even without a leader. Work that needs the
+/// dispatcher waits for ``run(_:now:)``. Commands such as ``powerOff(_:now:)`` affect the agents
+/// immediately and reach the store on the next `run`.
 ///
-/// Chance depends on the seed, the object and the purpose only (see ``Chance``), and everything
-/// that can be worked out is not waited for: a healthy container and an idle node cost nothing.
+/// Random values depend only on the seed, the object and the purpose (see ``Chance``). Predictable
+/// events are computed instead of simulated with timers, so healthy containers and idle nodes cost
+/// nothing.
 ///
-/// - Complexity: O(log n) for each step of a task; a registration is O(tasks of the node).
+/// - Complexity: O(log n) per task step, and O(tasks on the node) per registration.
 /// - Source: DIS-1 to DIS-38, AGT-1 to AGT-31, LIF-1 to LIF-22.
 package struct Agents: Codable, Sendable {
-    /// Which images there are, and how their containers behave.
+    /// The available images and the behavior of their containers.
     package private(set) var catalog: ImageCatalog
-    /// The wall time of ``Moment/zero``; log lines that show a time need it.
+    /// The wall-clock time of ``Moment/zero``, used for timestamps in log lines.
     package var epoch = WallTime(nanoseconds: 0)
-    /// Whether every known image is on every node already, so that nothing is pulled.
+    /// Whether every known image is already on every node, so that no pulls are needed.
     package var preloadsImages = false
-    /// Who decides how containers fare.
+    /// Whether container behavior comes from the simulation or from a real runtime.
     package internal(set) var replicas = ReplicaSource.simulation
-    /// Whether the engine that runs the replicas does not answer.
+    /// Whether the engine that runs the replicas is unreachable.
     package var isRuntimeSilent = false
     let seed: UInt64
 
@@ -31,32 +32,38 @@ package struct Agents: Codable, Sendable {
     var containers = SlotTable<Container>()
     var sessionCount: UInt32 = 0
     var deadlines = TimerQueue()
-    /// What needs the dispatcher and the store, in the order in which it came up.
+    /// Fired timers that need the dispatcher and the store, in firing order.
     var due: [DueTimer] = []
-    /// Slots of containers with something to report.
+    /// The slots of containers that have a queued status update.
     var outbox: [Int32] = []
     var isFlushDue = false
     var isDispatching = true
     var wakeCount: UInt32 = 0
     var epochCount: UInt32 = 0
-    /// Whether a machine's clock was ever set wrong; not saved, but worked out.
+    /// Whether any machine's clock has been skewed.
+    ///
+    /// This value is derived and not saved.
     var hasSkewedClocks = false
-    /// Commands that containers carry out, and what they wrote.
+    /// The commands that containers run, with their output.
     var runs = SlotTable<CommandLife>()
-    /// In nanoseconds, as the cluster's spec has it (DIS-1).
+    /// The heartbeat period from the cluster spec, in nanoseconds (DIS-1).
     var heartbeatPeriod: Int64 = 5_000_000_000
 
-    // Worked out from the rest; not saved.
+    // Derived from the other properties and not saved.
     var sessionSlots = ObjectIndex()
     var containerSlots = ObjectIndex()
     var images = ImageTable()
     var newestRecipe: ContainerTemplate?
     var runSlots = ObjectIndex()
-    /// Containers whose commands have asked something; answered before an input is over.
+    /// Containers whose commands have a pending query.
+    ///
+    /// Each query is answered before the current input finishes.
     var asked: [Int32] = []
-    /// What is written now is written at this moment: steps between two beats are taken at the second.
+    /// The timestamp for new output.
+    ///
+    /// Steps that fall between two ticks run at the later tick.
     var writingAt = Moment.zero
-    /// Grows whenever a runtime may have to be told something.
+    /// Incremented whenever the instructions for a real runtime may have changed.
     package internal(set) var orderEdition: UInt64 = 0
 
     package init(catalog: ImageCatalog, seed: UInt64) {
@@ -64,12 +71,12 @@ package struct Agents: Codable, Sendable {
         self.seed = seed
     }
 
-    /// When ``timePassed(now:)`` has something to do that anybody will see: always a whole beat.
+    /// The next time that ``timePassed(now:)`` has a visible effect, rounded up to a tick.
     ///
-    /// What agents do between two beats is done at the second one, with the moments it has.
+    /// Work that falls between two ticks runs at the later tick but keeps its own timestamps.
     package var nextDeadline: Moment? { deadlines.next.map { Self.beat(notBefore: $0) } }
 
-    /// The clock on whose beat reports are written (DIS-6).
+    /// The interval between the ticks on which status updates are written (DIS-6).
     static let beatLength: Int64 = 100_000_000
 
     static func beat(notBefore moment: Moment) -> Moment {
@@ -77,7 +84,7 @@ package struct Agents: Codable, Sendable {
         return Moment(nanoseconds: beats * beatLength)
     }
 
-    /// Does what the agents do by themselves up to `now`.
+    /// Runs the agent-side work that is due by `now`.
     package mutating func timePassed(now: Moment) {
         writingAt = now
         while let (moment, wake) = deadlines.popDue(at: now) {
@@ -90,7 +97,7 @@ package struct Agents: Codable, Sendable {
         }
     }
 
-    /// Carries out what needs the dispatcher, as far as there is one.
+    /// Runs the work that needs the dispatcher, unless the dispatcher is paused.
     package mutating func run(_ store: inout Store, now: Moment) {
         timePassed(now: now)
         while isDispatching, !due.isEmpty {
@@ -104,7 +111,7 @@ package struct Agents: Codable, Sendable {
     private mutating func dispatch(_ item: DueTimer, _ store: inout Store, now: Moment) {
         switch item.wake {
         case .delivery(let session):
-            // On time, unless the dispatcher was away.
+            // Deliveries are on time unless the dispatcher was paused.
             let isLate = now - item.moment > .nanoseconds(Self.beatLength)
             deliver(to: session, store, now: isLate ? now : item.moment)
         case .flush: flush(&store, now: now)
@@ -121,7 +128,7 @@ package struct Agents: Codable, Sendable {
         }
     }
 
-    /// Follows the store; writes nothing.
+    /// Handles a store change without writing to the store.
     package mutating func observe(_ change: StoreChange, now: Moment) {
         switch change {
         case .task(let before, let after): observeTask(before: before, after: after, now: now)
@@ -133,46 +140,48 @@ package struct Agents: Codable, Sendable {
         }
     }
 
-    /// Uses another catalogue from now on; containers that exist keep what they were made from.
+    /// Replaces the image catalog.
+    ///
+    /// Existing containers keep their image profiles.
     package mutating func replaceCatalog(with catalog: ImageCatalog) {
         self.catalog = catalog
         newestRecipe = nil
         images.forgetNames()
     }
 
-    // MARK: - Waiting
+    // MARK: - Timers
 
-    /// Wakes a container at `moment`; earlier calls no longer count.
+    /// Sets a container's timer to `moment`, replacing any earlier timer.
     mutating func wake(_ slot: Int32, at moment: Moment) {
         wakeCount &+= 1
         containers[slot]?.wake = wakeCount
         deadlines.add(.container(slot: slot, wake: wakeCount), at: moment)
     }
 
-    /// Makes what waits for a container's next step out of date.
+    /// Cancels a container's pending timer.
     mutating func dismissWake(_ slot: Int32) {
         wakeCount &+= 1
         containers[slot]?.wake = wakeCount
     }
 }
 
-// MARK: - Finding
+// MARK: - Lookup
 
 extension Agents {
-    /// Where a node's session is kept; `nil` if it has none.
+    /// The slot of a node's session, or `nil` if the node has no session.
     func sessionSlot(of node: NodeID) -> Int32? {
         sessionSlots.place(of: node.digits) { sessions[Int32($0)]?.node == node }
             .map { Int32($0) }
     }
 
-    /// Where a task's container is kept; `nil` if it has none.
+    /// The slot of a task's container, or `nil` if the task has no container.
     func containerSlot(of task: TaskID) -> Int32? {
         containerSlots.place(of: task.digits) { containers[Int32($0)]?.task == task }
             .map { Int32($0) }
     }
 }
 
-// MARK: - Saving
+// MARK: - Persistence
 
 extension Agents {
     private enum CodingKeys: String, CodingKey {

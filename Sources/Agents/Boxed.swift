@@ -1,6 +1,6 @@
-/// An optional value in a box of its own, for what is large and mostly absent.
+/// A heap-allocated optional, for large values that are usually absent.
 ///
-/// Saved as an optional is: an absent one leaves no trace.
+/// It is encoded like a plain optional, so the key is omitted if the value is absent.
 @propertyWrapper
 struct Boxed<Value: Sendable>: Sendable {
     private final class Box: Sendable {

@@ -1,9 +1,9 @@
 import Basics
 
-/// Chance that depends on who draws and what for, never on how many drew before.
+/// Random values that depend on the object and the purpose, but never on earlier draws.
 ///
-/// So a container behaves the same whatever happens beside it, and what it wrote to its log can
-/// be worked out again without having been kept.
+/// A container therefore behaves the same regardless of other activity, and its log can be
+/// regenerated instead of stored.
 enum Chance {
     enum Purpose: UInt64 {
         case container = 1
@@ -15,7 +15,7 @@ enum Chance {
         return SeededGenerator(seed: first.next() ^ id)
     }
 
-    /// One draw from a range, in nanoseconds.
+    /// Draws one duration from a range, in nanoseconds.
     static func duration(
         _ range: DurationRange,
         _ seed: UInt64,

@@ -1,44 +1,50 @@
 import Basics
 import SwarmModel
 
-/// One container as its node's engine has it, from accepting the task to reporting its end.
+/// A container on a node's engine, from task acceptance until its final status is reported.
 struct Container: Codable, Sendable {
     enum Phase: UInt8, Codable, Sendable {
-        /// Pulled and created.
+        /// The image is being pulled and the container is being created.
         case preparing
-        /// Created; held there while the task is wanted ready only.
+        /// The container is created.
+        ///
+        /// It stays in this phase while the desired state is `ready`.
         case ready
-        /// Started; the process may not run yet.
+        /// The container is starting, and its process may not be running yet.
         case starting
-        /// The process runs; whether it is healthy yet is ``runningAt``'s matter.
+        /// The process is running.
+        ///
+        /// ``runningAt`` is set once it is also healthy.
         case started
-        /// Told to stop; ``ending`` lies ahead.
+        /// The container is stopping, and ``ending`` is in the future.
         case stopping
-        /// Over; only its report may be missing.
+        /// The container has terminated, but its final status may not be reported yet.
         case ended
     }
 
-    /// How it ends, or ended.
+    /// How a container terminates or terminated.
     struct Ending: Codable, Sendable {
         var state: TaskState
         var moment: Moment
         var error = ""
         var exitCode: Int32 = 0
-        /// Whether there was an engine's container at all.
+        /// Whether the engine ever created a container.
         var hadContainer = true
     }
 
     let task: TaskID
-    /// A number made of the task's id: the seed of everything that is left to chance.
+    /// The seed for all of the container's random values, derived from the task ID.
     let seed: UInt64
     let session: Int32
-    /// Position of its image's profile; negative = no such image.
+    /// The index of the image profile, or a negative number if the image does not exist.
     let image: Int32
-    /// Its position among its session's containers.
+    /// The index in the session's container list.
     var place: Int32
     var phase = Phase.preparing
     var desired: TaskState
-    /// The wake-up call that counts; others are out of date.
+    /// The ID of the current timer.
+    ///
+    /// Timers with other IDs are stale.
     var wake: UInt32 = 0
     let acceptedAt: Moment
     let preparingAt: Moment
@@ -47,40 +53,40 @@ struct Container: Codable, Sendable {
     @CompactMoment var startedAt: Moment?
     @CompactMoment var runningAt: Moment?
     @Boxed var ending: Ending?
-    /// Why it cannot be started; empty = it can.
+    /// The error that prevents the container from starting, or an empty string.
     var startFailure = ""
     var stopGrace: Int64
-    /// `nil` = the usual one.
+    /// The stop signal, or `nil` for the default.
     var stopSignal: UInt8?
-    /// How the process ends by itself; `nil` = it runs on.
+    /// How the process exits on its own, or `nil` if it keeps running.
     var exit: PlannedExit?
     @Boxed var health: HealthWatch?
-    /// Requests that were sent to it on purpose.
+    /// The number of requests that were sent explicitly.
     var extraRequests: Int64 = 0
-    /// Where the command is that it carries out; `nil` = its image decides what it does.
+    /// The slot of the simulated command, or `nil` if the image profile determines the behavior.
     var run: Int32?
     var isReportQueued = false
-    /// Whether its report waits for its node to be reached again.
+    /// Whether the status update is held until the node reconnects.
     var isReportHeld = false
-    /// What a runtime says of it; `nil` = it is simulated.
+    /// The state that a real runtime reported, or `nil` for a simulated container.
     @Boxed var replica: ReplicaLife?
 
     struct PlannedExit: Codable, Sendable {
-        /// Nanoseconds after the process started.
+        /// The time of the exit, in nanoseconds since the process started.
         var after: Int64
         var code: Int32
     }
 
     var isOver: Bool { phase == .stopping || phase == .ended }
 
-    /// Nanoseconds since the process started; `nil` before it did.
+    /// The nanoseconds since the process started, or `nil` if it has not started.
     func age(at now: Moment) -> Int64? {
         guard let startedAt, startedAt <= now else { return nil }
         return (now - startedAt).nanoseconds
     }
 }
 
-/// What a node would report of a container at one moment.
+/// The status that a node would report for a container at a given time.
 struct ContainerReport {
     var state: TaskState
     var moment: Moment
@@ -88,14 +94,14 @@ struct ContainerReport {
     var error = ""
     var exitCode: Int32 = 0
     var hasContainer = true
-    /// Whether more is already known than may be told yet.
+    /// Whether a later transition is already known but is still in the future.
     var isPartial = false
 }
 
 extension Container {
-    /// The newest thing that has happened to it by `now`.
+    /// Returns the container's latest status as of `now`.
     ///
-    /// - Source: LIF-6, LIF-7: what fails keeps the message of the state it was in.
+    /// - Source: LIF-6, LIF-7. A failed task keeps the message of its previous state.
     func report(at now: Moment) -> ContainerReport? {
         if let ending, ending.moment <= now { return report(of: ending) }
         var report: ContainerReport?
@@ -117,7 +123,7 @@ extension Container {
         return report
     }
 
-    /// The newest step that is announced without a wake-up call of its own.
+    /// The time of the latest transition that is reported without a timer of its own.
     private var newestMoment: Moment { startingAt ?? readyAt ?? preparingAt }
 
     private func report(of ending: Ending) -> ContainerReport {

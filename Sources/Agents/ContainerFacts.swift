@@ -1,35 +1,35 @@
 package import Basics
 package import SwarmModel
 
-/// What a node's engine would say of one container now.
+/// The current state of a container, as its node's engine would report it.
 package struct ContainerFacts: Hashable, Sendable {
     package var task: TaskID
     package var id: ContainerID
-    /// When it was created; `nil` while it is not.
+    /// When the container was created, or `nil` if it has not been created.
     package var createdAt: Moment?
-    /// When its process started; `nil` while there is none.
+    /// When the process started, or `nil` if it has not started.
     package var startedAt: Moment?
     package var health: ContainerHealth
-    /// Probes that failed in a row, as far as they count.
+    /// The number of consecutive failed probes that count toward the retries.
     package var failingStreak: Int
-    /// Requests it has served, health probes included.
+    /// The number of requests served, including health probes.
     package var requestsServed: Int
-    /// How large its image is; 0 where nobody knows it.
+    /// The image size in bytes, or 0 if it is unknown.
     package var imageBytes: Int64
     package var isStopping: Bool
 }
 
 extension Agents {
-    /// The containers a node's engine has now, by task id.
+    /// The containers on a node's engine, sorted by task ID.
     ///
-    /// Those whose end is reported are not among them. O(containers of the node).
+    /// Terminated containers are excluded. O(containers on the node).
     package func containers(on node: NodeID, now: Moment) -> [ContainerFacts] {
         guard let session = sessionSlot(of: node).flatMap({ sessions[$0] }) else { return [] }
         return session.containers.compactMap { facts(inSlot: $0, now: now) }
             .sorted { $0.task < $1.task }
     }
 
-    /// The container of a task; `nil` when there is none, or none any more.
+    /// Returns a task's container, or `nil` if it does not exist or has terminated.
     package func container(of task: TaskID, now: Moment) -> ContainerFacts? {
         containerSlot(of: task).flatMap { facts(inSlot: $0, now: now) }
     }

@@ -1,12 +1,12 @@
 import Basics
 import SwarmModel
 
-/// The images that containers were made from, each once.
+/// The distinct image profiles that containers were created from.
 struct ImageTable: Codable, Sendable {
     private(set) var profiles: [ImageProfile] = []
     private var positions: [String: Int32] = [:]
 
-    /// The position of an image's profile; negative when there is no such image.
+    /// Returns the index of an image's profile, or a negative number if the image does not exist.
     mutating func position(of image: String, in catalog: ImageCatalog) -> Int32 {
         if let known = positions[image] { return known }
         guard let profile = catalog.profile(of: image) else { return -1 }
@@ -16,7 +16,7 @@ struct ImageTable: Codable, Sendable {
         return position
     }
 
-    /// The position of what stands for a container that the swarm did not start.
+    /// Returns the index of the placeholder profile for containers that the swarm did not start.
     mutating func positionOfAttachment() -> Int32 {
         if let known = positions[""] { return known }
         let position = Int32(profiles.count)
@@ -25,33 +25,33 @@ struct ImageTable: Codable, Sendable {
         return position
     }
 
-    /// The profile of an image that was looked up before.
+    /// Returns the profile of an image that was already looked up.
     func profile(of image: String) -> ImageProfile? {
         positions[image].map { profiles[Int($0)] }
     }
 
-    /// Looks every name up anew from now on.
+    /// Clears the name cache so that images are looked up again.
     mutating func forgetNames() { positions = [:] }
 }
 
-/// What all containers of one task spec have in common.
+/// The settings that all containers of a task spec share.
 struct ContainerTemplate: Sendable {
     let spec: Shared<TaskSpec>
-    /// Negative = no such image.
+    /// The index of the image profile, or a negative number if the image does not exist.
     let image: Int32
     let health: HealthSettings?
     let exit: ExitRule?
     let stopGrace: Int64
-    /// `nil` = the usual one.
+    /// The stop signal, or `nil` for the default.
     let stopSignal: UInt8?
     let needsFiles: Bool
-    /// Why none of them can be started; empty = nothing is known against it.
+    /// The error that prevents these containers from starting, or an empty string.
     let startFailure: String
-    /// Why a node makes none of them (AGT-25).
+    /// The mount error with which a node rejects these containers (AGT-25).
     let mountRefusal: String?
-    /// Whether each task's container differs by its templates (LIF-52).
+    /// Whether the spec has templates that are expanded per task (LIF-52).
     let hasTemplates: Bool
-    /// Whether the shell knows the command, so that it is carried out.
+    /// Whether the simulated shell supports the command and will run it.
     let runsCommand: Bool
 
     init(_ spec: Shared<TaskSpec>, image: Int32, profile: ImageProfile) {
@@ -70,20 +70,20 @@ struct ContainerTemplate: Sendable {
     }
 }
 
-/// How the containers of one spec are asked whether they are well.
+/// The health check settings for the containers of a spec.
 struct HealthSettings: Sendable {
     let check: HealthConfig
-    /// Whether nothing in the environment keeps the application from failing.
+    /// Whether the application can fail, which is true unless an environment variable prevents it.
     let isBreakable: Bool
 
-    /// `nil` when nobody asks.
+    /// Returns `nil` if there is no health check.
     init?(of container: ContainerSpec, _ profile: ImageProfile) {
         guard let check = container.effectiveHealthCheck(of: profile) else { return nil }
         self.check = check
         isBreakable = !profile.health.failsUnless.contains { $0.holds(for: profile, in: container) }
     }
 
-    /// The health of one container over time.
+    /// Returns the health timeline of one container.
     func watch(_ profile: ImageProfile, _ seed: UInt64, _ id: UInt64) -> HealthWatch {
         HealthWatch(
             check,
@@ -95,8 +95,9 @@ struct HealthSettings: Sendable {
 }
 
 extension ContainerSpec {
-    /// The health check that holds for a container of this image: the service's settings over the
-    /// image's, the engine's defaults for what neither says; `nil` = none.
+    /// Returns the effective health check for a container of this image, or `nil` if there is none.
+    ///
+    /// The service's settings override the image's, and the engine's defaults fill in the rest.
     func effectiveHealthCheck(of profile: ImageProfile) -> HealthConfig? {
         if healthCheck?.isDisabled == true { return nil }
         let image = profile.healthCheck

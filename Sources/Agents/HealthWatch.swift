@@ -1,39 +1,38 @@
 import Basics
 import SwarmModel
 
-/// What a container's engine says of its health.
+/// A container's health status, as the engine reports it.
 package enum ContainerHealth: String, Hashable, Codable, Sendable {
-    /// There is no check, or it is switched off.
+    /// The container has no health check, or the check is disabled.
     case none
     case starting, healthy, unhealthy
 }
 
-/// The health of one container over time, worked out instead of probed.
+/// The health timeline of a container, computed instead of probed.
 ///
-/// Nothing in a simulated application comes by surprise, so the probe that changes something can
-/// be computed, and a healthy container costs nothing. Times are nanoseconds since the process
-/// started.
+/// A simulated application is deterministic, so the probe that changes its status can be computed,
+/// and a healthy container costs nothing. Times are in nanoseconds since the process started.
 ///
-/// - Source: AGT-26; the engine's own monitor for start period, retries and timeout.
+/// - Source: AGT-26, and the engine's health monitor for the start period, retries and timeout.
 struct HealthWatch: Hashable, Codable, Sendable {
     static let never = ProbeSchedule.never
 
     private(set) var schedule: ProbeSchedule
     private let retries: Int64
-    /// The first probe whose failure counts, as long as none has succeeded.
+    /// The first probe whose failure counts toward the retries, if no probe has succeeded yet.
     private var firstCounting: Int64 = 1
-    /// The first probe that finds the application up; ``never`` if none does.
+    /// The first probe that succeeds, or ``never``.
     private let firstHealthy: Int64
     private let failure: HealthBehavior.Failure?
     private let requestsPerSecond: Double
-    /// The first probe that finds it broken, for good; ``never`` if none does.
+    /// The first probe after the application fails permanently, or ``never``.
     private(set) var firstFailing: Int64
 
     /// - Parameters:
-    ///   - config: interval, timeout, retries and start period as they hold for the container.
-    ///   - profile: how the application feels over time, and how often it is asked.
-    ///   - isBreakable: whether nothing in the environment keeps it from failing.
-    ///   - probeTime: how long it needs to answer, in nanoseconds.
+    ///   - config: the container's effective interval, timeout, retries and start period.
+    ///   - profile: the application's health behavior and request rate.
+    ///   - isBreakable: whether the application can fail with this environment.
+    ///   - probeTime: the response time for a probe, in nanoseconds.
     init(_ config: HealthConfig, profile: ImageProfile, isBreakable: Bool, probeTime: Int64) {
         let timeout = config.timeout.nanoseconds
         let behavior = profile.health
@@ -47,24 +46,24 @@ struct HealthWatch: Hashable, Codable, Sendable {
         firstFailing = Self.never
         firstFailing = firstFailingProbe(from: 1, extra: 0)
         if firstHealthy < min(firstFailing, schedule.earlyProbes) {
-            // Once it is healthy there is no hurry any more.
+            // The start interval no longer applies once the container is healthy.
             schedule.earlyProbes = firstHealthy
             firstFailing = firstFailingProbe(from: 1, extra: 0)
         }
         firstCounting = schedule.first(from: config.startPeriod.nanoseconds)
     }
 
-    /// How many requests the container has served by then, `extra` ones included.
+    /// The number of requests served by `time`, including `extra` requests.
     func requests(by time: Int64, extra: Int64) -> Int64 {
         schedule.startedCount(by: time) + Self.background(requestsPerSecond, time) + extra
     }
 
-    /// What nobody in particular has asked of a container by then.
+    /// The number of background requests that a container has received by `time`.
     static func background(_ perSecond: Double, _ time: Int64) -> Int64 {
         Int64((perSecond * Double(max(0, time)) / 1e9).rounded(.down))
     }
 
-    /// Whether the application is well at `time`, when `extra` requests have come from outside.
+    /// Whether the application is healthy at `time`, after `extra` external requests.
     func isWell(at time: Int64, extra: Int64) -> Bool {
         switch failure {
         case .afterTime(let limit): time < limit.nanoseconds
@@ -73,14 +72,14 @@ struct HealthWatch: Hashable, Codable, Sendable {
         }
     }
 
-    /// Notes that `extra` requests in all have come from outside by `time`.
+    /// Records that a total of `extra` external requests have arrived by `time`.
     mutating func record(extraRequests extra: Int64, at time: Int64) {
         let next = schedule.startedCount(by: time) + 1
         guard case .afterRequests = failure, firstFailing >= next else { return }
         firstFailing = firstFailingProbe(from: next, extra: extra)
     }
 
-    /// The first probe, `from` or later, that finds the application broken.
+    /// The first probe at or after `from` that finds the application broken.
     private func firstFailingProbe(from: Int64, extra: Int64) -> Int64 {
         switch failure {
         case .afterTime(let time): schedule.first(from: time.nanoseconds)
@@ -89,9 +88,9 @@ struct HealthWatch: Hashable, Codable, Sendable {
         }
     }
 
-    /// The first probe, `from` or later, with which the requests are more than the limit.
+    /// The first probe at or after `from` at which the request count exceeds the limit.
     ///
-    /// Requests only grow, so halving finds it.
+    /// The count only increases, so binary search works.
     private func firstProbe(beyond limit: Int64, from: Int64, extra: Int64) -> Int64 {
         func isBeyond(_ probe: Int64) -> Bool {
             let before = Self.background(requestsPerSecond, schedule.start(of: probe))
@@ -108,12 +107,12 @@ struct HealthWatch: Hashable, Codable, Sendable {
         return low
     }
 
-    /// When the first good probe ends; ``never`` if it gives up before.
+    /// When the first successful probe ends, or ``never`` if the container becomes unhealthy first.
     var healthyAt: Int64 {
         isEverHealthy ? schedule.end(of: firstHealthy) : Self.never
     }
 
-    /// When it is found unhealthy; ``never`` if it stays well.
+    /// When the container becomes unhealthy, or ``never`` if it stays healthy.
     var unhealthyAt: Int64 { schedule.end(of: unhealthyProbe) }
 
     private var isEverHealthy: Bool {
@@ -132,7 +131,7 @@ struct HealthWatch: Hashable, Codable, Sendable {
         return time >= healthyAt ? .healthy : .starting
     }
 
-    /// How many probes have failed in a row by then, as far as they count.
+    /// The number of consecutive failed probes at `time` that count toward the retries.
     func failingStreak(at time: Int64) -> Int64 {
         let ended = schedule.endedCount(by: time)
         let first = isEverHealthy && ended >= firstHealthy ? firstFailing : firstCounting
@@ -140,14 +139,14 @@ struct HealthWatch: Hashable, Codable, Sendable {
         return max(0, ended - first + 1)
     }
 
-    /// Whether a probe finds the application well.
+    /// Whether a probe succeeds.
     func isWell(_ probe: Int64) -> Bool { probe >= firstHealthy && probe < firstFailing }
 }
 
 extension ProbeSchedule {
-    /// The probes of a health check, `length` nanoseconds each.
+    /// Creates the schedule of a health check whose probes take `length` nanoseconds each.
     ///
-    /// While the start period lasts they follow each other by the start interval, if there is one.
+    /// During the start period, probes use the start interval if one is set.
     fileprivate init(_ config: HealthConfig, length: Int64) {
         self.length = length
         interval = max(1_000_000, config.interval.nanoseconds)

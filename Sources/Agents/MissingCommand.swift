@@ -1,13 +1,15 @@
 import SwarmModel
 
-/// A command that no image has: by convention `/nonexistent` and whatever is below it.
+/// A command that exists in no image.
+///
+/// By convention, this is `/nonexistent` or any path under it.
 enum MissingCommand {
     private static let path = "/nonexistent"
     private static let start =
         "starting container failed: failed to create shim task: OCI runtime create failed: "
         + "runc create failed: unable to start container process: exec: "
 
-    /// Why a container with this command cannot be started, in the engine's words; empty = it can.
+    /// Returns the engine's start error for a missing command, or an empty string.
     static func failure(of container: ContainerSpec) -> String {
         guard let command = (container.command + container.args).first,
             command == path || command.hasPrefix(path + "/")
@@ -15,6 +17,6 @@ enum MissingCommand {
         return start + "\"\(command)\": stat \(command): no such file or directory: unknown"
     }
 
-    /// What the engine says a container exited with that it could not start for this reason.
+    /// The exit code that the engine reports for a container that failed to start with this error.
     static func exitCode(of failure: String) -> Int32 { failure.hasPrefix(start) ? 127 : 128 }
 }

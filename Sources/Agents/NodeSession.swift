@@ -1,44 +1,48 @@
 import Basics
 import SwarmModel
 
-/// One node: the machine itself, and what the dispatcher knows of it.
+/// The state of a node's machine and of its dispatcher session.
 struct NodeSession: Codable, Sendable {
-    /// How the managers see it.
+    /// The node's status as the managers see it.
     enum Standing: UInt8, Codable, Sendable {
         case unknown, ready, down
     }
 
     let node: NodeID
-    /// How many nodes there were before it; its address is made of it.
+    /// The number of nodes added before this node.
+    ///
+    /// Its address is derived from this number.
     let number: UInt32
     var standing: Standing
-    /// Whether its agent is registered with the present leader and can be reached.
+    /// Whether the agent is reachable and registered with the current leader.
     var isConnected: Bool
     var isPowered = true
     var isLinked = true
-    /// Left the swarm; it will not come back under this id.
+    /// Whether the node has left the swarm.
+    ///
+    /// It cannot return with this ID.
     var hasLeft = false
-    /// When the machine was last switched off.
+    /// When the machine was last powered off.
     var poweredOffAt: Moment?
-    /// When its agent was last let in; `nil` before, and once the managers have lost sight of it.
+    /// When the agent last registered, or `nil` if it never did or its session has expired.
     var registeredAt: Moment?
-    /// How often it has registered again since, without eight seconds' rest; `nil` = never.
+    /// The number of re-registrations without an eight-second pause, or `nil` if there were none.
     var attempts: UInt8?
-    /// Another number whenever what was expected of the node no longer holds.
+    /// Changes whenever the node's pending timers become stale.
     var epoch: UInt32 = 0
-    /// Tasks to be sent, in the order of their changes.
+    /// The tasks to send, in the order in which they changed.
     var pending: [TaskID] = []
     var lastPendingAt = Moment.zero
     var isDeliveryDue = false
-    /// Slots of its containers.
+    /// The slots of the node's containers.
     var containers: [Int32] = []
-    /// Reports that wait until it is reached again.
+    /// The status updates that are held until the node reconnects.
     var held: [Int32] = []
     /// When the engine can create the next container.
     var laneFreeAt = Moment.zero
-    /// How much the machine's clock is off; `nil` = it is right.
+    /// The machine's clock skew, or `nil` if its clock is correct.
     var clockOffset: Duration?
-    /// Images on its disk, and from when on.
+    /// The images on the node, with the time at which each becomes available.
     var images: [Stored] = []
 
     struct Stored: Codable, Sendable {
@@ -53,9 +57,9 @@ struct NodeSession: Codable, Sendable {
         isConnected = standing == .ready
     }
 
-    /// Whether its agent runs and has a way to the managers.
+    /// Whether the agent is running and can reach the managers.
     var canConnect: Bool { isPowered && isLinked && !hasLeft }
 
-    /// The address the managers see, unless the node was created with one.
+    /// The address that the managers see, unless the node was created with an address.
     var address: String { "192.168.\(99 + number / 250).\(number % 250 + 1)" }
 }

@@ -1,22 +1,24 @@
-/// When the health probes of a container start and end.
+/// The start and end times of a container's health probes.
 ///
-/// Times are nanoseconds since the process started. Probe 1 starts one interval after that, each
-/// further one an interval after the one before has ended. During the start period probes may
-/// follow each other by a shorter start interval.
+/// Times are in nanoseconds since the process started. Probe 1 starts after one interval, and each
+/// later probe starts one interval after the previous probe ends. During the start period, probes
+/// may use a shorter start interval.
 struct ProbeSchedule: Hashable, Codable, Sendable {
-    /// A moment, or a probe, that never comes.
+    /// A sentinel for a time or probe that is never reached.
     static let never = Int64.max / 4
 
     var interval: Int64
-    /// How long one probe takes.
+    /// The duration of one probe.
     var length: Int64
-    /// How many of the first probes follow each other by ``startInterval``.
+    /// The number of initial probes that use ``startInterval``.
     var earlyProbes: Int64
     var startInterval: Int64
 
-    /// When a probe starts; probes count from 1.
+    /// Returns the start time of a probe.
     ///
-    /// ``never`` for one that never comes.
+    /// Probes are numbered from 1.
+    ///
+    /// Returns ``never`` for a probe that is never reached.
     func start(of probe: Int64) -> Int64 {
         if probe >= Self.never { return Self.never }
         let early = min(probe, earlyProbes)
@@ -27,7 +29,7 @@ struct ProbeSchedule: Hashable, Codable, Sendable {
         probe >= Self.never ? Self.never : start(of: probe) + length
     }
 
-    /// The first probe that starts at `time` or later; ``never`` for a time that never comes.
+    /// The first probe that starts at or after `time`, or ``never`` if `time` is never reached.
     func first(from time: Int64) -> Int64 {
         if time >= Self.never { return Self.never }
         let earlyEnd = earlyProbes == 0 ? 0 : end(of: earlyProbes)
@@ -37,10 +39,10 @@ struct ProbeSchedule: Hashable, Codable, Sendable {
         return earlyProbes + max(1, ceiling(time - earlyEnd + length, interval + length))
     }
 
-    /// How many probes have started before or at `time`.
+    /// The number of probes started at or before `time`.
     func startedCount(by time: Int64) -> Int64 { max(0, first(from: time + 1) - 1) }
 
-    /// How many probes have ended before or at `time`.
+    /// The number of probes finished at or before `time`.
     func endedCount(by time: Int64) -> Int64 { startedCount(by: time - length) }
 
     private func ceiling(_ dividend: Int64, _ divisor: Int64) -> Int64 {

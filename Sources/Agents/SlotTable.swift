@@ -1,7 +1,8 @@
 import Basics
 
-/// Values by small stable numbers, in chunks that copies share: the first change after a copy
-/// copies one chunk, not the whole.
+/// Stores values under small stable indexes, in chunks that copies share.
+///
+/// The first write after a copy duplicates one chunk instead of the whole table.
 struct SlotTable<Value: Sendable>: Sendable {
     private static var chunkLength: Int { 64 }
 
@@ -11,13 +12,15 @@ struct SlotTable<Value: Sendable>: Sendable {
 
     init() {}
 
-    /// How many slots were ever used at once; slots are below this number.
+    /// The highest number of slots ever in use at once.
+    ///
+    /// Every slot index is less than this number.
     var slotEnd: Int { Int(end) }
     var count: Int { Int(end) - free.count }
 
-    /// The value in a slot, `nil` when the slot is empty.
+    /// The value in a slot, or `nil` if the slot is empty.
     ///
-    /// Setting keeps the slot.
+    /// Assigning a value does not free the slot.
     subscript(slot: Int32) -> Value? {
         _read {
             if slot >= 0, slot < end {
@@ -31,7 +34,7 @@ struct SlotTable<Value: Sendable>: Sendable {
         }
     }
 
-    /// Puts a value into a free slot; returns the slot.
+    /// Stores a value in a free slot and returns the slot.
     mutating func insert(_ value: Value) -> Int32 {
         if let slot = free.popLast() {
             self[slot] = value
@@ -46,7 +49,7 @@ struct SlotTable<Value: Sendable>: Sendable {
         return end - 1
     }
 
-    /// Empties a slot, which is used again later.
+    /// Frees a slot for reuse.
     mutating func remove(_ slot: Int32) {
         guard self[slot] != nil else { return }
         self[slot] = nil

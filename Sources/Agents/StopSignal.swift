@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// The signal by which a container is asked to end, and others that can be sent to it.
+/// A container's stop signal and the other signals that it can receive.
 ///
 /// - Source: AGT-29.
 package enum StopSignal {
@@ -15,20 +15,23 @@ package enum StopSignal {
         "WINCH": 28, "IO": 29, "PWR": 30, "SYS": 31,
     ]
 
-    /// The number of a signal by its name, with or without `SIG`, or by its number; `nil` for one
-    /// that is not known, which ends a container like ``terminate``.
+    /// Parses a signal number or name, with or without `SIG`.
+    ///
+    /// Returns `nil` for an unknown signal, which stops a container like ``terminate``.
     package static func number(_ text: String) -> UInt8? {
         if let number = UInt8(text) { return (1...64).contains(number) ? number : nil }
         let name = text.uppercased()
         return numbers[name.hasPrefix("SIG") ? String(name.dropFirst(3)) : name]
     }
 
-    /// Signals that the first process of a container ends on; it pays the others no heed, as the
-    /// kernel does not act for that process.
+    /// Whether a signal terminates a container's PID 1.
+    ///
+    /// Other signals are ignored, because the kernel applies no default actions to PID 1.
     package static func ends(_ signal: UInt8) -> Bool { [2, 3, kill, terminate].contains(signal) }
 
-    /// What a process exits with that ends with `code` on the usual signal: one that does not
-    /// handle it dies of it.
+    /// Returns the exit code after `signal` for a process that exits with `code` after SIGTERM.
+    ///
+    /// A process without a handler exits with 128 plus the signal number.
     static func exitCode(_ code: Int32, on signal: UInt8) -> Int32 {
         code == 128 + Int32(terminate) ? 128 + Int32(signal) : code
     }

@@ -1,10 +1,12 @@
 import Basics
 
-/// What the agents wait for, earliest first; equal moments in the order they were added.
+/// The agents' timers, earliest first.
 ///
-/// A heap, as `DeadlineQueue` is, but with four children each, and of one type: the compiler makes a generic one of
-/// another target three times as slow, and every step of every container goes through here.
-/// Nothing is taken out early; what is out of date is ignored when it comes up.
+/// Timers with equal times fire in insertion order.
+///
+/// This is a heap like `DeadlineQueue`, but 4-ary and not generic. A generic heap from another
+/// target is three times slower, and every container step passes through this queue. Timers are
+/// never removed early. Stale timers are ignored when they fire.
 struct TimerQueue: Sendable {
     private struct Entry: Sendable {
         let moment: Moment
@@ -16,7 +18,9 @@ struct TimerQueue: Sendable {
         }
     }
 
-    /// Children of an entry: with four, half as many entries are looked at in half as many places.
+    /// The number of children per entry.
+    ///
+    /// Four children halve the depth of a binary heap.
     private static let width = 4
 
     private var heap: [Entry] = []
@@ -24,7 +28,7 @@ struct TimerQueue: Sendable {
 
     init() {}
 
-    /// The earliest moment; `nil` when nothing waits.
+    /// The time of the earliest timer, or `nil` if the queue is empty.
     var next: Moment? { heap.first?.moment }
 
     mutating func add(_ wake: AgentTimer, at moment: Moment) {
@@ -41,7 +45,7 @@ struct TimerQueue: Sendable {
         heap[child] = entry
     }
 
-    /// Takes the earliest one if its moment is not after `now`.
+    /// Removes and returns the earliest timer if it is due by `now`.
     mutating func popDue(at now: Moment) -> (moment: Moment, wake: AgentTimer)? {
         guard let first = heap.first, first.moment <= now else { return nil }
         let last = heap.removeLast()
@@ -49,7 +53,7 @@ struct TimerQueue: Sendable {
         return (first.moment, first.wake)
     }
 
-    /// Puts an entry in the place of the first one and lets it sink to where it belongs.
+    /// Replaces the root with `entry` and sifts it down.
     private mutating func sink(_ entry: Entry) {
         var parent = 0
         while case let first = parent * Self.width + 1, first < heap.count {
@@ -67,7 +71,7 @@ struct TimerQueue: Sendable {
 }
 
 extension TimerQueue: Codable {
-    /// Saved in the order in which it comes up, so that equal queues are equal bytes.
+    /// Timers are saved in firing order, so that equal queues encode to equal bytes.
     init(from decoder: any Decoder) throws {
         for saved in try [DueTimer](from: decoder) { add(saved.wake, at: saved.moment) }
     }

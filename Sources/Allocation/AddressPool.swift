@@ -4,15 +4,15 @@ import SwarmModel
 ///
 /// - Source: ALC-21.
 struct AddressPool: Sendable {
-    /// More addresses than this are not managed, however large the subnet is.
+    /// Limits the number of managed addresses in very large subnets.
     private static let hostBitsMaximum = 24
 
     let subnet: InternetSubnet
     private var numbers: NumberPool
 
-    /// The addresses of a network's subnet; the gateway's is taken from the start.
+    /// Creates the pool for a network's subnet and reserves the gateway address.
     ///
-    /// - Returns: `nil` if the texts are no addresses.
+    /// - Returns: `nil` if the subnet or range is invalid.
     init?(_ configured: Subnet) {
         guard let subnet = InternetSubnet(configured.subnet) else { return nil }
         let part = configured.range.isEmpty ? subnet : InternetSubnet(configured.range)
@@ -25,25 +25,25 @@ struct AddressPool: Sendable {
         self.subnet = subnet
         let span = 1 << min(part.hostBits, Self.hostBitsMaximum)
         let start = Int(clamping: part.base.bits &- subnet.base.bits)
-        // The first and last address of a subnet name the subnet and all of its hosts.
+        // Exclude the network address and the broadcast address.
         let hosts = 1..<max(1, Int(clamping: subnet.last.bits &- subnet.base.bits))
         numbers = NumberPool((start..<start + span).clamped(to: hosts))
     }
 
-    /// The first host address: the gateway unless one is given.
+    /// The first host address, which is the default gateway.
     static func firstHost(of subnet: InternetSubnet) -> InternetAddress {
         InternetAddress(bits: subnet.base.bits &+ 1)
     }
 
-    /// The offset at which the search for the next address begins.
+    /// The offset at which the search for the next free address starts.
     var next: Int { numbers.next }
 
-    /// The offsets of all addresses that are taken.
+    /// The offsets of all allocated addresses.
     var taken: [Int] { numbers.taken }
 
     mutating func resume(at offset: Int) { numbers.resume(at: offset) }
 
-    /// The next free address in CIDR form; `nil` if there is none.
+    /// Allocates the next free address in CIDR notation, or returns `nil` if the pool is exhausted.
     mutating func takeNext() -> String? {
         guard let offset = numbers.takeNext() else { return nil }
         let address = InternetAddress(bits: subnet.base.bits &+ UInt128(offset))
@@ -61,9 +61,9 @@ struct AddressPool: Sendable {
     }
 }
 
-/// One network's addresses.
+/// The address pools of one network.
 struct NetworkAddresses: Sendable {
-    /// Node-local networks have no addresses of the swarm's (ALC-23).
+    /// The swarm allocates no addresses on node-local networks (ALC-23).
     let isNodeLocal: Bool
     private(set) var pools: [AddressPool]
 
@@ -72,14 +72,15 @@ struct NetworkAddresses: Sendable {
         pools = isNodeLocal ? [] : network.subnets.compactMap(AddressPool.init)
     }
 
-    /// Where the search for the next address begins, for each subnet.
+    /// The offset at which the search for the next free address starts, for each subnet.
     var nexts: [Int] { pools.map(\.next) }
 
     mutating func resume(at nexts: [Int]) {
         for (index, next) in zip(pools.indices, nexts) { pools[index].resume(at: next) }
     }
 
-    /// The next free address in CIDR form; `nil` if there is none.
+    /// Allocates the next free address in CIDR notation, or returns `nil` if all pools are
+    /// exhausted.
     mutating func takeNext() -> String? {
         for index in pools.indices {
             if let address = pools[index].takeNext() { return address }
@@ -87,7 +88,9 @@ struct NetworkAddresses: Sendable {
         return nil
     }
 
-    /// Takes an address that is known to be in use; does nothing if it is taken already.
+    /// Reserves an address that is known to be in use.
+    ///
+    /// Does nothing if it is already reserved.
     mutating func reserve(_ text: String) {
         guard let (index, address) = find(text) else { return }
         _ = pools[index].reserve(address)

@@ -1,9 +1,9 @@
 package import SwarmStore
 
 extension Allocator {
-    /// Compares the mirrors with ones that are made anew from the store; O(all objects).
+    /// Compares the cached state with state rebuilt from the store, in O(all objects).
     ///
-    /// - Returns: what differs, in words; empty if all is well.
+    /// - Returns: a description of each difference.
     package func audit(against store: Store) -> [String] {
         var fresh = Allocator()
         fresh.saved = positions

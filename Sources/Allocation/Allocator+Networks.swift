@@ -4,7 +4,7 @@ import SwarmStore
 extension Allocator {
     static let vxlanOption = "com.docker.network.driver.overlay.vxlanid_list"
 
-    /// Gives waiting networks their subnets and VXLAN ids (ALC-20 to ALC-23).
+    /// Allocates subnets and VXLAN IDs to pending networks (ALC-20 to ALC-23).
     mutating func allocateNetworks(in store: inout Store, _ retries: Bool) {
         for id in waitingNetworks.take(withFailed: retries) {
             guard let network = store.network(id) else { continue }
@@ -13,7 +13,7 @@ extension Allocator {
     }
 
     private mutating func allocate(_ network: Network, in store: inout Store) -> Bool {
-        // There is one routing mesh (ALC-25).
+        // Only one ingress network can exist (ALC-25).
         if network.spec.ingress, let ingress, ingress != network.id { return false }
         guard let taken = takeSubnets(for: network.spec, of: store.cluster.spec),
             let vxlanID = takeVXLAN(for: network.spec)
@@ -66,9 +66,9 @@ extension Allocator {
         return vxlanIDs.takeNext().map { UInt32($0) }
     }
 
-    /// Takes over a network that needs no allocation, or has had it.
+    /// Adopts a network that is already allocated or needs no allocation.
     ///
-    /// - Returns: whether there is nothing left to do.
+    /// - Returns: `false` if the network still needs allocation.
     mutating func adopt(_ network: Network) -> Bool {
         if networks[network.id] != nil { return true }
         guard network.spec.isNodeLocal || !network.subnets.isEmpty else { return false }
@@ -95,7 +95,7 @@ extension Allocator {
 // MARK: - Addresses in use
 
 extension Allocator {
-    /// Marks what an endpoint has as taken (ALC-6).
+    /// Reserves an endpoint's ports and virtual IPs (ALC-6).
     mutating func adopt(_ endpoint: Endpoint) {
         for port in endpoint.ports where port.publishedPort != 0 { _ = ports.reserve(port) }
         for address in endpoint.virtualIPs { networks[address.network]?.reserve(address.address) }
@@ -108,7 +108,7 @@ extension Allocator {
         wasFreed = true
     }
 
-    /// Marks what a live task has as taken (ALC-6).
+    /// Reserves a live task's addresses (ALC-6).
     mutating func adopt(_ task: SwarmTask) {
         guard task.isLive else { return }
         for attachment in task.networks {

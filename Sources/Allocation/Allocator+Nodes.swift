@@ -3,7 +3,7 @@ import SwarmModel
 import SwarmStore
 
 extension Allocator {
-    /// Follows which nodes have live tasks on which networks (ALC-24).
+    /// Tracks which nodes have live tasks on which networks (ALC-24).
     mutating func follow(_ before: SwarmTask?, _ after: SwarmTask?) {
         let old = before.flatMap(Self.attachedNetworks)
         let new = after.flatMap(Self.attachedNetworks)
@@ -22,7 +22,7 @@ extension Allocator {
         return Attached(node: node, networks: task.networks.map(\.network))
     }
 
-    /// A node takes part in the routing mesh from the start.
+    /// Attaches a new node to the ingress network.
     mutating func join(_ node: NodeID) {
         nodes.insert(node)
         if let ingress { attach(node, to: ingress) }
@@ -33,13 +33,13 @@ extension Allocator {
         if let ingress { detach(node, from: ingress) }
     }
 
-    /// The routing mesh has its subnet: every node gets an address there.
+    /// Gives every node an address on a newly allocated ingress network.
     mutating func open(ingress network: NetworkID) {
         ingress = network
         for node in nodes.sorted() { attach(node, to: network) }
     }
 
-    /// Looks again for addresses that were not to be had.
+    /// Retries node attachments for which no address was available.
     mutating func attachMissing() {
         for key in attachments.missing {
             attachments.set(networks[key.network]?.takeNext(), for: key)

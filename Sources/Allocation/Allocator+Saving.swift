@@ -3,7 +3,7 @@ import SwarmModel
 package import SwarmStore
 
 extension Allocator {
-    /// Where every count goes on, and the addresses that no object of the store has.
+    /// The next position of each pool, and the addresses that are not recorded in the store.
     struct Positions: Codable, Sendable {
         struct Addresses: Codable, Sendable {
             let network: NetworkID
@@ -37,13 +37,13 @@ extension Allocator {
         return positions
     }
 
-    /// Builds the mirrors again from the store as it was when the allocator was encoded.
+    /// Rebuilds the cached state from the store as it was when the allocator was encoded.
     ///
-    /// What it had written when it was encoded, and the managers had not agreed on, it knows already:
-    /// that is in `ahead`, the store as they will have it.
+    /// The allocator already accounts for writes that were uncommitted when it was encoded. `ahead`
+    /// is the store with those writes applied.
     ///
-    /// On an allocator that was never encoded it takes over what the store has allocated and queues
-    /// the rest, as after a change of leaders (ALC-6, ALC-47).
+    /// An allocator that was not decoded adopts the store's allocations and queues the remaining
+    /// objects, as after a leader change (ALC-6, ALC-47).
     package mutating func restore(from store: Store, ahead: Store? = nil) {
         let saved = self.saved
         self.saved = nil
@@ -65,7 +65,7 @@ extension Allocator {
         for network in store.networks {
             if !adopt(network), queueing { waitingNetworks.add(network.id) }
         }
-        // What a service had before it was given another is free already.
+        // If a service has a newer endpoint in `ahead`, its old endpoint is already released.
         for service in store.services where ahead?.service(service.id) == nil {
             if let endpoint = service.endpoint { adopt(endpoint) }
         }

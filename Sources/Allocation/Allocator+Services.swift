@@ -3,7 +3,7 @@ import SwarmModel
 import SwarmStore
 
 extension Allocator {
-    /// Gives waiting services their ports and virtual addresses.
+    /// Allocates ports and virtual IPs to pending services.
     mutating func allocateServices(in store: inout Store, _ retries: Bool) {
         for id in waitingServices.take(withFailed: retries) {
             guard var service = store.service(id) else { continue }
@@ -20,7 +20,7 @@ extension Allocator {
         }
     }
 
-    /// Whether the endpoint is not what the spec asks for (ALC-9).
+    /// Whether the endpoint differs from the spec (ALC-9).
     func needsAllocation(_ service: Service) -> Bool {
         let wanted = service.spec.endpoint?.ports ?? []
         let current = service.endpoint?.ports ?? []
@@ -34,7 +34,9 @@ extension Allocator {
         )
     }
 
-    /// Host-mode ports are passed through without allocation (ALC-40).
+    /// Copies host-mode ports from the spec.
+    ///
+    /// They need no allocation (ALC-40).
     private func takeOverHostPorts(_ service: inout Service) {
         let spec = service.spec.endpoint
         service.endpoint = Endpoint(
@@ -44,7 +46,9 @@ extension Allocator {
         )
     }
 
-    /// All or nothing: a service that cannot have all keeps what it has (ALC-45).
+    /// Allocates a service's endpoint atomically.
+    ///
+    /// On failure, the service keeps its current allocation (ALC-45).
     private mutating func allocate(_ service: inout Service) -> Bool {
         let spec = service.spec.endpoint
         guard let targets = virtualIPTargets(of: service) else { return false }
@@ -61,12 +65,12 @@ extension Allocator {
     }
 }
 
-// MARK: - Virtual addresses (ALC-30 to ALC-33)
+// MARK: - Virtual IPs (ALC-30 to ALC-33)
 
 extension Allocator {
-    /// The networks on which the service is to have a virtual address.
+    /// The networks on which the service needs a virtual IP.
     ///
-    /// - Returns: `nil` if one of them is not allocated yet.
+    /// - Returns: `nil` if any of the networks is not allocated yet.
     private func virtualIPTargets(of service: Service) -> [NetworkID]? {
         let isIngress = service.spec.endpoint?.usesIngress ?? false
         if isIngress, ingress == nil { return nil }
@@ -79,7 +83,7 @@ extension Allocator {
         return targets
     }
 
-    /// Whether the endpoint has exactly the virtual addresses it is to have.
+    /// Whether the endpoint has exactly the virtual IPs that it needs.
     private func hasVirtualIPs(_ service: Service) -> Bool {
         guard let targets = virtualIPTargets(of: service) else { return false }
         let current = service.endpoint?.virtualIPs ?? []
@@ -87,7 +91,7 @@ extension Allocator {
             && targets.allSatisfy { target in current.contains { $0.network == target } }
     }
 
-    /// Keeps the addresses on networks that stay, takes the missing ones, gives the others back.
+    /// Keeps the virtual IPs on target networks, allocates the missing ones and releases the rest.
     private mutating func takeVirtualIPs(
         _ targets: [NetworkID],
         keeping current: [Endpoint.VirtualIP]
@@ -107,7 +111,10 @@ extension Allocator {
         return addresses
     }
 
-    /// Empty on node-local networks: the engine lists them without an address (ALC-23).
+    /// Allocates a virtual IP.
+    ///
+    /// On a node-local network the result is empty, because the engine lists such networks without
+    /// an address (ALC-23).
     private mutating func takeVirtualIP(on network: NetworkID) -> String? {
         networks[network]?.isNodeLocal == true ? "" : networks[network]?.takeNext()
     }

@@ -5,7 +5,7 @@ import SwarmStore
 extension Allocator {
     private static let message = "pending task scheduling"
 
-    /// Moves new tasks on to pending that have all they need (ALC-1 to ALC-4).
+    /// Moves new tasks to `pending` once they are fully allocated (ALC-1 to ALC-4).
     mutating func allocateTasks(in store: inout Store, now: Moment) {
         for var line in waitingTasks.takeAll() {
             if !line.fresh.isEmpty { advance(&line, in: &store, now: now) }
@@ -19,7 +19,7 @@ extension Allocator {
         now: Moment
     ) {
         if line.service == .none { return advanceServiceless(&line, in: &store, now: now) }
-        // Tasks of a service that is gone are only to be removed.
+        // Tasks of a removed service need no allocation, because they will be deleted.
         guard let service = store.service(line.service) else {
             line.fresh = []
             line.failed = []
@@ -34,7 +34,9 @@ extension Allocator {
         line.fresh = []
     }
 
-    /// Tasks of no service need addresses and nothing else (ALC-26).
+    /// Allocates tasks that have no service.
+    ///
+    /// They need only addresses (ALC-26).
     private mutating func advanceServiceless(
         _ line: inout TaskQueue.Line,
         in store: inout Store,
@@ -65,7 +67,8 @@ extension Allocator {
         return true
     }
 
-    /// One address on each of the task's networks; `nil` if there is one without (ALC-27).
+    /// Allocates an address on each of the task's networks, or returns `nil` if any allocation
+    /// fails (ALC-27).
     private mutating func attach(
         _ task: SwarmTask,
         of service: Service?,

@@ -2,42 +2,43 @@ package import Basics
 import SwarmModel
 package import SwarmStore
 
-/// Gives networks their subnets, services their ports and virtual addresses, tasks their addresses;
-/// and lets new tasks go on to pending once they have all they need.
+/// Allocates network subnets, service ports, virtual IPs and task addresses.
 ///
-/// What it hands out it keeps in mirrors, which follow the store's changes. What cannot be had is
-/// tried again when something comes back, and every five minutes.
+/// New tasks move to `pending` once they are fully allocated.
 ///
-/// After decoding, call ``restore(from:)`` before anything else.
+/// The allocator caches its allocations and updates the cache from store changes. Failed
+/// allocations are retried when a resource is released, and every five minutes.
+///
+/// After decoding, call ``restore(from:)`` before any other method.
 ///
 /// - Source: ALC-1 to ALC-47.
 package struct Allocator: Sendable {
     static let retryInterval = Duration.seconds(300)
 
     var networks: [NetworkID: NetworkAddresses] = [:]
-    /// The network of the routing mesh, once it has its subnet.
+    /// The ingress network, once its subnet is allocated.
     var ingress: NetworkID?
     var subnets = SubnetPool()
     var vxlanIDs = NumberPool(4_096..<16_777_215)
     var ports = PortSpaces()
     var attachments = NodeAttachments()
-    /// The nodes there are.
+    /// All known nodes.
     var nodes: Set<NodeID> = []
     var waitingNetworks = RetryQueue<NetworkID>()
     var waitingServices = RetryQueue<ServiceID>()
     var waitingTasks = TaskQueue()
-    /// Whether something came back that a failed allocation may have waited for.
+    /// Whether a resource was released that a failed allocation may need.
     var wasFreed = false
     var lastRetry = Moment.zero
     var retryIsDue = false
-    /// What cannot be known from the store, between decoding and ``restore(from:)``.
+    /// State that cannot be derived from the store, held between decoding and ``restore(from:)``.
     var saved: Positions?
-    /// A bug planted by the simulator's tests, as the store has it.
+    /// The bug that the simulator's tests injected, copied from the store.
     var flaw: Flaw?
 
     package init() {}
 
-    /// When failed allocations are tried again in any case; `nil` while there are none.
+    /// The time of the next periodic retry, or `nil` if no allocation has failed.
     package var nextDeadline: Moment? {
         hasFailed && !retryIsDue ? lastRetry + Self.retryInterval : nil
     }
@@ -46,7 +47,9 @@ package struct Allocator: Sendable {
         if let deadline = nextDeadline, deadline <= now { retryIsDue = true }
     }
 
-    /// Allocates what waits; costs nothing when nothing does.
+    /// Runs the pending allocations.
+    ///
+    /// Costs nothing if there are none.
     package mutating func run(_ store: inout Store, now: Moment) {
         flaw = store.flaw
         let retries = hasFailed && (wasFreed || retryIsDue)
@@ -67,21 +70,21 @@ package struct Allocator: Sendable {
             || attachments.hasMissing
     }
 
-    /// The address of a node's load balancer on a network; `nil` if it has none there.
+    /// The address of a node's load balancer on a network, or `nil` if it has no address there.
     package func loadBalancer(of node: NodeID, on network: NetworkID) -> String? {
         attachments.addresses[node, network]
     }
 
-    /// The addresses of all load balancers, as a value that a reader may keep (ALC-24).
+    /// A snapshot of all load balancer addresses (ALC-24).
     package var loadBalancers: LoadBalancers { attachments.addresses }
 }
 
-// MARK: - Following the store
+// MARK: - Store changes
 
 extension Allocator {
-    /// Takes note of one change; writes nothing.
+    /// Handles a store change without writing to the store.
     package mutating func observe(_ change: StoreChange, now: Moment) {
-        precondition(saved == nil, "a decoded Allocator is to be restored first")
+        precondition(saved == nil, "call restore(from:) before using a decoded Allocator")
         switch change {
         case .network(let before, let after): observe(before, after)
         case .service(let before, let after): observe(before, after)

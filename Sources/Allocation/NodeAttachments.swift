@@ -2,36 +2,39 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// The load balancers of the nodes: one address per network that a node takes part in.
+/// The load balancer addresses of the nodes, one for each network that a node is attached to.
 ///
 /// - Source: ALC-24.
 struct NodeAttachments: Sendable {
     typealias Key = LoadBalancers.Key
 
-    /// What keeps each attachment: live tasks, and the node itself on the ingress network.
+    /// The reference count of each attachment.
+    ///
+    /// Live tasks hold references, and so does the node itself on the ingress network.
     private var users: [Key: Int] = [:]
     private(set) var addresses = LoadBalancers()
     private var withoutAddress: Set<Key> = []
 
-    /// What keeps each attachment, counted.
+    /// The reference count of each attachment.
     var userCounts: [Key: Int] { users }
 
-    /// Attachments that found no address free.
+    /// The attachments for which no address was available.
     var missing: [Key] { withoutAddress.sorted() }
 
     var hasMissing: Bool { !withoutAddress.isEmpty }
 
-    /// Adds a user.
+    /// Adds a reference to an attachment.
     ///
-    /// - Returns: whether it is the first, and an address is needed.
+    /// - Returns: whether this is the first reference, which means that the attachment needs an
+    ///   address.
     mutating func add(_ key: Key) -> Bool {
         users[key, default: 0] += 1
         return users[key] == 1
     }
 
-    /// Removes a user.
+    /// Removes a reference to an attachment.
     ///
-    /// - Returns: the address, if it was the last one.
+    /// - Returns: the address to release, if this was the last reference.
     mutating func remove(_ key: Key) -> String? {
         guard let count = users[key] else { return nil }
         users[key] = count == 1 ? nil : count - 1
@@ -46,7 +49,7 @@ struct NodeAttachments: Sendable {
         if address == nil { withoutAddress.insert(key) } else { withoutAddress.remove(key) }
     }
 
-    /// Drops everything on a network that is gone.
+    /// Removes all attachments of a deleted network.
     mutating func drop(_ network: NetworkID) {
         users = users.filter { $0.key.network != network }
         addresses.drop(network)

@@ -1,13 +1,13 @@
-/// Numbers of a range that are given out one after the other and taken back.
+/// Allocates and releases numbers from a range.
 ///
-/// Automatic numbers follow the last one given, so that a number that came back is not given out
-/// again at once.
+/// Automatic allocation continues after the last number that it returned, so a released number is
+/// not reused immediately.
 struct NumberPool: Sendable {
     let range: Range<Int>
-    /// One bit per number, as far up as one was ever taken.
+    /// One bit per number, up to the highest number ever allocated.
     private var words: [UInt64] = []
     private(set) var takenCount = 0
-    /// Where the search for an automatic number begins.
+    /// The number at which the next automatic search starts.
     private(set) var next: Int
 
     init(_ range: Range<Int>) {
@@ -15,12 +15,14 @@ struct NumberPool: Sendable {
         next = range.lowerBound
     }
 
-    /// Goes on counting where another pool stopped.
+    /// Continues from the position of another pool.
     mutating func resume(at number: Int) {
         if range.contains(number) { next = number }
     }
 
-    /// All numbers that are taken, ascending; O(numbers).
+    /// All allocated numbers in ascending order.
+    ///
+    /// O(numbers).
     var taken: [Int] {
         words.indices.flatMap { index in
             (0..<64).filter { words[index] & (1 << $0) != 0 }
@@ -33,9 +35,9 @@ struct NumberPool: Sendable {
         return bit / 64 < words.count && words[bit / 64] & (1 << (bit % 64)) != 0
     }
 
-    /// Takes one certain number.
+    /// Reserves a specific number.
     ///
-    /// - Returns: whether it was free, and of this range.
+    /// - Returns: whether the number was free and within the range.
     mutating func reserve(_ number: Int) -> Bool {
         guard range.contains(number), !isTaken(number) else { return false }
         let bit = number - range.lowerBound
@@ -45,7 +47,7 @@ struct NumberPool: Sendable {
         return true
     }
 
-    /// Takes the next free number after the last one; `nil` if there is none.
+    /// Allocates the next free number, or returns `nil` if the pool is exhausted.
     mutating func takeNext() -> Int? {
         guard takenCount < range.count,
             let number = firstFree(in: next..<range.upperBound)
@@ -56,7 +58,9 @@ struct NumberPool: Sendable {
         return number
     }
 
-    /// Gives a number back; does nothing if it is not taken.
+    /// Releases a number.
+    ///
+    /// Does nothing if it is not allocated.
     mutating func release(_ number: Int) {
         guard range.contains(number), isTaken(number) else { return }
         let bit = number - range.lowerBound

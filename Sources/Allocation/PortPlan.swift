@@ -1,8 +1,8 @@
 import SwarmModel
 
-/// Compares the ports a service asks for with those it has.
+/// Compares the ports in a service's spec with its allocated ports.
 enum PortPlan {
-    /// What an automatic port is recognised by.
+    /// The fields that identify a dynamically assigned port.
     private struct Key: Hashable {
         let name: String
         let transport: PortConfig.TransportProtocol
@@ -15,7 +15,7 @@ enum PortPlan {
         }
     }
 
-    /// The ingress ports of an endpoint that no entry of the spec has claimed yet.
+    /// The ports of an endpoint that are not yet matched to a port in the spec.
     private struct Unclaimed {
         private var ports: [Key: [PortConfig]] = [:]
 
@@ -25,7 +25,9 @@ enum PortPlan {
             }
         }
 
-        /// Claims the port of that number; for an automatic one, the likeliest to have been given.
+        /// Claims the port with the requested number.
+        ///
+        /// For a dynamic port, prefers a port in the dynamic range.
         mutating func claim(_ wanted: PortConfig) -> PortConfig? {
             let key = Key(wanted)
             guard let candidates = ports[key] else { return nil }
@@ -41,9 +43,9 @@ enum PortPlan {
         }
     }
 
-    /// The ports to take: as the spec has them, with the numbers that automatic ones have already.
+    /// Returns the spec's ports to allocate, where dynamic ports keep their current numbers.
     ///
-    /// Ports with a number come first, as they must not lose it to an automatic one.
+    /// Ports with an explicit number come first, so that a dynamic port cannot take their number.
     ///
     /// - Source: ALC-43.
     static func reconcile(_ wanted: [PortConfig], with current: [PortConfig]?) -> [PortConfig] {
@@ -54,7 +56,7 @@ enum PortPlan {
         return fixed + automatic.map { unclaimed.claim($0) ?? $0 }
     }
 
-    /// Whether the endpoint has all ports that the spec asks for and no other.
+    /// Whether the endpoint has exactly the ports in the spec.
     static func isMet(_ wanted: [PortConfig], by current: [PortConfig]) -> Bool {
         guard wanted.count == current.count else { return false }
         var unclaimed = Unclaimed(current, mode: .ingress)
@@ -68,7 +70,7 @@ enum PortPlan {
         }
     }
 
-    /// Whether a host-mode port of the spec is missing in the endpoint.
+    /// Whether the endpoint is missing a host-mode port from the spec.
     static func needsHostPorts(_ wanted: [PortConfig], in current: [PortConfig]) -> Bool {
         var unclaimed = Unclaimed(current, mode: .host)
         return wanted.contains {
@@ -76,7 +78,7 @@ enum PortPlan {
         }
     }
 
-    /// The endpoint's ports with the host-mode ones taken over from the spec.
+    /// Returns the endpoint's ingress ports and the spec's host-mode ports.
     static func withHostPorts(_ wanted: [PortConfig], in current: [PortConfig]) -> [PortConfig] {
         current.filter { $0.publishMode == .ingress } + wanted.filter { $0.publishMode == .host }
     }

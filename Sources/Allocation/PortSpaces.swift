@@ -1,11 +1,11 @@
 import SwarmModel
 
-/// Published ports of the routing mesh, for each protocol.
+/// The published ports of the routing mesh, per protocol.
 ///
 /// - Source: ALC-41, ALC-42.
 struct PortSpaces: Sendable {
     private static let all = 1..<65_536
-    /// The ports that are given out when the user names none.
+    /// The range of dynamically assigned ports.
     static let automatic = 30_000..<32_768
 
     private struct Space: Sendable {
@@ -35,19 +35,22 @@ struct PortSpaces: Sendable {
         count: PortConfig.TransportProtocol.allCases.count
     )
 
-    /// Where the search for the next automatic port begins, for each protocol.
+    /// The position at which the search for the next dynamic port starts, per protocol.
     var nexts: [Int] { spaces.map(\.automatic.next) }
 
-    /// All ports that are taken, for each protocol.
+    /// All allocated ports, per protocol.
     var taken: [[Int]] { spaces.map(\.all.taken) }
 
     mutating func resume(at nexts: [Int]) {
         for (index, next) in zip(spaces.indices, nexts) { spaces[index].automatic.resume(at: next) }
     }
 
-    /// Takes all the ports, those with a number first, so that no automatic one is given theirs.
+    /// Allocates all the ports.
     ///
-    /// - Returns: the ports with their published numbers, in order; `nil` if one cannot be had.
+    /// Ports with an explicit number go first, so that a dynamic port cannot take their number.
+    ///
+    /// - Returns: the ports in order with their published numbers, or `nil` if any port is
+    ///   unavailable.
     mutating func reserve(_ ports: [PortConfig]) -> [PortConfig]? {
         var taken = ports
         for isAutomatic in [false, true] {
@@ -59,9 +62,12 @@ struct PortSpaces: Sendable {
         return taken
     }
 
-    /// Takes the port, or chooses one if it names none; host-mode ports are passed through.
+    /// Reserves a port, or assigns one dynamically if no number is given.
     ///
-    /// - Returns: the port with its published number; `nil` if that is taken or none is left.
+    /// Host-mode ports are returned unchanged.
+    ///
+    /// - Returns: the port with its published number, or `nil` if the number is in use or the range
+    ///   is exhausted.
     mutating func reserve(_ port: PortConfig) -> PortConfig? {
         guard port.publishMode == .ingress else { return port }
         let index = Self.index(of: port)

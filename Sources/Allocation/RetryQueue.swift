@@ -1,4 +1,6 @@
-/// What is to be tried, each once: what is new now, what failed when there is hope again.
+/// A deduplicated queue of allocations.
+///
+/// New elements are tried immediately, and failed elements on the next retry.
 ///
 /// - Source: ALC-7.
 struct RetryQueue<Element: Hashable & Codable & Sendable>: Sendable {
@@ -11,7 +13,7 @@ struct RetryQueue<Element: Hashable & Codable & Sendable>: Sendable {
     var hasFresh: Bool { !fresh.isEmpty }
     var hasFailed: Bool { !failed.isEmpty }
 
-    /// Queues something new; what failed before is tried now, too.
+    /// Queues an element for an immediate attempt, even if it failed before.
     mutating func add(_ element: Element) {
         if !members.insert(element).inserted {
             guard let index = failed.firstIndex(of: element) else { return }
@@ -20,7 +22,7 @@ struct RetryQueue<Element: Hashable & Codable & Sendable>: Sendable {
         fresh.append(element)
     }
 
-    /// Keeps what was taken and failed.
+    /// Keeps a failed element for the next retry.
     mutating func fail(_ element: Element) {
         if members.insert(element).inserted { failed.append(element) }
     }
@@ -31,7 +33,7 @@ struct RetryQueue<Element: Hashable & Codable & Sendable>: Sendable {
         failed.removeAll { $0 == element }
     }
 
-    /// Takes out what is to be tried now, what failed first.
+    /// Removes and returns the elements to try now, failed elements first.
     mutating func take(withFailed: Bool) -> [Element] {
         let taken = withFailed ? failed + fresh : fresh
         fresh = []

@@ -1,24 +1,24 @@
 import SwarmModel
 
-/// Subnets for networks that ask for none of their own.
+/// Allocates subnets for networks that do not specify one.
 ///
 /// - Source: ALC-20.
 struct SubnetPool: Sendable {
-    /// Counts the subnets of all the cluster's pools; the next one to try.
+    /// The index of the next subnet to try, counted across all of the cluster's address pools.
     private(set) var next = 0
-    /// What was given out from here.
+    /// The subnets allocated from the pools.
     private var given: Set<InternetSubnet> = []
-    /// What users asked for; may lie anywhere.
+    /// User-specified subnets, which may be outside the pools.
     private var foreign: [InternetSubnet] = []
 
-    /// All subnets that are taken.
+    /// All subnets in use.
     var all: Set<InternetSubnet> { given.union(foreign) }
 
     mutating func resume(at number: Int) { next = number }
 
-    /// Takes a subnet that a user asked for, or that is known to be in use.
+    /// Reserves a subnet that a user specified or that is known to be in use.
     ///
-    /// - Returns: whether it overlaps no other.
+    /// - Returns: `false` if the subnet overlaps another subnet.
     mutating func reserve(_ subnet: InternetSubnet) -> Bool {
         guard !foreign.contains(where: { $0.overlaps(subnet) }),
             !given.contains(where: { $0.overlaps(subnet) })
@@ -27,7 +27,8 @@ struct SubnetPool: Sendable {
         return true
     }
 
-    /// Takes the next free subnet of the cluster's pools; `nil` if there is none.
+    /// Allocates the next free subnet from the cluster's pools, or returns `nil` if they are
+    /// exhausted.
     mutating func takeNext(of spec: ClusterSpec) -> InternetSubnet? {
         let pools = spec.defaultAddressPool.compactMap { InternetSubnet($0) }
         let counts = pools.map { Self.count(of: $0, length: spec.subnetSize) }

@@ -1,20 +1,22 @@
 import Basics
 import SwarmModel
 
-/// New tasks that wait for their addresses, by service in order of arrival.
+/// New tasks that are waiting for addresses, grouped by service in arrival order.
 struct TaskQueue: Codable, Sendable {
     struct Line: Codable, Sendable {
         let service: ServiceID
         var fresh: [TaskID] = []
-        /// Tried in vain before.
+        /// The tasks whose allocation failed.
         var failed: [TaskID] = []
     }
 
     private var lines: [Line] = []
-    /// Where a service's line is; made again when it is needed.
+    /// The index of each service in `lines`, rebuilt on demand.
     private var positions: [ServiceID: Int] = [:]
     private(set) var hasFresh = false
-    /// Whether tasks were tried in vain; may stay true until all are tried again.
+    /// Whether any allocation failed.
+    ///
+    /// This may stay true until all tasks are retried.
     private(set) var hasFailed = false
 
     private enum CodingKeys: CodingKey {
@@ -32,7 +34,7 @@ struct TaskQueue: Codable, Sendable {
         }
     }
 
-    /// A service may have got what its tasks wait for.
+    /// Requeues the failed tasks of a service.
     mutating func retry(_ service: ServiceID) {
         findPositions()
         guard let position = positions[service], !lines[position].failed.isEmpty else { return }
@@ -41,12 +43,14 @@ struct TaskQueue: Codable, Sendable {
         hasFresh = true
     }
 
-    /// Every task may have got what it waits for.
+    /// Requeues all failed tasks.
     mutating func retryAll() {
         for service in lines.map(\.service) { retry(service) }
     }
 
-    /// Takes all lines out; put back what still waits.
+    /// Removes and returns all groups.
+    ///
+    /// The caller requeues the tasks that are still waiting.
     mutating func takeAll() -> [Line] {
         defer {
             lines = []

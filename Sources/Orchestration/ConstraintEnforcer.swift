@@ -2,13 +2,15 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Rejects the tasks of a node that the node no longer suits.
+/// Rejects tasks whose node no longer meets their constraints or reservations.
 ///
-/// Only what was observed is written; the restart policy says what follows from it.
+/// The enforcer writes only the observed state. The restart policy determines what happens next.
 ///
 /// - Source: ENF-1 to ENF-7.
 enum ConstraintEnforcer {
-    /// Looks at all tasks of a node, by id; O(tasks of the node).
+    /// Checks all tasks on a node in ID order.
+    ///
+    /// O(tasks on the node).
     static func enforce(on node: Node, in store: inout Store) {
         guard node.spec.availability == .active, store.flaw != .enforcerSleeps,
             !allTasksFit(on: node, in: store)
@@ -24,9 +26,9 @@ enum ConstraintEnforcer {
         }
     }
 
-    /// Whether it is plain that no task has to go, in whatever order they are looked at.
+    /// Whether all tasks can clearly stay, regardless of the order in which they are checked.
     ///
-    /// Nearly always it is, and then tasks need not be put in order.
+    /// This is almost always true, and it avoids sorting the tasks.
     private static func allTasksFit(on node: Node, in store: Store) -> Bool {
         var memory = node.description.resources.memoryBytes
         var cpus = node.description.resources.nanoCPUs
@@ -71,7 +73,8 @@ enum ConstraintEnforcer {
         return leaving
     }
 
-    /// The current service's constraints; the task's own if the service is gone (ENF-3).
+    /// Returns the service's current constraints, or the task's own if the service no longer exists
+    /// (ENF-3).
     private static func constraints(of task: SwarmTask, in store: Store) -> [Constraint] {
         let placement = store.service(task.serviceID)?.spec.task.placement
         return (placement ?? task.spec.value.placement).parsedConstraints
@@ -79,16 +82,16 @@ enum ConstraintEnforcer {
 }
 
 extension SwarmTask {
-    /// Whether it is to be on its node and has not ended there (ENF-2).
+    /// Whether the task should be on its node and has not terminated (ENF-2).
     fileprivate var isBound: Bool {
         desiredState >= .assigned && desiredState <= .complete && state < .complete
     }
 }
 
 extension Resources {
-    /// Takes named and counted resources out.
+    /// Subtracts named and discrete generic resources.
     ///
-    /// - Returns: whether all of them were still there.
+    /// - Returns: whether all of the resources were available.
     fileprivate mutating func claim(_ wanted: [GenericResource]) -> Bool {
         for resource in wanted where !claim(resource) { return false }
         return true

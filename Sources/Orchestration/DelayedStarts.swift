@@ -1,50 +1,53 @@
 import Basics
 import SwarmModel
 
-/// Holds new tasks in desired state READY until their delay is over and their predecessor is gone.
+/// Holds new tasks in desired state READY until their delay has elapsed and the old task has
+/// stopped.
 ///
 /// - Source: RST-20, RST-21, RST-23.
 struct DelayedStarts: Codable, Sendable {
     private struct Hold: Codable, Sendable {
         let delayEnd: Moment
-        /// When the predecessor is no longer waited for; counts from the start of the hold.
+        /// When the wait for the old task times out, measured from the start of the hold.
         let patienceEnd: Moment
-        /// The task that must stop first; `nil` once nothing but the delay is waited for.
+        /// The old task that must stop first, or `nil` if only the delay remains.
         var predecessor: TaskID?
-        /// Whether the task itself died meanwhile and is to be restarted afterwards (RST-2).
+        /// Whether the held task terminated and must be restarted when the hold ends (RST-2).
         var restartsAfterwards = false
 
         var end: Moment { predecessor == nil ? delayEnd : max(delayEnd, patienceEnd) }
     }
 
-    /// A hold that is over.
+    /// A hold that has ended.
     struct Ended: Codable, Sendable {
         let task: TaskID
         let restartsAfterwards: Bool
     }
 
-    /// How long a predecessor that does not stop is waited for.
+    /// The timeout for waiting for an old task to stop.
     static let patience = Duration.seconds(60)
 
     @SavedInOrder private var holds: [TaskID: Hold] = [:]
-    /// The held tasks by the task that must stop first; nearly always one.
+    /// The held tasks, keyed by the old task that they wait for.
+    ///
+    /// There is almost always one per key.
     @SavedInOrder private var successors: [TaskID: [TaskID]] = [:]
     private var deadlines = DeadlineQueue<TaskID>()
     private var ended: [Ended] = []
 
-    /// When ``takeEnded(at:)`` next has something to give; `nil` while nothing is held.
+    /// When the next hold ends, or `nil` if no task is held.
     var nextDeadline: Moment? { deadlines.next }
 
-    /// Whether ``takeEnded(at:)`` may have something to give.
+    /// Whether ``takeEnded(at:)`` may return any holds.
     func hasEnded(at now: Moment) -> Bool {
         !ended.isEmpty || deadlines.next.map { $0 <= now } == true
     }
 
     func isHeld(_ task: TaskID) -> Bool { holds[task] != nil }
 
-    /// Starts to hold a task; a hold it already has is replaced.
+    /// Holds a task, replacing any existing hold.
     ///
-    /// `predecessor` is a task that is still alive and must stop first, if any.
+    /// `predecessor` is a live task that must stop first, if there is one.
     mutating func hold(
         _ task: TaskID,
         for delay: Duration,
@@ -63,12 +66,13 @@ struct DelayedStarts: Codable, Sendable {
         deadlines.add(task, at: hold.end)
     }
 
-    /// Has a held task restarted when its hold is over; it died before it was started.
+    /// Marks a task that terminated before it was started, so that it is restarted when its hold
+    /// ends.
     ///
     /// - Source: RST-2.
     mutating func restartAfterwards(_ task: TaskID) { holds[task]?.restartsAfterwards = true }
 
-    /// A task stopped, or its node did: whoever waits for it need not any more.
+    /// Ends all waits for a task, because it stopped or its node went down.
     mutating func noteStop(of predecessor: TaskID) {
         guard let tasks = successors.removeValue(forKey: predecessor) else { return }
         for task in tasks {
@@ -77,12 +81,12 @@ struct DelayedStarts: Codable, Sendable {
         }
     }
 
-    /// The held task is gone from the store; its hold ends without effect.
+    /// Ends the hold of a task that was deleted from the store, without a restart.
     mutating func noteRemoval(of task: TaskID) {
         if remove(task) != nil { ended.append(Ended(task: task, restartsAfterwards: false)) }
     }
 
-    /// Takes the holds that are over at `now`, in the order of their ends.
+    /// Removes and returns the holds that have ended by `now`, in order of end time.
     mutating func takeEnded(at now: Moment) -> [Ended] {
         while let (moment, task) = deadlines.popDue(at: now) {
             guard let hold = holds[task], hold.end == moment else { continue }

@@ -2,11 +2,11 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Gives every global service one task on each node that may have it.
+/// Runs one task of each global service on every eligible node.
 ///
 /// - Source: GLB-1 to GLB-12.
 struct GlobalReconciler: Codable, Sendable {
-    /// All global services there are.
+    /// All global services.
     @SavedSorted private var services: Set<ServiceID> = []
     private var reconciles = UniqueQueue<ServiceID>()
     private var restarts = UniqueQueue<TaskID>()
@@ -14,7 +14,7 @@ struct GlobalReconciler: Codable, Sendable {
 
     func follows(_ service: ServiceID) -> Bool { services.contains(service) }
 
-    /// A service was created or changed.
+    /// Queues a service that was created or updated.
     mutating func record(_ service: Service) {
         guard service.isGlobal else { return }
         services.insert(service.id)
@@ -23,24 +23,24 @@ struct GlobalReconciler: Codable, Sendable {
 
     mutating func forget(_ service: ServiceID) { services.remove(service) }
 
-    /// Looks at a task that changed.
+    /// Queues a changed task for a restart if it terminated unexpectedly.
     ///
     /// - Source: GLB-6.
     mutating func noteChange(of task: SwarmTask) {
         if task.isDead, task.desiredState <= .running { restarts.add(task.id) }
     }
 
-    /// A node was created or changed.
+    /// Queues a node that was created or updated.
     mutating func record(_ node: NodeID) { nodes.add(node) }
 
-    /// A node is gone, and the global tasks on it with it.
+    /// Deletes the global tasks of a removed node.
     ///
     /// - Source: GLB-7.
     func removeTasks(on node: NodeID, in store: inout Store) {
         for task in store.tasks(on: node) where follows(task.serviceID) { store.remove(task.id) }
     }
 
-    /// Looks at every global service on the nodes that changed.
+    /// Reconciles every global service on the nodes that changed.
     ///
     /// - Source: GLB-4.
     mutating func reconcileNodes(
@@ -62,7 +62,7 @@ struct GlobalReconciler: Codable, Sendable {
         }
     }
 
-    /// Makes one service right on one node at once, without the care of a rolling update.
+    /// Reconciles one service on one node immediately, without a rolling update.
     ///
     /// - Source: GLB-4, GLB-5.
     private func reconcile(
@@ -134,9 +134,9 @@ struct GlobalReconciler: Codable, Sendable {
         }
     }
 
-    /// Adds and stops tasks of a service on all nodes.
+    /// Creates and shuts down tasks of a service across all nodes.
     ///
-    /// - Returns: what the updater is to look at.
+    /// - Returns: the slots to pass to the updater.
     /// - Source: GLB-1 to GLB-3.
     private func reconcile(
         _ service: Service,

@@ -2,8 +2,9 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// How far the current run of a replicated job has come; kept, so that the end of one task costs
-/// no look at all others.
+/// The progress of the current run of a replicated job.
+///
+/// It is cached so that a finished task does not require a scan of all tasks.
 ///
 /// - Source: JOB-3, JOB-4.
 struct JobProgress: Codable, Sendable {
@@ -15,20 +16,24 @@ struct JobProgress: Codable, Sendable {
     private let iteration: UInt64?
     private(set) var complete = 0
     private(set) var running = 0
-    /// The tasks that count, each complete or running.
+    /// The tasks that count toward the job, each either complete or running.
     @SavedInOrder private var counted: [TaskID: Counted] = [:]
-    /// How many of them each slot has.
+    /// The number of counted tasks in each slot.
     @SavedInOrder private var taken: [Int: Int] = [:]
-    /// No slot below it is free.
+    /// A lower bound for the first free slot.
     private var lowestFree = 0
 
-    /// Counts all tasks of a job; O(tasks of the job).
+    /// Counts all tasks of a job.
+    ///
+    /// O(tasks of the job).
     init(of service: Service, in store: Store) {
         iteration = service.jobStatus?.iteration
         for task in store.tasks(of: service.id) { count(task) }
     }
 
-    /// Takes over what became of a task; counts it once, however often it is told.
+    /// Records a task's current state.
+    ///
+    /// Repeated calls count the task only once.
     mutating func count(_ task: SwarmTask) {
         forget(task.id)
         let isComplete = task.state == .complete
@@ -39,7 +44,7 @@ struct JobProgress: Codable, Sendable {
         if isComplete { complete += 1 } else { running += 1 }
     }
 
-    /// A task is gone, or does not count any more.
+    /// Stops counting a task.
     mutating func forget(_ task: TaskID) {
         guard let old = counted.removeValue(forKey: task) else { return }
         if old.isComplete { complete -= 1 } else { running -= 1 }
@@ -48,14 +53,14 @@ struct JobProgress: Codable, Sendable {
         if left == 0 { lowestFree = min(lowestFree, old.slot) }
     }
 
-    /// How many tasks are to be made now.
+    /// The number of tasks to create now.
     ///
     /// - Source: JOB-3, JOB-11.
     func missing(concurrent: Int, total: Int) -> Int {
         max(0, min(concurrent - running, total - complete - running))
     }
 
-    /// The lowest slot that no task has (JOB-4).
+    /// The lowest slot without a task (JOB-4).
     mutating func nextFreeSlot() -> Int {
         while taken[lowestFree] != nil { lowestFree += 1 }
         return lowestFree

@@ -2,17 +2,17 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Runs every job to its end: so many times in all, or once on each node.
+/// Runs each job to completion, either a total number of times or once on each node.
 ///
 /// - Source: JOB-1 to JOB-12.
 struct JobReconciler: Codable, Sendable {
     private var reconciles = UniqueQueue<ServiceID>()
-    /// Tasks that ended and count as running until they are restarted or given up (JOB-5).
+    /// Terminated tasks that count as running until the restart policy has handled them (JOB-5).
     private var ended = UniqueQueue<TaskID>()
-    /// The replicated jobs that were looked at since they were last changed.
+    /// The progress of the replicated jobs that were reconciled since their last update.
     @SavedInOrder private var progress: [ServiceID: JobProgress] = [:]
 
-    /// A job was created or changed.
+    /// Queues a job that was created or updated.
     mutating func record(_ service: Service) {
         guard service.spec.mode.isJob else { return }
         progress[service.id] = nil
@@ -21,7 +21,9 @@ struct JobReconciler: Codable, Sendable {
 
     mutating func forget(_ service: ServiceID) { progress[service] = nil }
 
-    /// Looks at a job's task that was made or changed: one that ended lets its job go on.
+    /// Handles a new or changed job task.
+    ///
+    /// A terminated task queues its job for reconciliation.
     ///
     /// - Source: JOB-2, JOB-5.
     mutating func noteChange(of task: SwarmTask) {
@@ -57,7 +59,7 @@ struct JobReconciler: Codable, Sendable {
 
     // MARK: - Replicated jobs
 
-    /// Looks at all tasks of a job that is new, changed, or new to this leader.
+    /// Scans all tasks of a job that is new, updated, or not yet seen by this leader.
     ///
     /// - Source: JOB-5, JOB-6.
     private mutating func begin(_ service: Service, in store: inout Store) {
@@ -71,7 +73,7 @@ struct JobReconciler: Codable, Sendable {
         }
     }
 
-    /// Makes as many tasks as may run.
+    /// Creates as many tasks as the job's limits allow.
     ///
     /// - Source: JOB-3, JOB-4.
     private mutating func topUp(
@@ -92,7 +94,7 @@ struct JobReconciler: Codable, Sendable {
         progress[service.id] = work
     }
 
-    /// Hands what ended to the policy, once the slots are filled that are free without it.
+    /// Passes terminated tasks to the restart policy, after the other free slots have been filled.
     ///
     /// - Source: JOB-5, JOB-8.
     private mutating func restartEnded(
@@ -111,7 +113,7 @@ struct JobReconciler: Codable, Sendable {
 
     // MARK: - Global jobs
 
-    /// Gives each suitable node the job's task.
+    /// Creates the job's task on each eligible node.
     ///
     /// - Source: JOB-2, JOB-6, JOB-9.
     private mutating func reconcileOnNodes(

@@ -3,10 +3,12 @@ import SwarmModel
 package import SwarmStore
 
 extension Orchestrator {
-    /// Takes the duties of a leader up: repairs what the former one left, and looks at all services.
+    /// Starts orchestrating as the new leader.
     ///
-    /// What was only in the former leader's memory is lost: restart history is rebuilt from the
-    /// tasks, updates begin again with no failures counted.
+    /// Repairs the state that the previous leader left and reconciles all services.
+    ///
+    /// The previous leader's in-memory state is lost. Restart history is rebuilt from the tasks,
+    /// and updates start over with a failure count of zero.
     ///
     /// - Source: INI-1 to INI-4, REP-1, UPD-67.
     package mutating func becomeLeader(
@@ -26,7 +28,9 @@ extension Orchestrator {
         work(in: &store, turn: &turn)
     }
 
-    /// Lays the duties down: nothing is waited for any more, and changes are ignored.
+    /// Stops orchestrating.
+    ///
+    /// All pending deadlines are discarded, and store changes are ignored.
     package mutating func loseLeadership() {
         self = Orchestrator()
         isLeading = false

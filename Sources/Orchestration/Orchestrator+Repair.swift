@@ -2,11 +2,11 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What a new leader puts right before it begins.
+/// Repairs that a new leader makes before it starts orchestrating.
 extension Orchestrator {
-    /// Brings every task that the store has under this leader's care.
+    /// Checks and repairs every task in the store.
     ///
-    /// O(all tasks), once.
+    /// Runs once, in O(all tasks).
     ///
     /// - Source: INI-1 to INI-4.
     mutating func repairTasks(in store: inout Store, turn: inout ReconcileContext) {
@@ -34,7 +34,7 @@ extension Orchestrator {
         }
     }
 
-    /// Goes on with a start that the former leader held back.
+    /// Resumes a delayed start that the previous leader began.
     ///
     /// - Source: INI-3, RST-23.
     private mutating func resume(_ task: SwarmTask, in store: inout Store, now: Moment) {
@@ -44,7 +44,9 @@ extension Orchestrator {
         supervisor.start(task.id, delay: rest, after: nil, in: &store, now: now)
     }
 
-    /// Counts each task of a place but the first as a restart; only those of the newest spec.
+    /// Rebuilds the restart history.
+    ///
+    /// In each slot, every task of the latest spec except the first counts as a restart.
     ///
     /// - Source: INI-4.
     private mutating func rebuildHistory(of service: Service, in store: Store) {

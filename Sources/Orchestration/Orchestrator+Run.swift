@@ -3,10 +3,10 @@ import SwarmModel
 package import SwarmStore
 
 extension Orchestrator {
-    /// Answers what was noted and what has come due.
+    /// Processes the queued events and expired deadlines.
     ///
-    /// Restarts come first, then reconciles, then the updates that may go on. O(1) when there is
-    /// nothing.
+    /// Restarts run first, then reconciliations, then the updates that can proceed. O(1) when there
+    /// is no work.
     ///
     /// - Source: REP-1.
     package mutating func run(
@@ -24,7 +24,7 @@ extension Orchestrator {
         work(in: &store, turn: &turn)
     }
 
-    /// Works all queues off.
+    /// Drains all queues.
     mutating func work(in store: inout Store, turn: inout ReconcileContext) {
         for id in supervisor.startEnded(in: &store, turn: &turn) {
             guard let task = store.task(id) else { continue }
@@ -72,7 +72,7 @@ extension Orchestrator {
         }
     }
 
-    /// Has a service looked at by the reconciler of its mode.
+    /// Queues a service with the reconciler for its mode.
     mutating func queue(_ service: Service) {
         replicated.record(service)
         global.record(service)
@@ -105,7 +105,7 @@ extension Orchestrator {
         global.record(id)
     }
 
-    /// The service is gone: its tasks go too, the finished ones of its history included.
+    /// Removes the tasks of a deleted service, including its task history.
     ///
     /// - Source: REP-2, GLB-10, JOB-12.
     private mutating func removeTasks(of service: ServiceID, in store: inout Store) {

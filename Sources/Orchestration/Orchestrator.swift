@@ -2,12 +2,11 @@ package import Basics
 import SwarmModel
 package import SwarmStore
 
-/// The leader's keeper of promises: makes, replaces and removes tasks until every service has what
-/// its spec wants.
+/// Creates, replaces and removes tasks on the leader until every service matches its spec.
 ///
-/// Reconcilers for each mode, the updater, the restart supervisor, the constraint enforcer and the
-/// task reaper, behind one face. ``observe(_:now:)`` notes what was written, ``run(_:now:random:)``
-/// answers it; waits are deadlines.
+/// This is a facade for the reconcilers of each mode, the updater, the restart supervisor, the
+/// constraint enforcer and the task reaper. ``observe(_:now:)`` queues store changes, and
+/// ``run(_:now:random:)`` processes them. Waits are implemented as deadlines.
 ///
 /// - Source: REP-1 to REP-28, ENF-1 to ENF-7, INI-1 to INI-4, JOB-1 to JOB-12, GLB-1 to GLB-12,
 ///   RST-1 to RST-23, UPD-1 to UPD-67, LIF-30 to LIF-39.
@@ -21,10 +20,12 @@ package struct Orchestrator: Codable, Sendable {
     var jobs = JobReconciler()
     var reaper = TaskReaper()
 
-    /// A leader's orchestrator for a store without services; see ``becomeLeader(_:now:random:)``.
+    /// Creates a leader's orchestrator for a store without services.
+    ///
+    /// See ``becomeLeader(_:now:random:)``.
     package init() {}
 
-    /// When ``run(_:now:random:)`` next has something to do though nothing is written.
+    /// The next time that ``run(_:now:random:)`` has work to do without a store change.
     package var nextDeadline: Moment? {
         guard isLeading else { return nil }
         let deadlines = (supervisor.nextDeadline, updates.nextDeadline, reaper.nextDeadline)
@@ -36,10 +37,10 @@ package struct Orchestrator: Codable, Sendable {
         return min(one, other)
     }
 
-    /// Time is passed as an argument to ``run(_:now:random:)``; there is nothing to note.
+    /// Does nothing, because ``run(_:now:random:)`` receives the time as an argument.
     package mutating func timePassed(now: Moment) {}
 
-    /// Notes a change of the store; O(1).
+    /// Queues a store change in O(1).
     package mutating func observe(_ change: StoreChange, now: Moment) {
         guard isLeading else { return }
         switch change {

@@ -1,10 +1,10 @@
 import Basics
 import SwarmModel
 
-/// What the orchestrator has to look at, noted when it happens and worked off at the next run.
+/// An event that the orchestrator queues when it occurs and processes on the next run.
 enum OrchestratorEvent: Codable, Sendable {
     case taskCreated(TaskID)
-    /// A task came up, ended, got a node, or is to go.
+    /// A task started, terminated, was assigned to a node, or was marked for removal.
     case taskMoved(TaskID)
     case taskRemoved(TaskID, of: ServiceID, wasWanted: Bool)
     case serviceChanged(ServiceID)
@@ -15,9 +15,9 @@ enum OrchestratorEvent: Codable, Sendable {
 }
 
 extension SwarmTask {
-    /// Whether the orchestrator must look at a task that is now like this.
+    /// Whether the orchestrator must handle this change to a task.
     ///
-    /// That it merely came up is of interest only if it `isFollowed`.
+    /// A transition to running matters only if `isFollowed` is true.
     func isOfInterest(since before: SwarmTask, isFollowed: Bool) -> Bool {
         if isDead {
             let hasMoved = state != before.state || desiredState != before.desiredState
@@ -27,7 +27,7 @@ extension SwarmTask {
         return nodeID != before.nodeID || isDoomed(since: before)
     }
 
-    /// Whether it is wanted gone now, and was not before.
+    /// Whether the task was just marked for removal, or for shutdown before it was assigned.
     private func isDoomed(since before: SwarmTask) -> Bool {
         guard desiredState != before.desiredState else { return false }
         return desiredState == .remove || (desiredState > .running && state < .assigned)

@@ -2,10 +2,11 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// One turn of the orchestrator: what time it is, what tasks get by default, and chance.
+/// The context of one orchestrator run: the current time, the task defaults and the random number
+/// generator.
 struct ReconcileContext: Sendable {
     let now: Moment
-    /// The cluster's; for tasks whose service names none (OBJ-21).
+    /// The cluster's default log driver, for tasks whose service sets none (OBJ-21).
     let logDriver: Shared<DriverSpec>?
     var random: SeededGenerator
 
@@ -16,9 +17,9 @@ struct ReconcileContext: Sendable {
     }
 }
 
-/// The factory of tasks.
+/// Task creation.
 extension ReconcileContext {
-    /// A new task of a service as it is now, in a slot or on a node.
+    /// Creates a task from a service's current spec, for a slot or a node.
     ///
     /// - Source: OBJ-21, OBJ-22, REP-24.
     mutating func makeTask(

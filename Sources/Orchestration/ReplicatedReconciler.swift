@@ -2,19 +2,19 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Gives every replicated service as many filled slots as it wants.
+/// Keeps the desired number of slots filled for every replicated service.
 ///
 /// - Source: REP-1 to REP-28, NOD-1 to NOD-6.
 struct ReplicatedReconciler: Codable, Sendable {
     private var restarts = UniqueQueue<TaskID>()
     private var reconciles = UniqueQueue<ServiceID>()
 
-    /// A service was created or changed, or a place of it lost its task (REP-2, REP-3).
+    /// Queues a service that was created or updated, or that lost a task (REP-2, REP-3).
     mutating func record(_ service: Service) {
         if service.isReplicated { reconciles.add(service.id) }
     }
 
-    /// Looks at a task that changed: one that ended or cannot stay is to be restarted.
+    /// Queues a changed task for a restart if it terminated or its node is invalid.
     ///
     /// - Source: REP-4.
     mutating func noteChange(of task: SwarmTask, in store: Store) {
@@ -22,7 +22,7 @@ struct ReplicatedReconciler: Codable, Sendable {
         if task.isDead || store.hasInvalidNode(task) { restarts.add(task.id) }
     }
 
-    /// The node cannot have tasks any more: those on it are to be restarted.
+    /// Queues restarts for the tasks of a node that can no longer run tasks.
     ///
     /// - Source: REP-5.
     mutating func noteLoss(of node: NodeID, in store: Store) {
@@ -32,7 +32,7 @@ struct ReplicatedReconciler: Codable, Sendable {
         }
     }
 
-    /// Works both queues off: restarts first (REP-1).
+    /// Processes the queued restarts, which run before the queued reconciliations (REP-1).
     mutating func restartQueued(
         in store: inout Store,
         with supervisor: inout RestartSupervisor,
@@ -116,7 +116,7 @@ struct ReplicatedReconciler: Codable, Sendable {
 }
 
 extension Store {
-    /// Whether a task is on a node that is gone, down or drained.
+    /// Whether a task's node is removed, down or drained.
     ///
     /// - Source: REP-6.
     func hasInvalidNode(_ task: SwarmTask) -> Bool {

@@ -1,16 +1,18 @@
 import Basics
 import SwarmModel
 
-/// How often each place of each service was restarted, for the specs that limit it.
+/// The restart counts of each service's slots, for specs that limit restart attempts.
 ///
-/// In the leader's memory only; a new leader rebuilds it from the tasks (INI-4).
+/// The history exists only in the leader's memory. A new leader rebuilds it from the tasks (INI-4).
 ///
 /// - Source: RST-7, RST-10 to RST-17.
 struct RestartHistory: Codable, Sendable {
     private struct Record: Codable, Sendable {
         var specVersion: UInt64?
         var total: UInt64 = 0
-        /// When the replacements were made, oldest first; only kept for specs with a window.
+        /// The restart times, oldest first.
+        ///
+        /// They are recorded only for specs with a restart window.
         var moments: [Moment] = []
     }
 
@@ -20,7 +22,8 @@ struct RestartHistory: Codable, Sendable {
 
     @SavedInOrder private var services: [ServiceID: Places] = [:]
 
-    /// Whether the policy of the task's own spec lets it be replaced, dead or alive.
+    /// Whether the restart policy in the task's own spec allows a replacement, whether or not the
+    /// task has terminated.
     ///
     /// - Source: RST-10 to RST-15, JOB-7.
     func allowsRestart(of task: SwarmTask, of service: Service) -> Bool {
@@ -49,7 +52,7 @@ struct RestartHistory: Codable, Sendable {
         return UInt64(record.moments.count { $0 > start && $0 < end })
     }
 
-    /// Notes that `replacement` was made at that moment for a task that ended.
+    /// Records that `replacement` was created at `moment` to replace a terminated task.
     ///
     /// - Source: RST-7, RST-15, RST-16.
     mutating func record(_ replacement: SwarmTask, of service: Service, at moment: Moment) {
@@ -69,12 +72,14 @@ struct RestartHistory: Codable, Sendable {
         services[service.id, default: Places()].records[place] = record
     }
 
-    /// Forgets a service that was removed (RST-17).
+    /// Discards the history of a removed service (RST-17).
     mutating func forget(_ service: ServiceID) { services[service] = nil }
 }
 
 extension Service {
-    /// The place a task of this service fills; a global job's is its node too (JOB-10).
+    /// The slot that a task of this service fills.
+    ///
+    /// Global jobs use the node, like global services (JOB-10).
     func place(of task: SwarmTask) -> TaskSlot {
         guard spec.mode.runsOnEveryNode, let node = task.nodeID else { return .slot(task.slot) }
         return .node(node)
@@ -82,7 +87,7 @@ extension Service {
 }
 
 extension ServiceMode {
-    /// Whether it has one place for each node instead of numbered slots.
+    /// Whether the mode has one slot per node instead of numbered slots.
     var runsOnEveryNode: Bool {
         switch self {
         case .global, .globalJob: true

@@ -2,7 +2,8 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Replaces tasks that ended or must leave, as often and as late as their policy says.
+/// Replaces terminated and evicted tasks according to the attempt limit and delay of their restart
+/// policy.
 ///
 /// - Source: RST-1 to RST-23.
 struct RestartSupervisor: Codable, Sendable {
@@ -11,10 +12,10 @@ struct RestartSupervisor: Codable, Sendable {
 
     var nextDeadline: Moment? { starts.nextDeadline }
 
-    /// Shuts a task down and, if the policy allows, makes its replacement.
+    /// Shuts down a task and creates its replacement if the restart policy allows it.
     ///
-    /// Does nothing for a task that was shut down before (RST-1). A task that is still held back
-    /// itself is looked at again when its hold is over (RST-2).
+    /// Does nothing if the task was already shut down (RST-1). A task whose own start is still
+    /// delayed is checked again when the delay ends (RST-2).
     ///
     /// - Source: RST-1 to RST-8.
     mutating func restart(
@@ -47,9 +48,10 @@ struct RestartSupervisor: Codable, Sendable {
         return task.spec.value.restart?.effectiveDelay ?? RestartPolicy.standardDelay
     }
 
-    /// Raises a task from READY once the delay is over and the predecessor has stopped.
+    /// Starts a READY task once the delay has elapsed and the old task has stopped.
     ///
-    /// `predecessor` is waited for if it is alive, for a minute at most; `nil` = nobody.
+    /// If `predecessor` is a live task, waits up to one minute for it. Pass `nil` if there is no
+    /// old task.
     ///
     /// - Source: RST-20, RST-23.
     mutating func start(
@@ -66,8 +68,9 @@ struct RestartSupervisor: Codable, Sendable {
         starts.hold(task, for: delay, after: awaited, now: now)
     }
 
-    /// Whether it makes sense to wait for a task; one on a node that is gone or down will not
-    /// report that it stopped.
+    /// Whether waiting for a task to stop is useful.
+    ///
+    /// A task on a node that is removed or down never reports that it stopped.
     ///
     /// - Source: RST-6, RST-20.
     private static func canStop(_ task: SwarmTask, in store: Store) -> Bool {
@@ -88,9 +91,9 @@ struct RestartSupervisor: Codable, Sendable {
         store.raiseDesired(of: id, to: task.jobIteration == nil ? .running : .complete)
     }
 
-    /// Starts the tasks whose hold is over.
+    /// Starts the tasks whose hold has ended.
     ///
-    /// - Returns: those tasks, in order.
+    /// - Returns: the started tasks, in order.
     mutating func startEnded(in store: inout Store, turn: inout ReconcileContext) -> [TaskID] {
         guard starts.hasEnded(at: turn.now) else { return [] }
         let ended = starts.takeEnded(at: turn.now)

@@ -1,4 +1,4 @@
-/// A dictionary that is saved by ascending key, so that equal states give equal bytes.
+/// A dictionary that is encoded in ascending key order, so that equal states produce equal bytes.
 @propertyWrapper
 struct SavedInOrder<Key: Hashable & Comparable & Sendable, Value: Sendable>: Sendable {
     var wrappedValue: [Key: Value]
@@ -25,7 +25,7 @@ extension SavedInOrder: Codable where Key: Codable, Value: Codable {
     }
 }
 
-/// A set that is saved in ascending order, so that equal states give equal bytes.
+/// A set that is encoded in ascending order, so that equal states produce equal bytes.
 @propertyWrapper
 struct SavedSorted<Element: Hashable & Comparable & Sendable>: Sendable {
     var wrappedValue: Set<Element>

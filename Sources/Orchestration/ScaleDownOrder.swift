@@ -1,12 +1,14 @@
 import Basics
 import SwarmModel
 
-/// Which slots a service keeps longest when it shrinks.
+/// The order in which a service keeps its slots when it scales down.
 ///
 /// - Source: REP-25, REP-26.
 enum ScaleDownOrder {
-    /// Sorts slots so that the first ones are kept: running before not running, low numbers
-    /// first, and level over the nodes; what is between nodes goes first.
+    /// Sorts slots so that those to keep come first.
+    ///
+    /// The order balances slots across nodes and prefers running slots and low slot numbers. Slots
+    /// that are not on exactly one node are removed first.
     static func sort(_ slots: [Slot]) -> [Slot] {
         let byState = slots.enumerated().sorted { one, other in
             (one.element.isRunning ? 0 : 1, one.element.place)
@@ -22,7 +24,8 @@ enum ScaleDownOrder {
         return ranked.sorted { ($0.rank, $0.position) < ($1.rank, $1.position) }.map(\.slot)
     }
 
-    /// The how-manieth of its node a slot is; last of all if it has no one node.
+    /// The slot's ordinal among the slots on its node, or the maximum if it is not on exactly one
+    /// node.
     private static func rank(of slot: Slot, counting onNode: inout [NodeID: Int]) -> Int {
         guard slot.tasks.count == 1, let node = slot.tasks[0].nodeID else { return .max }
         onNode[node, default: 0] += 1

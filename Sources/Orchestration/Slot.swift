@@ -2,25 +2,29 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// One place of a service with those of its tasks that count.
+/// A slot of a service, with its relevant tasks.
 ///
 /// - Source: OBJ-23.
 struct Slot: Sendable {
     let place: TaskSlot
-    /// Oldest first; never empty.
+    /// The tasks, oldest first.
+    ///
+    /// The list is never empty.
     let tasks: [SwarmTask]
 }
 
-/// The places of a service: those that are filled, and those that must be filled anew.
+/// A service's slots, divided into filled slots and slots that need a new task.
 ///
 /// - Source: REP-10 to REP-12.
 struct SlotSurvey: Sendable {
-    /// Slots ascending, then nodes ascending.
+    /// The filled slots, sorted by slot number and then by node.
     private(set) var updatable: [Slot] = []
-    /// Places that have tasks, none of which counts.
+    /// The slots that have tasks but do not count as filled.
     private(set) var dead: [Slot] = []
 
-    /// Looks at all places of a service; O(tasks of the service).
+    /// Scans all slots of a service.
+    ///
+    /// O(tasks of the service).
     init(of service: Service, in store: Store, history: RestartHistory) {
         for place in store.places(of: service.id) {
             let tasks = store.tasks(of: service.id, in: place)
@@ -33,7 +37,7 @@ struct SlotSurvey: Sendable {
         }
     }
 
-    /// The tasks by which a place counts as filled; empty if it does not.
+    /// The tasks that make a slot count as filled, or an empty list if it is not filled.
     ///
     /// - Source: REP-10, REP-11.
     static func updatable(

@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What updaters write into their service.
+/// Update status changes that updaters write to their service.
 extension Store {
     /// - Source: UPD-15.
     mutating func beginUpdate(of id: ServiceID) {
@@ -24,7 +24,9 @@ extension Store {
         put(service)
     }
 
-    /// Makes the previous spec the current one; does nothing without one.
+    /// Restores the previous spec.
+    ///
+    /// Does nothing if there is no previous spec.
     ///
     /// - Source: UPD-35, UPD-36, UPD-39.
     mutating func rollBackUpdate(of id: ServiceID, message: String) {
@@ -41,10 +43,11 @@ extension Store {
         put(service)
     }
 
-    /// Writes that an update or a rollback is through.
+    /// Marks an update or rollback as completed.
     ///
-    /// SwarmKit writes "update completed" over any other state, too. A rollback that leaves surplus
-    /// tasks would read as a completed update once they are cleaned up; what ended stays as it is.
+    /// Unlike SwarmKit, this does not overwrite other states with "update completed". Otherwise, a
+    /// rollback that leaves surplus tasks would appear as a completed update once they are cleaned
+    /// up.
     ///
     /// - Source: UPD-50.
     mutating func completeUpdate(of id: ServiceID) {

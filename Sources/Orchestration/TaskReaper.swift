@@ -2,11 +2,12 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Deletes tasks that are to go, and the oldest of a place's history beyond the limit.
+/// Deletes tasks that are marked for removal, and the oldest tasks of a slot beyond the history
+/// limit.
 ///
 /// - Source: LIF-30 to LIF-39.
 struct TaskReaper: Codable, Sendable {
-    /// A place of a service.
+    /// A slot of a service.
     struct Place: Hashable, Comparable, Codable, Sendable {
         let service: ServiceID
         let place: TaskSlot
@@ -24,14 +25,16 @@ struct TaskReaper: Codable, Sendable {
     private static let batching = Duration.milliseconds(250)
     private static let batchMaximum = 1_000
 
-    /// Places to inspect at the next tick.
+    /// The slots to inspect on the next tick.
     private var places = UniqueQueue<Place>()
-    /// Places with more than one task that still lives; inspected again when one of them moves.
+    /// Slots with more than one live task.
+    ///
+    /// They are inspected again when one of those tasks becomes history.
     @SavedSorted private var crowded: Set<Place> = []
     private var doomed = UniqueQueue<TaskID>()
     private(set) var nextDeadline: Moment?
 
-    /// A task was created: its place may have too many now.
+    /// Queues a new task's slot, which may now exceed the history limit.
     ///
     /// - Source: LIF-34.
     mutating func noteCreation(of task: SwarmTask, in store: Store, now: Moment) {
@@ -40,7 +43,7 @@ struct TaskReaper: Codable, Sendable {
         arm(now: now)
     }
 
-    /// A task ended, or is to go.
+    /// Handles a task that terminated or was marked for removal.
     ///
     /// - Source: LIF-34, LIF-36.
     mutating func noteChange(of task: SwarmTask, now: Moment) {
@@ -54,7 +57,7 @@ struct TaskReaper: Codable, Sendable {
         arm(now: now)
     }
 
-    /// Deletes at once what a former leader left to be deleted.
+    /// Immediately deletes the tasks that a previous leader marked for removal.
     ///
     /// - Source: LIF-38.
     mutating func sweep(_ store: inout Store) {
@@ -65,7 +68,7 @@ struct TaskReaper: Codable, Sendable {
         if nextDeadline == nil { nextDeadline = now + Self.batching }
     }
 
-    /// Ticks when the batch is full or old enough.
+    /// Processes the batch when it is full or its deadline has passed.
     ///
     /// - Source: LIF-37.
     mutating func run(_ store: inout Store, now: Moment) {
@@ -78,7 +81,7 @@ struct TaskReaper: Codable, Sendable {
         for id in leaving { store.remove(id) }
     }
 
-    /// The tasks of a place's history that are to be deleted, oldest first.
+    /// The tasks to delete from a slot's history, oldest first.
     ///
     /// - Source: LIF-30 to LIF-35, LIF-39.
     private mutating func surplus(of place: Place, in store: Store) -> [TaskID] {
@@ -108,12 +111,13 @@ struct TaskReaper: Codable, Sendable {
 }
 
 extension SwarmTask {
-    /// Wanted gone and not on any node any more: nothing is lost with it (LIF-36).
+    /// Whether the task is marked for removal and is not running on a node, so it is safe to delete
+    /// (LIF-36).
     fileprivate var mayBeDeleted: Bool {
         desiredState == .remove && (state < .assigned || state >= .complete)
     }
 
-    /// Ended, or never to run: history rather than life (LIF-33).
+    /// Whether the task has terminated or will never run (LIF-33).
     fileprivate var isHistory: Bool {
         isDead || (state < .assigned && desiredState > .running)
     }

@@ -1,4 +1,4 @@
-/// What is to be looked at, each once, in the order in which it was first asked for.
+/// A FIFO queue that ignores duplicates.
 struct UniqueQueue<Element: Hashable & Sendable>: Sendable {
     private(set) var elements: [Element] = []
     private var members: Set<Element> = []
@@ -10,7 +10,7 @@ struct UniqueQueue<Element: Hashable & Sendable>: Sendable {
         if members.insert(element).inserted { elements.append(element) }
     }
 
-    /// Takes everything out, in order.
+    /// Removes and returns all elements in order.
     mutating func takeAll() -> [Element] {
         guard !elements.isEmpty else { return [] }
         let taken = elements

@@ -1,15 +1,17 @@
 import Basics
 import SwarmModel
 
-/// How one run of an updater goes; settled when it starts.
+/// The settings of one updater run, fixed when the run starts.
 ///
 /// - Source: UPD-16, UPD-20.
 struct UpdatePlan: Codable, Sendable {
-    /// Whether it rolls back; what happens to the stored status later does not change that.
+    /// Whether the run is a rollback.
+    ///
+    /// Later changes to the stored status do not affect this value.
     let isRollback: Bool
-    /// How many slots needed replacement at the start; the base of the failure ratio.
+    /// The number of dirty slots at the start, which is the denominator of the failure ratio.
     let slotCount: Int
-    /// Slots in work at once; at least one.
+    /// The number of slots to update at a time, which is at least one.
     let parallelism: Int
     let delay: Duration
     let monitor: Duration
@@ -29,7 +31,7 @@ struct UpdatePlan: Codable, Sendable {
         order = config.order
     }
 
-    /// How long failures are watched for after the last slot.
+    /// How long to monitor for failures after the last slot is updated.
     ///
     /// - Source: UPD-19.
     var lastWatch: Duration { delay >= monitor ? delay + .seconds(1) : monitor }

@@ -2,23 +2,24 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// The updaters at work: at most one for each service.
+/// Manages the running updaters, at most one per service.
 ///
 /// - Source: UPD-10 to UPD-13.
 struct UpdateSupervisor: Codable, Sendable {
     @SavedInOrder private(set) var updaters: [ServiceID: Updater] = [:]
-    /// Updaters that may have something to do.
+    /// The services whose updaters may have work to do.
     private var queue = UniqueQueue<ServiceID>()
     private var deadlines = DeadlineQueue<ServiceID>()
 
     var nextDeadline: Moment? { deadlines.next }
 
-    /// Whether an updater is at work on the service.
+    /// Whether an updater is running for the service.
     func isUpdating(_ service: ServiceID) -> Bool { updaters.index(forKey: service) != nil }
 
-    /// Brings the slots of a service up to its spec, now or step by step.
+    /// Updates a service's slots to match its spec, starting a rolling update if necessary.
     ///
-    /// `slots` are those that are to be kept; they are updated by chance unless `keepingOrder`.
+    /// `slots` are the slots to keep. They are updated in random order unless `keepingOrder` is
+    /// true.
     ///
     /// - Source: UPD-10 to UPD-15.
     mutating func update(
@@ -66,7 +67,7 @@ struct UpdateSupervisor: Codable, Sendable {
         }
     }
 
-    /// A task came up or ended, or its hold is over.
+    /// Handles a task that started or terminated, or whose start delay ended.
     mutating func noteMove(
         of task: SwarmTask,
         in store: inout Store,
@@ -80,17 +81,17 @@ struct UpdateSupervisor: Codable, Sendable {
         queue.add(id)
     }
 
-    /// A task is gone from the store.
+    /// Handles a task that was deleted from the store.
     mutating func noteRemoval(of task: TaskID, of service: ServiceID, now: Moment) {
         guard isUpdating(service) else { return }
         updaters[service]?.noteRemoval(of: task, now: now)
         queue.add(service)
     }
 
-    /// The service is gone; its update ends without a word.
+    /// Cancels the update of a removed service without writing a status.
     mutating func cancel(_ service: ServiceID) { updaters[service] = nil }
 
-    /// Lets every updater go on that may.
+    /// Advances every updater that can make progress.
     mutating func advance(
         in store: inout Store,
         restarts: inout RestartSupervisor,
@@ -121,7 +122,9 @@ struct UpdateSupervisor: Codable, Sendable {
 }
 
 extension Service {
-    /// Whether its update or rollback stands still until it is updated again (UPD-64).
+    /// Whether the update or rollback is paused.
+    ///
+    /// It stays paused until the service is updated again (UPD-64).
     fileprivate var isUpdatePaused: Bool {
         switch updateStatus?.state {
         case .paused, .rollbackPaused: true

@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// Saved without what follows from the service's spec.
+/// Encoding omits the state that can be derived from the service's spec.
 extension Updater: Codable {
     private enum CodingKeys: String, CodingKey {
         case service, plan, slots, progress, rules

@@ -2,11 +2,11 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What an updater does about tasks it made that end.
+/// How an updater handles the termination of tasks that it created.
 ///
 /// - Source: UPD-30 to UPD-40.
 extension Updater {
-    /// A task of the service was seen past running.
+    /// Records that a task of the service reached a terminal state.
     ///
     /// - Source: UPD-30, UPD-31.
     mutating func noteEnd(of task: TaskID) {
@@ -14,9 +14,10 @@ extension Updater {
         progress.ended.append(task)
     }
 
-    /// Judges the tasks that ended.
+    /// Counts the failures among the terminated tasks.
     ///
-    /// - Returns: whether there was one failure too many, and the update was paused or rolled back.
+    /// - Returns: whether the maximum failure ratio was exceeded, which pauses or rolls back the
+    ///   update.
     mutating func actOnFailures(in store: inout Store, now: Moment) -> Bool {
         let ended = progress.ended
         progress.ended = []
@@ -38,7 +39,9 @@ extension Updater {
         return now - startedAt <= watchedAge
     }
 
-    /// How long after it came up a task's end counts; as long as the last watch lasts, in the end.
+    /// How long after its start a task's termination counts as a failure.
+    ///
+    /// During final monitoring, this is the final monitoring period.
     private var watchedAge: Duration {
         if case .monitoring = progress.phase { return plan.lastWatch }
         return plan.monitor

@@ -2,13 +2,13 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What a worker does with one slot.
+/// How a worker updates one slot.
 ///
 /// - Source: UPD-21 to UPD-29.
 extension Updater {
-    /// Starts on a slot.
+    /// Starts updating a slot.
     ///
-    /// - Returns: whether there is something to wait for.
+    /// - Returns: whether the worker must wait for a task.
     /// - Source: UPD-21.
     mutating func take(
         _ slot: PlannedSlot,
@@ -22,8 +22,10 @@ extension Updater {
         return replace(slot, in: &store, restarts: &restarts, turn: &turn)
     }
 
-    /// The task of the slot that already is what the service wants: one that runs rather than one
-    /// that shall, one that shall rather than one that is held back.
+    /// Returns the slot's task that already matches the spec.
+    ///
+    /// A running task is preferred, then a task whose desired state is running, then a task whose
+    /// start is delayed.
     private mutating func cleanTask(of slot: PlannedSlot, in store: Store) -> PlannedSlot.Member? {
         var best: (member: PlannedSlot.Member, rank: Int)?
         for member in slot.members where member.desired <= .running {
@@ -36,7 +38,7 @@ extension Updater {
         return best?.member
     }
 
-    /// Shuts the slot's other tasks down, and starts the kept one if it is held back.
+    /// Shuts down the slot's other tasks, and starts the kept task if its start is delayed.
     private mutating func keep(
         _ kept: PlannedSlot.Member,
         of slot: PlannedSlot,
@@ -53,10 +55,10 @@ extension Updater {
         return true
     }
 
-    /// Makes a new task for the slot.
+    /// Creates a replacement task for the slot.
     ///
-    /// Nothing is done if the service is gone, or if someone else has shut down meanwhile what
-    /// stop-first would shut down: then the slot has a replacement already.
+    /// Does nothing if the service no longer exists. With stop-first, it also does nothing if the
+    /// old tasks were shut down in the meantime, because the slot then already has a replacement.
     ///
     /// - Source: UPD-22 to UPD-24, UPD-28, UPD-29.
     private mutating func replace(
@@ -85,20 +87,20 @@ extension Updater {
         return true
     }
 
-    /// Those of the slot's tasks that counted at the start and still are to run.
+    /// The slot's tasks that were meant to run when the update started and still are.
     private func wanted(of members: [PlannedSlot.Member], in store: Store) -> [SwarmTask] {
         members.filter { $0.desired <= .running }
             .compactMap { store.task($0.id) }
             .filter { $0.desiredState <= .running }
     }
 
-    /// - Returns: the last of them, the one to wait for.
+    /// - Returns: the last task, which is the task to wait for.
     private func shutDown(_ tasks: [SwarmTask], in store: inout Store) -> SwarmTask? {
         for task in tasks { store.raiseDesired(of: task.id, to: .shutdown) }
         return tasks.last
     }
 
-    /// A task moved, or its hold ended: a worker may be done with its slot.
+    /// Frees a worker if a task's state change, or the end of its start delay, completes the slot.
     ///
     /// - Source: UPD-23, UPD-25, UPD-26.
     mutating func touch(
@@ -119,7 +121,7 @@ extension Updater {
         rest(from: now)
     }
 
-    /// A task is gone from the store: nobody can wait for it any more.
+    /// Frees the worker that is waiting for a deleted task.
     mutating func noteRemoval(of task: TaskID, now: Moment) {
         if progress.working.removeValue(forKey: task) != nil { rest(from: now) }
     }

@@ -2,16 +2,16 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Replaces the slots of one service that are not what it wants, a few at a time.
+/// Replaces the dirty slots of one service, a few at a time.
 ///
-/// Keeps at most `plan.parallelism` slots in work, rests for `plan.delay` after each, and watches
-/// the tasks it made. All waiting is state: ``touch(_:in:restarts:now:)`` says that a task it waits
-/// for moved, ``advance(in:restarts:turn:)`` does what has become possible, and ``wakeAt`` is when
-/// it wants to be asked next.
+/// The updater works on at most `plan.parallelism` slots at once, waits `plan.delay` after each
+/// slot, and monitors the tasks that it created. It never blocks. ``touch(_:in:restarts:now:)``
+/// reports a change to an awaited task, ``advance(in:restarts:turn:)`` does the work that is now
+/// possible, and ``wakeAt`` is the next deadline.
 ///
 /// - Source: UPD-16 to UPD-52.
 struct Updater: Sendable {
-    /// A slot as it was when the update started (UPD-29 and the races that follow from it).
+    /// A snapshot of a slot from the start of the update (see UPD-29 and the races that it causes).
     struct PlannedSlot: Codable, Sendable {
         struct Member: Codable, Sendable {
             let id: TaskID
@@ -26,49 +26,55 @@ struct Updater: Sendable {
         }
     }
 
-    /// What a worker waits for, by the task that moves it on.
+    /// The step that a worker is waiting on, keyed by the task that completes it.
     enum Step: Codable, Sendable {
-        /// A new task is to come up; `outgoing` are stopped once it runs (start-first only).
+        /// Waiting for a new task to start.
+        ///
+        /// With start-first, `outgoing` tasks are stopped once it is running.
         case replacing(outgoing: [TaskID])
-        /// A task that was there already is to be started.
+        /// Waiting for an existing task to be started.
         case promoting
     }
 
     enum Phase: Codable, Sendable {
-        /// Slots are handed to workers; failures are looked at.
+        /// Slots are assigned to workers, and failures are checked.
         case feeding
-        /// The workers finish what they have; failures wait.
+        /// The workers finish their current slots, and failure checks are deferred.
         case draining
-        /// All is done; failures are looked at until then.
+        /// All slots are updated, and failures are checked until the given time.
         case monitoring(until: Moment)
     }
 
-    /// A task this run made.
+    /// A task that this run created.
     struct Made: Codable, Sendable {
-        /// When it was seen to have come up, or to have failed to; `nil` before.
+        /// When the task was observed to start or to fail to start, or `nil` before that.
         var startedAt: Moment?
     }
 
-    /// All that changes while it runs.
+    /// The mutable state of a run.
     struct Progress: Codable, Sendable {
         var phase = Phase.feeding
-        /// Slots handed out so far.
+        /// The number of slots assigned to workers so far.
         var fed = 0
         @SavedInOrder var working: [TaskID: Step] = [:]
-        /// When the workers that rest will take another slot, earliest first.
+        /// When each delayed worker can take another slot, earliest first.
         var resting: [Moment] = []
         @SavedInOrder var made: [TaskID: Made] = [:]
-        /// Tasks that ended and were not looked at yet, in order.
+        /// The terminated tasks that have not been checked yet, in order.
         var ended: [TaskID] = []
         @SavedInOrder var failed: [TaskID: Moment] = [:]
-        /// Paused or rolled back: no more slots, no completion.
+        /// Whether the update was paused or rolled back.
+        ///
+        /// If so, it takes no more slots and does not complete.
         var isStopped = false
-        /// The deadline by which the supervisor will ask again.
+        /// The deadline at which the supervisor will advance the updater.
         var wakeAt: Moment?
     }
 
-    /// What is settled when it starts, in one piece: an updater is taken out of its dictionary and
-    /// put back for every task that moves.
+    /// The immutable state of a run.
+    ///
+    /// It is boxed because the updater is moved out of its dictionary and back on every task
+    /// change.
     private final class Order: Sendable {
         let service: Service
         let plan: UpdatePlan
@@ -106,18 +112,18 @@ struct Updater: Sendable {
     var slots: [PlannedSlot] { order.slots }
     var isStopped: Bool { progress.isStopped }
 
-    /// When it next has something to do though no task moves; `nil` if never.
+    /// The next time that the updater has work without a task change, or `nil` if there is none.
     var nextDeadline: Moment? {
         if case .monitoring(let end) = progress.phase { return end }
         return progress.resting.first
     }
 
-    /// Slots that are in work or rested from.
+    /// The number of workers that are updating a slot or waiting out the delay.
     var busyWorkers: Int { progress.working.count + progress.resting.count }
 
-    /// Does all that can be done at this moment.
+    /// Does all the work that is currently possible.
     ///
-    /// - Returns: whether the update is over.
+    /// - Returns: whether the update has ended.
     mutating func advance(
         in store: inout Store,
         restarts: inout RestartSupervisor,
@@ -143,7 +149,7 @@ struct Updater: Sendable {
         if over > 0 { progress.resting.removeFirst(over) }
     }
 
-    /// Hands slots to free workers; a failure that is one too many ends it.
+    /// Assigns slots to free workers, unless the maximum failure ratio is exceeded.
     ///
     /// - Source: UPD-17, UPD-18.
     private mutating func feed(
@@ -169,7 +175,7 @@ struct Updater: Sendable {
         if progress.fed == slots.count { progress.phase = .draining }
     }
 
-    /// A worker is done with its slot.
+    /// Starts the update delay for a worker that has finished its slot.
     ///
     /// - Source: UPD-27.
     mutating func rest(from now: Moment) {

@@ -1,9 +1,10 @@
 package import Basics
 import SwarmModel
 
-/// Whose turn it is at each load balancer: round robin, as the kernel keeps it for every node.
+/// The round-robin position of each load balancer, which the kernel tracks separately on every
+/// node.
 package struct BalancerTurns: Hashable, Sendable {
-    /// A service's balancer on one network of one node.
+    /// Identifies a service's load balancer on one network of one node.
     struct Key: Hashable, Comparable, Codable, Sendable {
         let node: NodeID
         let network: NetworkID
@@ -15,7 +16,7 @@ package struct BalancerTurns: Hashable, Sendable {
         }
     }
 
-    /// A task's place in the round.
+    /// A task's position in the rotation.
     struct Turn: Hashable, Comparable, Codable, Sendable {
         let place: TaskSlot
         let task: TaskID
@@ -34,9 +35,9 @@ package struct BalancerTurns: Hashable, Sendable {
 
     package init() {}
 
-    /// The position of the one after the last in the round; the round begins with the first.
+    /// Returns the index of the backend after the last one used, starting with the first.
     ///
-    /// `backends` are those who take part now, in the order of their turns.
+    /// `backends` are the current backends in rotation order.
     ///
     /// - Complexity: O(log n).
     func next(_ backends: [Backend], at key: Key) -> Int? {
@@ -53,14 +54,14 @@ package struct BalancerTurns: Hashable, Sendable {
 
     mutating func record(_ backend: Backend, at key: Key) { last[key] = Turn(backend.task) }
 
-    /// Forgets a service that is gone.
+    /// Discards the state of a removed service.
     package mutating func forget(_ service: ServiceID) {
         guard last.keys.contains(where: { $0.service == service }) else { return }
         last = last.filter { $0.key.service != service }
     }
 }
 
-/// Saved in the order of the keys, so that equal states give equal bytes.
+/// Entries are encoded in key order, so that equal states produce equal bytes.
 extension BalancerTurns: Codable {
     private struct Entry: Codable {
         let key: Key

@@ -2,9 +2,9 @@ package import Basics
 package import SwarmModel
 import SwarmStore
 
-/// Where the next connections go: through the routing mesh, or inside of a network.
+/// Routes connections through the routing mesh or within a network.
 ///
-/// - Source: ALC-3, ALC-24, ALC-30, ALC-40; the kernel's round robin.
+/// - Source: ALC-3, ALC-24, ALC-30, ALC-40, and the kernel's round-robin scheduling.
 package struct Connections<Ground: OverlayState> {
     let ground: Ground
     private let dns: EmbeddedDNS<Ground>
@@ -16,19 +16,21 @@ package struct Connections<Ground: OverlayState> {
 
     private var store: Store { ground.store }
 
-    /// An open way to containers, one of which answers each connection.
+    /// A working route to a set of containers.
+    ///
+    /// Each connection goes to one of them.
     package struct Route {
         package let way: RequestWay
         package let network: NetworkID?
         package let service: ServiceID?
-        /// The load balancer's address on the node that was asked, or the virtual one.
+        /// The load balancer address on the entry node, or the virtual IP.
         package let entryAddress: String
-        /// The port in the container; `nil` = the one its image exposes.
+        /// The container port, or `nil` for the port that the image exposes.
         package let port: UInt32?
         let key: BalancerTurns.Key?
         let backends: [Backend]
 
-        /// The task that the next connection reaches, with its node and address.
+        /// Returns the task that receives the next connection, with its node and address.
         package func next(
             _ turns: inout BalancerTurns
         ) -> (task: SwarmTask, node: NodeID, address: String)? {
@@ -41,15 +43,16 @@ package struct Connections<Ground: OverlayState> {
         }
     }
 
-    /// What a route was found for, and by which node.
+    /// The result of a route lookup, with the node where the connection enters.
     package struct Entry {
         package let node: NodeID
         package let route: Result<Route, RequestFailure>
     }
 
-    /// The way of connections to a target.
+    /// Looks up the route to a target.
     ///
-    /// - Throws: that the node or the asking task does not exist, which is no matter of networks.
+    /// - Throws: an error if the node or the client task does not exist. Network failures are
+    ///   returned in the result.
     package func entry(to target: RequestTarget) throws(EngineError) -> Entry {
         switch target {
         case .published(let node, let port):
@@ -81,7 +84,7 @@ extension Connections {
         return ingress(service, config, on: node)
     }
 
-    /// A port of a task on that very node (ALC-40).
+    /// Returns the route to a host-mode port of a task on this node (ALC-40).
     private func hostPort(_ port: UInt32, on node: Node) -> Route? {
         for task in store.tasks(on: node.id) where ground.serves(task.id) {
             guard let config = task.hostPort(port) else { continue }
@@ -164,7 +167,7 @@ extension Connections {
     }
 }
 
-// MARK: - Inside of a network
+// MARK: - Within a network
 
 extension Connections {
     private func inside(
@@ -185,7 +188,9 @@ extension Connections {
         }
     }
 
-    /// The client takes the first of the addresses, and the DNS lets each be the first in turn.
+    /// Routes directly to task addresses.
+    ///
+    /// The client uses the first address, and DNS rotates the order.
     private func direct(
         _ answer: NameAnswer,
         port: UInt32?,
@@ -251,14 +256,14 @@ extension Connections {
 }
 
 extension Service {
-    /// Whether its tasks join a network.
+    /// Whether the service's tasks attach to a network.
     func isOn(_ network: NetworkID) -> Bool {
         spec.task.networks.contains { $0.target == network }
     }
 }
 
 extension SwarmTask {
-    /// The port that its node publishes for it under a number, if it does.
+    /// The host-mode TCP port that the task publishes under this number, if any.
     fileprivate func hostPort(_ number: UInt32) -> PortConfig? {
         let ports = status.hostPorts + (endpoint?.ports.filter { $0.publishMode == .host } ?? [])
         return ports.first { $0.publishedPort == number && $0.transport == .tcp }

@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Says why a name stands for nothing where it was asked for.
+/// Explains why a name does not resolve from a given container.
 struct DNSExplanation<Ground: OverlayState> {
     private let ground: Ground
     private let asker: EmbeddedDNS<Ground>.Asker
@@ -62,7 +62,7 @@ struct DNSExplanation<Ground: OverlayState> {
 }
 
 extension Service {
-    /// Whether it is called so, or known so on some network.
+    /// Whether the service has this name, or this alias on any network.
     fileprivate func hasName(_ name: String) -> Bool {
         self.name.lowercased() == name
             || spec.task.networks.contains { $0.aliases.contains { $0.lowercased() == name } }

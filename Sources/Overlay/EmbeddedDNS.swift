@@ -2,13 +2,14 @@ import Basics
 package import SwarmModel
 import SwarmStore
 
-/// Answers names as the DNS of the engine on a task's node does.
+/// Resolves names like the embedded DNS server of the engine on a task's node.
 ///
-/// Each overlay network of the task is asked in turn, for the whole name first and then for what
-/// comes before the network's own name: `web.shop_default`. Only tasks that take connections have
-/// names, and a service's name goes with the last of them. The ingress network has no names.
+/// Each of the task's overlay networks is searched in turn, first for the whole name and then for
+/// the part before the network name, as in `web.shop_default`. Only tasks that accept connections
+/// have records, and a service name stops resolving when no such task remains. The ingress network
+/// has no records.
 ///
-/// - Source: the engine's network library: service records, aliases, `tasks.NAME`.
+/// - Source: the service records, aliases and `tasks.NAME` in the engine's networking library.
 package struct EmbeddedDNS<Ground: OverlayState> {
     let ground: Ground
 
@@ -16,10 +17,10 @@ package struct EmbeddedDNS<Ground: OverlayState> {
 
     private var store: Store { ground.store }
 
-    /// What a task's container gets for a name.
+    /// Resolves a name from a task's container.
     ///
-    /// - Throws: that there is no such container to ask from.
-    /// - Complexity: O(services + tasks of those that bear the name).
+    /// - Throws: an error if the task has no running container.
+    /// - Complexity: O(services + tasks of the matching services).
     package func answer(_ query: NameQuery) throws(EngineError) -> NameAnswer {
         let asker = try asker(query.task)
         let name = Self.normal(query.name)
@@ -39,7 +40,7 @@ package struct EmbeddedDNS<Ground: OverlayState> {
         return NameAnswer(.unknown, searched: searched, note: note)
     }
 
-    /// A running container, and where it runs.
+    /// The running container that makes a query, and its node.
     struct Asker {
         let task: SwarmTask
         let node: NodeID
@@ -56,19 +57,19 @@ package struct EmbeddedDNS<Ground: OverlayState> {
         return Asker(task: task, node: node)
     }
 
-    /// The networks with names, in the task's own order.
+    /// The task's networks that have DNS records, in attachment order.
     func networks(of task: SwarmTask) -> [Network] {
         task.networks.compactMap { store.network($0.network) }
             .filter { !$0.spec.ingress && !$0.spec.isNodeLocal }
     }
 
-    /// Letters count alike, large or small, and a dot at the end means nothing.
+    /// Lowercases a name and removes a trailing dot.
     static func normal(_ name: String) -> String {
         let lower = name.lowercased()
         return lower.hasSuffix(".") ? String(lower.dropLast()) : lower
     }
 
-    /// What is looked for where, in order: the whole name everywhere, then `NAME.NETWORK`.
+    /// The lookups to try in order: the whole name on every network, then `NAME.NETWORK`.
     private static func tries(_ name: String, _ networks: [Network]) -> [(String, Network)] {
         var tries = networks.map { (name, $0) }
         for network in networks {
@@ -80,7 +81,7 @@ package struct EmbeddedDNS<Ground: OverlayState> {
         return tries
     }
 
-    /// The container's own extra hosts, written `ADDRESS NAME …`.
+    /// Looks up a name in the container's extra hosts, which have the form `ADDRESS NAME …`.
     private func hostsFile(of task: SwarmTask, _ name: String) -> NameAnswer.Record? {
         for line in task.spec.value.container.hosts {
             let words = line.split(separator: " ").map(String.init)
@@ -117,9 +118,9 @@ package struct EmbeddedDNS<Ground: OverlayState> {
         return NameAnswer(kind, records, on: network.id)
     }
 
-    // MARK: - Who bears a name
+    // MARK: - Name matching
 
-    /// Tasks whose service has the name, or the alias, on a network.
+    /// The tasks whose service has this name or alias on a network.
     private func bearers(of name: String, on network: Network, from node: NodeID) -> [Backend] {
         store.services.filter { $0.mayBear(name, on: network.id) }.flatMap { service in
             ground.backends(of: service.id, on: network.id, seenFrom: node)
@@ -127,7 +128,9 @@ package struct EmbeddedDNS<Ground: OverlayState> {
         }
     }
 
-    /// The virtual addresses that stand for those tasks, each once; none in mode dnsrr (ALC-30).
+    /// The distinct virtual IPs of these tasks.
+    ///
+    /// There are none in dnsrr mode (ALC-30).
     private static func virtualIPs(
         of backends: [Backend],
         on network: Network
@@ -148,7 +151,7 @@ package struct EmbeddedDNS<Ground: OverlayState> {
         return records
     }
 
-    /// Containers by `SERVICE.SLOT.ID`, by the short id, or by a host name of their service.
+    /// Finds containers by `SERVICE.SLOT.ID`, short ID or configured hostname.
     private func containers(
         called name: String,
         on network: Network,
@@ -174,7 +177,9 @@ package struct EmbeddedDNS<Ground: OverlayState> {
         }
     }
 
-    /// An address of a container is answered with its name; virtual addresses have none.
+    /// Resolves a container's address to its name.
+    ///
+    /// Virtual IPs have no reverse record.
     private func reverse(
         _ address: String,
         on network: Network,
@@ -196,7 +201,8 @@ package struct EmbeddedDNS<Ground: OverlayState> {
 }
 
 extension Service {
-    /// Whether some task of it may have the name on a network: its present or previous spec says.
+    /// Whether any of the service's tasks may have this name on a network, based on the current and
+    /// previous specs.
     fileprivate func mayBear(_ name: String, on network: NetworkID) -> Bool {
         if self.name.lowercased() == name { return true }
         return [spec, previousSpec].compactMap(\.self).contains {
@@ -216,7 +222,7 @@ extension SwarmTask {
         serviceName.lowercased() == name || spec.value.aliases(on: network).contains(name)
     }
 
-    /// Its service's virtual address on a network, as it was when the task was allocated (ALC-2).
+    /// The service's virtual IP on a network, as recorded when the task was allocated (ALC-2).
     func virtualIP(on network: NetworkID) -> String? {
         endpoint?.virtualIPs.first { $0.network == network && !$0.address.isEmpty }?
             .address.withoutPrefix

@@ -2,44 +2,49 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// What the overlay networks stand on: the objects, the machines and their containers.
+/// The state that overlay networks depend on: the stored objects, the machines and their
+/// containers.
 ///
-/// The networks' state travels between the nodes' engines, not through the managers: it holds what
-/// is true on the machines, whether or not a manager knows.
+/// Network state is exchanged directly between engines, not through the managers. It therefore
+/// reflects the actual state of the machines, even if no manager knows it yet.
 package protocol OverlayState {
     var store: Store { get }
 
-    /// Whether a machine runs and is in the swarm.
+    /// Whether a machine is running and in the swarm.
     func isUp(_ node: NodeID) -> Bool
 
-    /// Whether one machine hears of another; a machine hears of itself.
+    /// Whether one machine can reach another.
+    ///
+    /// A machine always reaches itself.
     func reaches(_ node: NodeID, from: NodeID) -> Bool
 
-    /// Whether a task's container is in the load balancers: its process runs, is healthy if
-    /// anybody asks, and nobody has told it to stop (AGT-26, AGT-29).
+    /// Whether a task's container is in the load balancers.
+    ///
+    /// Its process must be running, healthy if it has a health check, and not being stopped
+    /// (AGT-26, AGT-29).
     func serves(_ task: TaskID) -> Bool
 
-    /// Whether a task's container has a process, healthy or not: it can ask for names.
+    /// Whether a task's container has a process, healthy or not, and so can make DNS queries.
     func hasProcess(_ task: TaskID) -> Bool
 
-    /// The address of a node's load balancer on a network, in CIDR form (ALC-24).
+    /// The address of a node's load balancer on a network, in CIDR notation (ALC-24).
     func loadBalancer(of node: NodeID, on network: NetworkID) -> String?
 }
 
-/// A task as a load balancer or a name has it: at an address of one network.
+/// A task and its address on one network, as used by load balancers and DNS.
 struct Backend {
     let task: SwarmTask
     let node: NodeID
-    /// Without the length of the prefix.
+    /// The address without a prefix length.
     let address: String
 }
 
 extension OverlayState {
     package func hasProcess(_ task: TaskID) -> Bool { serves(task) }
 
-    /// The tasks of a service that answer on a network, as one node sees them.
+    /// The tasks of a service that accept connections on a network, as seen from one node.
     ///
-    /// In the order of their places; that of an update's start-first pair comes twice.
+    /// The tasks are in slot order. A slot can appear twice during a start-first update.
     ///
     /// - Complexity: O(tasks of the service).
     func backends(of service: ServiceID, on network: NetworkID, seenFrom node: NodeID) -> [Backend]
@@ -58,13 +63,13 @@ extension OverlayState {
 }
 
 extension SwarmTask {
-    /// Its address on a network, without the length of the prefix.
+    /// The task's address on a network, without the prefix length.
     package func address(on network: NetworkID) -> String? {
         networks.first { $0.network == network }?.addresses.first.map(\.withoutPrefix)
     }
 }
 
 extension String {
-    /// An address in CIDR form without the length of its prefix.
+    /// A CIDR address without its prefix length.
     package var withoutPrefix: String { String(prefix { $0 != "/" }) }
 }

@@ -1,23 +1,26 @@
-/// The numbers a peer runs on; all peers of a group have the same.
+/// A peer's settings, which are the same for all peers in a group.
 ///
 /// - Source: RFT-1, RFT-2.
 package struct RaftConfiguration: Hashable, Codable, Sendable {
-    /// Ticks without a word of the leader after which a follower may campaign.
+    /// The election timeout, in ticks without a message from the leader.
     ///
-    /// Each waits this long and up to as long again, by lot. A leader gives up when it has not heard
-    /// from a quorum for this long.
+    /// Each follower waits a random time between this value and twice this value. A leader steps
+    /// down if a quorum has not responded for this long.
     package var electionTicks: Int
-    /// Ticks between two heartbeats of a leader.
+    /// The heartbeat interval in ticks.
     package var heartbeatTicks: Int
-    /// The most entries in one message.
+    /// The maximum number of entries per message.
     package var entriesPerMessage: Int
-    /// The most entries on their way to one follower without its word.
+    /// The maximum number of unacknowledged entries per follower.
     package var entriesInFlight: Int
-    /// Whether a peer first asks if it could win, so that one that was cut off disturbs nobody.
+    /// Whether a peer runs a pre-vote first, so that a partitioned peer cannot disrupt the group.
     package var usesPreVote: Bool
-    /// Whether a leader without a quorum gives up, and followers of a live leader give no votes.
+    /// Whether a leader without a quorum steps down, and followers of a live leader ignore vote
+    /// requests.
     package var checksQuorum: Bool
-    /// Faults planted by tests; none otherwise.
+    /// The bugs that tests inject.
+    ///
+    /// The set is empty outside tests.
     package var flaws: RaftFlaw
 
     package init(

@@ -1,5 +1,7 @@
 extension RaftPeer {
-    /// What a peer's disk holds: a value to stand for a disk, or to fill from a real one.
+    /// A peer's persistent state.
+    ///
+    /// It can simulate a disk or be loaded from a real one.
     ///
     /// It shares its entries with the peer's log.
     package struct Disk: Sendable {
@@ -7,7 +9,7 @@ extension RaftPeer {
         private(set) var rawSnapshot: RawSnapshot?
         private(set) var log = EntryLog()
 
-        /// An empty disk.
+        /// Creates an empty disk.
         package init() {}
 
         init(hardState: RaftHardState, snapshot: RawSnapshot?, log: EntryLog) {
@@ -16,18 +18,18 @@ extension RaftPeer {
             self.log = log
         }
 
-        /// The newest snapshot; what a restarted host begins its state with.
+        /// The latest snapshot, from which a restarted host restores its state.
         package var snapshot: Snapshot? { rawSnapshot.map(Snapshot.init(raw:)) }
-        /// The end of the log.
+        /// The position of the last log entry.
         package var lastPosition: RaftPosition { log.last }
-        /// The term of the entry at an index; `nil` if it is not there, or in the snapshot only.
+        /// The term of the entry at an index, or `nil` if the entry is missing or compacted.
         package func term(at index: UInt64) -> UInt64? { log.term(at: index) }
-        /// Whether anything was ever written.
+        /// Whether the disk has never been written to.
         package var isEmpty: Bool { hardState == RaftHardState() && log.isEmpty }
 
-        /// What is on the disk of a peer whose host has done the work of every Ready at once.
+        /// Creates the disk of a peer whose host has processed every Ready immediately.
         ///
-        /// A host that never is behind needs no disk while the peer runs.
+        /// Such a host does not need to maintain a disk while the peer is running.
         package init(of peer: RaftPeer) {
             self.init(
                 hardState: peer.core.hardState,
@@ -36,7 +38,7 @@ extension RaftPeer {
             )
         }
 
-        /// Writes what a Ready wants written.
+        /// Persists the snapshot, entries and hard state of a Ready.
         package mutating func write(_ ready: Ready) {
             if let snapshot = ready.raw.snapshot {
                 rawSnapshot = snapshot
@@ -47,7 +49,7 @@ extension RaftPeer {
             if let state = ready.raw.hardState { hardState = state }
         }
 
-        /// Writes a snapshot that the peer took itself, and drops entries it covers.
+        /// Saves a snapshot that the peer created, and compacts the entries that it covers.
         package mutating func save(_ snapshot: Snapshot, keeping kept: Int = 500) {
             rawSnapshot = snapshot.raw
             let index = snapshot.raw.position.index

@@ -1,4 +1,6 @@
-/// The number by which a peer is known in one raft group; never given to a second peer.
+/// A peer's ID in a Raft group.
+///
+/// IDs are never reused.
 ///
 /// - Source: ROL-8.
 package struct RaftID: Hashable, Comparable, Codable, Sendable, CustomStringConvertible {

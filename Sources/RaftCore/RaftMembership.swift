@@ -1,15 +1,15 @@
-/// Who votes, and who may never come back.
+/// The current voters, and the removed peers that can never rejoin.
 package struct RaftMembership: Hashable, Codable, Sendable {
-    /// Voters, by id.
+    /// The voters, sorted by ID.
     package private(set) var voters: [RaftID] = []
-    /// Ids of removed peers, by id.
+    /// The removed peers, sorted by ID.
     ///
     /// - Source: ROL-8.
     package private(set) var removed: [RaftID] = []
 
     package init() {}
 
-    /// How many voters decide.
+    /// The number of voters in a majority.
     ///
     /// - Source: RFT-22.
     package var quorum: Int { voters.count / 2 + 1 }
@@ -17,7 +17,7 @@ package struct RaftMembership: Hashable, Codable, Sendable {
     package func isVoter(_ id: RaftID) -> Bool { voters.contains(id) }
     package func isRemoved(_ id: RaftID) -> Bool { !removed.isEmpty && removed.contains(id) }
 
-    /// Why a change cannot be made to this membership; `nil` if it can.
+    /// Returns the reason why a change is invalid for this membership, or `nil` if it is valid.
     package func refusal(of change: RaftMembershipChange) -> RaftRefusal? {
         switch change {
         case .add(let id):
@@ -29,7 +29,9 @@ package struct RaftMembership: Hashable, Codable, Sendable {
         }
     }
 
-    /// Makes a change; one that does not fit changes nothing.
+    /// Applies a change.
+    ///
+    /// An invalid change has no effect.
     ///
     /// - Returns: whether the voters changed.
     mutating func apply(_ change: RaftMembershipChange) -> Bool {
@@ -48,12 +50,14 @@ package struct RaftMembership: Hashable, Codable, Sendable {
     }
 }
 
-/// A change of one voter; changes of more are made one after the other.
+/// The addition or removal of one voter.
+///
+/// Larger changes are made one voter at a time.
 package enum RaftMembershipChange: Hashable, Codable, Sendable {
     case add(RaftID)
     case remove(RaftID)
 
-    /// The voter that comes or goes.
+    /// The voter that is added or removed.
     package var id: RaftID {
         switch self {
         case .add(let id), .remove(let id): id

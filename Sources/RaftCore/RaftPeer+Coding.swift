@@ -70,7 +70,7 @@ extension RaftPeer.Message: Codable where Payload: Codable, State: Codable {
     }
 }
 
-/// A log with its entries spelled out.
+/// A log with typed entries, for encoding.
 private struct SavedLog<Payload: Codable & Sendable, State: Sendable>: Codable {
     var base: RaftPosition
     var entries: [RaftPeer<Payload, State>.Entry]
@@ -81,13 +81,16 @@ private struct SavedLog<Payload: Codable & Sendable, State: Sendable>: Codable {
             .map(RaftPeer.Entry.init(raw:))
     }
 
-    /// The log, unless its entries do not follow on each other.
+    /// Rebuilds the log, and throws if the entry indexes are not consecutive.
     func restored(_ decoder: any Decoder) throws -> EntryLog {
         var log = EntryLog(after: base)
         for entry in entries {
             guard entry.index == log.last.index + 1 else {
                 throw DecodingError.dataCorrupted(
-                    .init(codingPath: decoder.codingPath, debugDescription: "a gap in a raft log")
+                    .init(
+                        codingPath: decoder.codingPath,
+                        debugDescription: "the Raft log has a gap"
+                    )
                 )
             }
             log.append(entry.raw)

@@ -1,28 +1,29 @@
-/// What can be asked of a peer at any time.
+/// Read-only access to a peer's state.
 extension RaftPeer {
     package var id: RaftID { core.id }
     package var configuration: RaftConfiguration { core.configuration }
     package var role: RaftRole { core.role }
     package var isLeader: Bool { core.role == .leader }
-    /// Who leads, as far as this peer knows.
+    /// The current leader, as far as this peer knows.
     package var leader: RaftID? { core.leader }
     package var term: UInt64 { core.term }
-    /// The members, as far as this peer knows what is committed.
+    /// The membership as of this peer's commit index.
     package var membership: RaftMembership { core.membership }
-    /// The end of what this peer knows to be committed.
+    /// The highest index that this peer knows to be committed.
     package var commitIndex: UInt64 { core.commit }
-    /// The end of what was handed out to be applied.
+    /// The last index delivered to the host for applying.
     package var appliedIndex: UInt64 { core.applied }
-    /// The end of the log.
+    /// The position of the last log entry.
     package var lastPosition: RaftPosition { core.log.last }
-    /// What stands before the first entry that the log still has.
+    /// The position before the first entry that is still in the log.
     package var basePosition: RaftPosition { core.log.base }
-    /// To whom leadership is being handed over.
+    /// The target of the current leadership transfer.
     package var transferee: RaftID? { core.transferee }
 
-    /// Whether this leader has committed an entry of its own term, so that its state is current.
+    /// Whether this leader has committed an entry in its own term, which means that its state is
+    /// current.
     ///
-    /// A leader's other parts start only then, and after it is applied.
+    /// The leader's other components start only after that entry is applied.
     ///
     /// - Source: RFT-4.
     package var isEstablished: Bool {
@@ -30,27 +31,31 @@ extension RaftPeer {
             && core.applied == core.commit
     }
 
-    /// Whether a membership change is on its way and no other may be proposed.
+    /// Whether a membership change is in progress, which blocks further changes.
     package var hasPendingMembershipChange: Bool { core.commit < core.pendingMembershipIndex }
 
-    /// The newest snapshot.
+    /// The latest snapshot.
     package var snapshot: Snapshot? { core.snapshot.map(Snapshot.init(raw:)) }
 
-    /// After how many ticks the next one does something; `nil` if no number of them does.
+    /// The number of ticks until a tick has an effect, or `nil` if no tick will.
     ///
-    /// A host may sleep until then and catch up with ``advance(ticks:)`` before any other call.
+    /// A host may sleep until then, but must catch up with ``advance(ticks:)`` before any other
+    /// call.
     package var ticksUntilWork: Int? { core.ticksUntilWork }
 
-    /// Whether time means anything to this peer: not to a leader that is the only voter.
+    /// Whether ticks affect this peer.
+    ///
+    /// They do not affect a leader that is the only voter.
     package var needsTicks: Bool { ticksUntilWork != nil }
 
-    /// An entry that the log still has.
+    /// Returns the entry at an index, or `nil` if it is not in the log.
     package func entry(at index: UInt64) -> Entry? {
         guard index > core.log.base.index, index <= core.log.last.index else { return nil }
         return Entry(raw: core.log[index])
     }
 
-    /// What a leader knows of a voter; `nil` from any other peer or of none.
+    /// Returns the replication status of a voter, or `nil` if this peer is not the leader or `peer`
+    /// is not a voter.
     package func follower(_ peer: RaftID) -> RaftFollower? {
         guard core.role == .leader, let position = core.progressIndex(of: peer) else { return nil }
         let progress = core.progress[position]
@@ -62,12 +67,14 @@ extension RaftPeer {
     }
 }
 
-/// What a leader knows of a voter.
+/// A voter's replication status, as seen by the leader.
 package struct RaftFollower: Hashable, Sendable {
-    /// The highest index known to be the same in both logs.
+    /// The highest index known to match in both logs.
     package var match: UInt64
-    /// Whether it was heard of since the leader last checked its quorum.
+    /// Whether the voter has responded since the last quorum check.
     package var isActive: Bool
-    /// Whether entries are sent ahead; not while the leader searches where the logs agree.
+    /// Whether entries are pipelined.
+    ///
+    /// This is false while the leader probes for the match index.
     package var isReplicating: Bool
 }

@@ -1,20 +1,21 @@
 package import Basics
 
-/// One peer of a raft group: a value that takes ticks and messages and hands out what to do.
+/// One peer of a Raft group, as a value that consumes ticks and messages and outputs work for its
+/// host.
 ///
-/// The host owns time, disk and network. It calls ``tick()`` once a second of its time, ``step(_:)``
-/// for every message that arrives, and after each call, while ``hasReady``, takes a ``Ready`` and does
-/// its work in the order described there. Nothing else is needed: there is no call to say that a
-/// Ready is done. Readies may queue up behind a slow disk as long as each one's work is done in order.
+/// The host provides the clock, disk and network. It calls ``tick()`` once per second and
+/// ``step(_:)`` for every incoming message. After each call, while ``hasReady`` is true, it takes a
+/// ``Ready`` and processes it in the documented order. A Ready needs no acknowledgment. Ready
+/// values may queue up behind a slow disk as long as they are processed in order.
 ///
-/// `Payload` is what entries carry, `State` what snapshots carry; both are kept once and shared by all
-/// peers, messages and disks of the process that refer to them.
+/// `Payload` is the content of entries, and `State` is the content of snapshots. Each value is
+/// stored once and shared by all peers, messages and disks in the process.
 ///
-/// A membership change takes effect for each peer when the peer learns that it is committed.
+/// A membership change takes effect on each peer when that peer learns that it is committed.
 ///
 /// - Source: RFT-1 to RFT-8, RFT-20 to RFT-22, ROL-8.
 package struct RaftPeer<Payload: Sendable, State: Sendable>: Sendable {
-    /// The peer, in an array of one: to hand a peer around costs no more than a reference.
+    /// The core, stored in a one-element array so that passing a peer copies only a reference.
     private var cell: [PeerCore]
 
     var core: PeerCore {
@@ -24,15 +25,17 @@ package struct RaftPeer<Payload: Sendable, State: Sendable>: Sendable {
 
     init(core: PeerCore) { cell = [core] }
 
-    /// A peer of a new group, or with no voters one that is to be added to a group.
+    /// Creates a peer of a new group or, if `voters` is empty, a peer that will join an existing
+    /// group.
     ///
-    /// The first Ready of a new group's peer commits one membership entry for each voter.
+    /// In a new group, the peer's first Ready commits one membership entry per voter.
     ///
     /// - Parameters:
-    ///   - id: a number that no peer of the group ever had.
-    ///   - voters: all first peers of the group, the same for each of them; empty for one that joins.
-    ///   - configuration: the same for all peers of the group.
-    ///   - random: where this peer draws its election timeouts from.
+    ///   - id: an ID that the group has never used.
+    ///   - voters: the group's initial voters, identical on each of them, or empty for a joining
+    ///     peer.
+    ///   - configuration: the settings, which must be the same for all peers in the group.
+    ///   - random: the generator for randomized election timeouts.
     package init(
         id: RaftID,
         voters: [RaftID],
@@ -43,18 +46,18 @@ package struct RaftPeer<Payload: Sendable, State: Sendable>: Sendable {
         core.bootstrap(voters: voters)
     }
 
-    /// A peer that was stopped or has crashed, from what reached its disk.
+    /// Restores a stopped or crashed peer from its disk.
     ///
-    /// The host puts the disk's snapshot in the place of its state first; the first Ready then hands
-    /// out the entries that are known to be committed after it.
+    /// The host must first restore its state from the disk's snapshot. The first Ready then
+    /// delivers the later entries that are known to be committed.
     ///
     /// - Parameters:
-    ///   - id: the number it had before.
-    ///   - disk: what it had written; empty for a peer that never wrote anything.
-    ///   - isForcedNewGroup: whether to go on as the only voter, without entries that are not known
-    ///     to be committed (RFT-7).
-    ///   - configuration: the same for all peers of the group.
-    ///   - random: where this peer draws its election timeouts from.
+    ///   - id: the peer's previous ID.
+    ///   - disk: the peer's persistent state, which is empty if it never wrote anything.
+    ///   - isForcedNewGroup: whether to continue as the only voter and discard the entries that are
+    ///     not known to be committed (RFT-7).
+    ///   - configuration: the settings, which must be the same for all peers in the group.
+    ///   - random: the generator for randomized election timeouts.
     package init(
         id: RaftID,
         restoring disk: Disk,
@@ -69,27 +72,31 @@ package struct RaftPeer<Payload: Sendable, State: Sendable>: Sendable {
 
     // MARK: Inputs
 
-    /// Lets one tick pass: a second (RFT-1).
+    /// Advances by one tick, which is one second (RFT-1).
     package mutating func tick() { core.tick() }
 
-    /// Does what that many calls of ``tick()`` would; idle ticks among them cost nothing.
+    /// Has the same effect as calling ``tick()`` `ticks` times, but idle ticks cost nothing.
     package mutating func advance(ticks: Int) { core.advance(ticks: ticks) }
 
-    /// Takes in a message; one for somebody else or of a removed peer is ignored.
+    /// Processes a message.
+    ///
+    /// Messages for another peer or from a removed peer are ignored.
     ///
     /// - Source: RFT-8.
     package mutating func step(_ message: Message) { core.step(message.raw) }
 
-    /// Adds a payload to the leader's log.
+    /// Appends a payload to the leader's log.
     ///
-    /// - Returns: where it stands. It is committed when a Ready hands out an entry of that index and
-    ///   term, and lost when one hands out another term at that index.
+    /// - Returns: the entry's position. The entry is committed when a Ready delivers an entry with
+    ///   that index and term. It is lost if a Ready delivers a different term at that index.
     /// - Source: RFT-3.
     package mutating func propose(_ payload: Payload) throws(RaftRefusal) -> RaftPosition {
         try core.propose(.payload, body: PayloadBox(payload))
     }
 
-    /// Adds a change of the membership to the leader's log, one at a time.
+    /// Appends a membership change to the leader's log.
+    ///
+    /// Only one change can be pending at a time.
     ///
     /// - Source: ROL-1, ROL-8.
     package mutating func proposeMembership(_ change: RaftMembershipChange) throws(RaftRefusal)
@@ -98,41 +105,49 @@ package struct RaftPeer<Payload: Sendable, State: Sendable>: Sendable {
         try core.propose(change)
     }
 
-    /// Begins to hand leadership over to a voter; proposals are refused meanwhile.
+    /// Starts a leadership transfer to a voter.
     ///
-    /// After an election timeout without success the leader goes on.
+    /// Proposals are rejected during the transfer.
+    ///
+    /// The transfer is aborted if it does not finish within an election timeout.
     ///
     /// - Source: ROL-4.
     package mutating func transferLeadership(to peer: RaftID) throws(RaftRefusal) {
         try core.transferLeadership(to: peer)
     }
 
-    /// Stands for election without waiting; a sole voter leads at once.
+    /// Starts an election immediately.
+    ///
+    /// A sole voter becomes the leader right away.
     package mutating func campaign() { core.campaign() }
 
-    /// Asks for the index as of which a read is linearizable; a later Ready brings it.
+    /// Requests the index at which a read is linearizable.
     ///
-    /// The leader confirms with a round to a quorum that it still leads; a follower passes the read on.
-    /// A read that is lost on the way gets no answer.
+    /// A later Ready delivers the result.
+    ///
+    /// The leader confirms its leadership with a round trip to a quorum, and a follower forwards
+    /// the read to the leader. A read that is lost in transit gets no response.
     package mutating func readIndex(token: UInt64) throws(RaftRefusal) {
         try core.readIndex(token: token)
     }
 
-    /// Notes that messages do not get through to a peer.
+    /// Reports that a peer is unreachable.
     package mutating func reportUnreachable(_ peer: RaftID) { core.reportUnreachable(peer) }
 
-    /// Notes what became of an ``Message`` with a snapshot; a lost one is found out without, but later.
+    /// Reports whether a ``Message`` with a snapshot was delivered.
+    ///
+    /// Without this report, a lost snapshot takes longer to detect.
     package mutating func reportSnapshot(to peer: RaftID, isDelivered: Bool) {
         core.reportSnapshot(to: peer, isDelivered: isDelivered)
     }
 
-    /// Puts the state in the place of the entries that were handed out as committed.
+    /// Replaces the committed entries that were already delivered with a snapshot of `state`.
     ///
     /// - Parameters:
-    ///   - state: the host's state after the last entry that was handed out.
-    ///   - kept: entries to keep for followers that are a little behind.
-    /// - Returns: the snapshot, for ``Disk/save(_:keeping:)``; `nil` if it would hold nothing new, or
-    ///   if a Ready with committed entries waits.
+    ///   - state: the host's state after applying the last delivered entry.
+    ///   - kept: the number of entries to keep for followers that are slightly behind.
+    /// - Returns: the snapshot to pass to ``Disk/save(_:keeping:)``, or `nil` if there are no new
+    ///   entries or a Ready with committed entries is pending.
     /// - Source: RFT-1.
     package mutating func compact(_ state: State, keeping kept: Int = 500) -> Snapshot? {
         core.compact(body: PayloadBox(state), keeping: UInt64(max(0, kept)))
@@ -141,19 +156,19 @@ package struct RaftPeer<Payload: Sendable, State: Sendable>: Sendable {
 
     // MARK: Outputs
 
-    /// Whether ``takeReady()`` would hand out anything.
+    /// Whether ``takeReady()`` would return any work.
     package var hasReady: Bool { core.hasReady }
 
-    /// Hands out what has come up since the last time.
+    /// Returns the work that has accumulated since the last call.
     package mutating func takeReady() -> Ready {
         var ready = Ready()
         core.collect(into: &ready.raw)
         return ready
     }
 
-    /// Hands out what has come up in the place of an old Ready, whose memory is used again.
+    /// Stores the accumulated work in an existing Ready, reusing its memory.
     ///
-    /// - Returns: whether there was anything; if not, the old Ready stays as it is.
+    /// - Returns: whether there was any work. If not, `ready` is unchanged.
     package mutating func takeReady(into ready: inout Ready) -> Bool {
         guard core.hasReady else { return false }
         core.collect(into: &ready.raw)

@@ -1,36 +1,38 @@
 extension RaftPeer {
-    /// What a peer wants done, in this order.
+    /// The work that the host must do for a peer, in this order.
     ///
-    /// 1. Write ``snapshot``, ``entries`` and ``hardState`` to disk, all or nothing
-    ///    (``Disk/write(_:)``). What is lost before that was never promised to anybody.
+    /// 1. Write ``snapshot``, ``entries`` and ``hardState`` to disk atomically
+    ///   (``Disk/write(_:)``). Data that is lost before this write was never acknowledged.
     /// 2. Send ``messages``.
-    /// 3. Put the snapshot's state in the place of the own state, then apply ``committed``.
-    /// 4. Answer ``reads``.
+    /// 3. Restore the host's state from the snapshot, then apply ``committed``.
+    /// 4. Complete ``reads``.
     package struct Ready: Sendable {
         var raw = RawReady()
 
         package init() {}
 
-        /// Term, vote and commit index, if they changed.
+        /// The term, vote and commit index, if they changed.
         package var hardState: RaftHardState? { raw.hardState }
-        /// Role and leader, if they changed.
+        /// The role and leader, if they changed.
         package var softState: RaftSoftState? { raw.softState }
-        /// A leader's snapshot, which replaces the whole log and the state.
+        /// A snapshot from the leader, which replaces the whole log and the state.
         package var snapshot: Snapshot? { raw.snapshot.map(Snapshot.init(raw:)) }
-        /// Entries to write; those on disk from the first one's index on are void.
+        /// The entries to write.
+        ///
+        /// They replace all entries on disk at or after the first entry's index.
         package var entries: Entries { Entries(raw: raw.entries) }
         package var messages: Messages { Messages(raw: raw.messages) }
-        /// Entries to apply.
+        /// The entries to apply.
         package var committed: Entries { Entries(raw: raw.committed) }
         package var reads: [RaftRead] { raw.reads }
 
-        /// Whether there is something that must be on disk before the messages are sent.
+        /// Whether any data must be written to disk before the messages are sent.
         package var mustWrite: Bool {
             raw.hardState != nil || raw.snapshot != nil || !raw.entries.isEmpty
         }
     }
 
-    /// Entries in the order of their indexes.
+    /// Entries in index order.
     package struct Entries: RandomAccessCollection, Sendable {
         let raw: [RawEntry]
 
@@ -39,7 +41,8 @@ extension RaftPeer {
         package subscript(position: Int) -> Entry { Entry(raw: raw[position]) }
         package func makeIterator() -> Iterator { Iterator(raw: raw) }
 
-        /// An iterator of its own: the standard one would know nothing of these types' shape.
+        /// A custom iterator, because the default iterator is not specialized for these generic
+        /// types.
         package struct Iterator: IteratorProtocol {
             private let raw: [RawEntry]
             private var position = 0
@@ -54,7 +57,7 @@ extension RaftPeer {
         }
     }
 
-    /// Messages in the order in which they are to be sent.
+    /// Messages in sending order.
     package struct Messages: RandomAccessCollection, Sendable {
         let raw: [RawMessage]
 
@@ -63,7 +66,8 @@ extension RaftPeer {
         package subscript(position: Int) -> Message { Message(raw: raw[position]) }
         package func makeIterator() -> Iterator { Iterator(raw: raw) }
 
-        /// An iterator of its own: the standard one would know nothing of these types' shape.
+        /// A custom iterator, because the default iterator is not specialized for these generic
+        /// types.
         package struct Iterator: IteratorProtocol {
             private let raw: [RawMessage]
             private var position = 0
@@ -78,15 +82,17 @@ extension RaftPeer {
         }
     }
 
-    /// One entry of the log.
+    /// A log entry.
     package struct Entry: Sendable {
         let raw: RawEntry
 
         package enum Content: Sendable {
-            /// A new leader's first entry; nothing to apply.
+            /// The no-op entry that a new leader appends.
             case empty
             case payload(Payload)
-            /// Already in effect for the peer that hands it out as committed.
+            /// A membership change.
+            ///
+            /// It is already in effect on the peer that delivers it as committed.
             case membership(RaftMembershipChange)
         }
 
@@ -107,7 +113,7 @@ extension RaftPeer {
         package var membershipChange: RaftMembershipChange? { raw.membershipChange }
     }
 
-    /// A state as of an index, in the place of all entries up to it.
+    /// The state as of an index, which replaces all entries through that index.
     package struct Snapshot: Sendable {
         let raw: RawSnapshot
 
@@ -118,7 +124,7 @@ extension RaftPeer {
         }
     }
 
-    /// What one peer says to another.
+    /// A message from one peer to another.
     package struct Message: Sendable {
         let raw: RawMessage
 
@@ -126,11 +132,11 @@ extension RaftPeer {
         package var to: RaftID { raw.to }
         package var term: UInt64 { raw.term }
         package var kind: RaftMessageKind { raw.kind }
-        /// In an answer: whether it is a no.
+        /// In a response, whether the request was rejected.
         package var isRejected: Bool { raw.isRejected }
-        /// What the entries follow on, or what is acknowledged.
+        /// The index before the entries, or the acknowledged index.
         package var index: UInt64 { raw.index }
-        /// The leader's commit index, as far as the receiver may take it over.
+        /// The leader's commit index, up to the point that the receiver may adopt.
         package var commit: UInt64 { raw.commit }
         package var entries: Entries { Entries(raw: raw.entries) }
         package var snapshot: Snapshot? { raw.snapshot.map(Snapshot.init(raw:)) }

@@ -1,19 +1,21 @@
-/// What a peer is in its present term.
+/// A peer's role in its current term.
 package enum RaftRole: String, Hashable, Codable, Sendable {
     case follower
-    /// Asks whether an election could be won, without disturbing the present term.
+    /// The peer is running a pre-vote to check whether it could win, without incrementing the term.
     case preCandidate
     case candidate
     case leader
 }
 
-/// What must be on disk before any message that rests on it is sent.
+/// The state that must be persisted before any message that depends on it is sent.
 package struct RaftHardState: Hashable, Codable, Sendable {
-    /// The latest term this peer has seen; grows only.
+    /// The latest term that this peer has seen.
+    ///
+    /// It never decreases.
     package var term: UInt64
-    /// Who got this peer's vote in that term.
+    /// The candidate that this peer voted for in that term.
     package var vote: RaftID?
-    /// The highest index known to be committed; 0 for none.
+    /// The highest index known to be committed, or 0 if there is none.
     package var commit: UInt64
 
     package init(term: UInt64 = 0, vote: RaftID? = nil, commit: UInt64 = 0) {
@@ -23,13 +25,13 @@ package struct RaftHardState: Hashable, Codable, Sendable {
     }
 }
 
-/// What a peer believes about the present, and forgets when it stops.
+/// A peer's volatile state, which is lost when it stops.
 package struct RaftSoftState: Hashable, Codable, Sendable {
     package var role: RaftRole
     package var leader: RaftID?
 }
 
-/// Where an entry stands: its index and the term of the leader that made it.
+/// An entry's index, and the term of the leader that created it.
 package struct RaftPosition: Hashable, Codable, Sendable {
     package var index: UInt64
     package var term: UInt64
@@ -40,28 +42,30 @@ package struct RaftPosition: Hashable, Codable, Sendable {
     }
 }
 
-/// The answer to a linearizable read.
+/// The result of a linearizable read.
 package struct RaftRead: Hashable, Codable, Sendable {
-    /// What the asker gave to tell its reads apart.
+    /// The token that the caller passed to identify the read.
     package var token: UInt64
-    /// The state as of this index answers the read; `nil` if leadership was lost, so ask again.
+    /// The index at which the state satisfies the read, or `nil` if leadership was lost and the
+    /// caller must retry.
     ///
-    /// By the time a Ready hands it out, all entries up to it have been handed out for applying.
+    /// By the time a Ready delivers the read, all entries through this index have been delivered
+    /// for applying.
     package var index: UInt64?
 }
 
-/// Why a peer does not take a request.
+/// The reason why a peer rejects a request.
 package enum RaftRefusal: Error, Hashable, Codable, Sendable {
-    /// Only the leader does this; requests are never passed on (RFT-3).
+    /// Only the leader can handle the request, and requests are never forwarded (RFT-3).
     case notLeader(leader: RaftID?)
-    /// Leadership is being handed over; nothing is taken meanwhile.
+    /// A leadership transfer is in progress.
     case transferring
-    /// A change of the membership is in the log and not yet committed.
+    /// An earlier membership change is not committed yet.
     case membershipPending
-    /// The id belonged to a peer that was removed and is never accepted again (ROL-8).
+    /// The ID belonged to a removed peer and can never be reused (ROL-8).
     case idWasRemoved
     case alreadyMember
     case notMember
-    /// A group without voters could never decide anything again.
+    /// The last voter cannot be removed, because the group could never commit again.
     case lastVoter
 }

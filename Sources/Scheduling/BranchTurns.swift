@@ -1,22 +1,25 @@
 package import Basics
 
-/// Which branch of a spread is asked first, another one each time.
+/// Randomizes which branch of a spread tree is visited first.
 ///
-/// SwarmKit ranges over a Go map (scheduler.go: `scheduleNTasksOnSubtree`), and a small one begins at
-/// one of its eight places by chance. It matters, as the first branch gets what is left over, and a
-/// branch whose nodes are all shut out gives its share back to be levelled once more: so four tasks fall
-/// 3 and 1 on two zones beside unlabelled nodes that a constraint shuts out, three times of four, and
-/// 2 and 2 else.
+/// SwarmKit ranges over a Go map (scheduler.go: `scheduleNTasksOnSubtree`), and iteration of a
+/// small map starts at a random one of its eight slots. The order matters because the first branch
+/// gets the remainder, and a branch with no eligible nodes returns its share for redistribution.
+/// For example, with two zones plus unlabeled nodes that a constraint excludes, four tasks split 3
+/// and 1 in three out of four runs, and 2 and 2 otherwise.
 package struct BranchTurns: Sendable {
     private static let places = 8
 
-    /// `nil` = always the first one.
+    /// The generator, or `nil` to always start with the first branch.
     private var random: SeededGenerator?
 
-    /// Chance hangs on the group's first task alone, so that nothing else changes with it.
+    /// Seeds the generator from the group's first task alone, so that no other random values are
+    /// affected.
     package init(of task: TaskID?) { random = task.map { SeededGenerator(seed: $0.seed) } }
 
-    /// The branch to begin with, among so many; the others follow it round.
+    /// Returns the first of `count` branches to visit.
+    ///
+    /// The rest follow in cyclic order.
     package mutating func next(of count: Int) -> Int {
         guard let draw = random?.next() else { return 0 }
         let place = Int(draw % UInt64(max(Self.places, count)))

@@ -1,6 +1,6 @@
 import Basics
 
-/// Puts a run off until writes pause for 50 ms, but not for more than a second.
+/// Delays a run until writes pause for 50 ms, but for no more than one second.
 ///
 /// - Source: SCH-10, SCH-11.
 struct Debounce: Codable, Sendable {
@@ -9,10 +9,10 @@ struct Debounce: Codable, Sendable {
 
     private var started: Moment?
     private(set) var deadline: Moment?
-    /// Whether a run is to be made now.
+    /// Whether a run is due.
     private(set) var isDue = false
 
-    /// A commit was seen.
+    /// Records a commit.
     mutating func commit(at now: Moment) {
         guard let started, deadline != nil else {
             started = now
@@ -30,14 +30,14 @@ struct Debounce: Codable, Sendable {
         if let deadline, deadline <= now { makeDue() }
     }
 
-    /// Asks for a run without waiting.
+    /// Requests an immediate run.
     mutating func makeDue() {
         isDue = true
         deadline = nil
         started = nil
     }
 
-    /// Whether a run is due; it is not any more afterwards.
+    /// Returns whether a run is due, and clears the flag.
     mutating func takeDue() -> Bool {
         defer { isDue = false }
         return isDue

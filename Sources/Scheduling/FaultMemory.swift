@@ -1,12 +1,12 @@
 import Basics
 import SwarmModel
 
-/// Failures of the last five minutes by service version and node.
+/// Task failures in the last five minutes, by service version and node.
 ///
 /// - Source: RNK-1, RNK-2.
 struct FaultMemory: Sendable {
     private static let window = Duration.seconds(300)
-    /// From this many failures on a node is ranked behind all that have fewer.
+    /// A node with at least this many failures ranks behind all nodes with fewer.
     static let limit: Int32 = 5
 
     struct Subject: Hashable, Codable, Sendable {
@@ -25,7 +25,9 @@ struct FaultMemory: Sendable {
         let moment: Moment
     }
 
-    /// In the order in which they happened; what lies before `start` is forgotten.
+    /// The failures in chronological order.
+    ///
+    /// Entries before `start` have expired.
     private var faults: [Fault] = []
     private var start = 0
     private var counts: [Subject: [NodeID: Int32]] = [:]
@@ -38,7 +40,7 @@ struct FaultMemory: Sendable {
         counts[fault.subject, default: [:]][node, default: 0] += 1
     }
 
-    /// Forgets what is more than five minutes old.
+    /// Discards failures that are more than five minutes old.
     mutating func expire(at now: Moment) {
         while start < faults.count, faults[start].moment + Self.window < now {
             forget(faults[start])
@@ -50,7 +52,7 @@ struct FaultMemory: Sendable {
         }
     }
 
-    /// Forgets a node that is gone.
+    /// Discards the failures of a removed node.
     mutating func forget(_ node: NodeID) {
         guard faults[start...].contains(where: { $0.node == node }) else { return }
         faults = faults[start...].filter { $0.node != node }
@@ -60,7 +62,7 @@ struct FaultMemory: Sendable {
 
     func count(_ subject: Subject, on node: NodeID) -> Int32 { counts[subject]?[node] ?? 0 }
 
-    /// The nodes on which the subject failed often enough to be ranked by it, with their failures.
+    /// The failure counts of the nodes on which `subject` has reached the limit.
     func faulty(_ subject: Subject) -> [NodeID: Int32] {
         guard let nodes = counts[subject] else { return [:] }
         return nodes.filter { $0.value >= Self.limit }

@@ -1,12 +1,14 @@
 import SwarmModel
 
-/// Which nodes meet the fixed needs of a group, found once and kept until a node changes.
+/// Caches which nodes meet a group's static requirements, until a node changes.
 struct FixedFit: Sendable {
     private static let met: UInt8 = .max - 1
     private static let unknown: UInt8 = .max
 
     private let needs: FixedNeeds
-    /// Per node position: a refusal's raw value or one of the two above; empty = all nodes meet.
+    /// For each node index, a `Refusal` raw value, `met` or `unknown`.
+    ///
+    /// Empty if all nodes qualify.
     private var answers: [UInt8]
 
     init(_ needs: FixedNeeds, nodes: NodeSet) {
@@ -24,14 +26,16 @@ struct FixedFit: Sendable {
     }
 }
 
-/// The answers of ``FixedFit`` for the latest groups; thrown away whenever a node changes.
+/// The ``FixedFit`` caches of recent groups, which are discarded whenever a node changes.
 struct FixedFits: Sendable {
     private static let countMaximum = 64
 
     private var fits: [FixedNeeds: FixedFit] = [:]
     private var edition = 0
 
-    /// Takes the fit out, to be worked on and given back with ``keep(_:for:)``.
+    /// Removes and returns a cache for modification.
+    ///
+    /// Return it with ``keep(_:for:)``.
     mutating func take(_ needs: FixedNeeds, nodes: NodeSet) -> FixedFit {
         if edition != nodes.edition {
             fits.removeAll()
@@ -49,7 +53,7 @@ struct FixedFits: Sendable {
 }
 
 extension NodeSet {
-    /// Whether the node has what the task reserves (filter 2).
+    /// Whether the node has enough resources for the task's reservations (filter 2).
     func hasResources(_ needs: TaskNeeds, on position: Int32) -> Bool {
         guard needs.reservesResources else { return true }
         let info = self[position]
@@ -59,7 +63,7 @@ extension NodeSet {
             }
     }
 
-    /// The first of the filters HostPort and MaxReplicas that refuses (filters 6 and 7).
+    /// Returns the first rejection from the HostPort and MaxReplicas filters (filters 6 and 7).
     func crowdRefusal(_ needs: TaskNeeds, on position: Int32, service: Int32) -> Refusal? {
         if needs.hostPorts.contains(where: { isInUse($0, on: position) }) { return .hostPortInUse }
         if needs.maxReplicas > 0, services.count(service, on: position) >= needs.maxReplicas {

@@ -2,21 +2,21 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// One group of like tasks on its way to its nodes.
+/// The state of scheduling one group of identical tasks.
 struct GroupRun: Sendable {
     let needs: TaskNeeds
-    /// Where the service's counts are kept in ``NodeSet/services``.
+    /// The index of the service's counts in ``NodeSet/services``.
     let service: Int32
-    /// Nodes on which the group's service version failed five times or more, by position.
+    /// The nodes on which the group's service version failed at least five times, by node index.
     let faulty: [Int32: Int32]
     var fit: FixedFit
-    /// What was refused since a node last took a task.
+    /// The rejections since the last successful placement.
     var tally = RefusalTally()
     var turns: BranchTurns
     private let rules: RuleEdition
-    /// The tasks of the whole group.
+    /// The total number of tasks in the group.
     private(set) var size: Int
-    /// Those that still wait, the next one last.
+    /// The unscheduled tasks in reverse order, so that the next task is last.
     private var waiting: [TaskID]
 
     init(
@@ -45,7 +45,7 @@ struct GroupRun: Sendable {
 
     mutating func takeNext() -> TaskID? { waiting.popLast() }
 
-    /// A run of the next task alone; `nil` when none waits.
+    /// Returns a run for only the next task, or `nil` if no task is waiting.
     func nextAlone() -> GroupRun? {
         guard let next = waiting.last else { return nil }
         var alone = self
@@ -55,17 +55,17 @@ struct GroupRun: Sendable {
         return alone
     }
 
-    /// Takes out all that found no node, in order.
+    /// Removes and returns the unscheduled tasks in order.
     mutating func takeRest() -> [TaskID] {
         defer { waiting = [] }
         return waiting.reversed()
     }
 }
 
-// MARK: - What nodes say to a group
+// MARK: - Filtering
 
 extension NodeSet {
-    /// The first filter that refuses the group (SCH-30).
+    /// Returns the first filter that rejects the node for this group (SCH-30).
     func refusal(of run: inout GroupRun, by position: Int32) -> Refusal? {
         if !self[position].acceptsNewTasks { return .notReady }
         if !hasResources(run.needs, on: position) { return .insufficientResources }
@@ -73,13 +73,14 @@ extension NodeSet {
         return crowdRefusal(run.needs, on: position, service: run.service)
     }
 
-    /// Whether a node may be a candidate at all: nothing that happens in a tick changes it.
+    /// Whether a node passes the filters whose results cannot change during a tick.
     func isCandidate(_ position: Int32, for run: inout GroupRun) -> Bool {
         self[position].acceptsNewTasks && run.fit.refusal(by: position, in: self) == nil
     }
 
-    /// The first filter that refuses a candidate; other than ``isCandidate(_:for:)`` this changes
-    /// with every placement.
+    /// Returns the first filter that rejects a candidate.
+    ///
+    /// Unlike ``isCandidate(_:for:)``, the result can change with every placement.
     func roomRefusal(of run: GroupRun, by position: Int32) -> Refusal? {
         if !hasResources(run.needs, on: position) { return .insufficientResources }
         return crowdRefusal(run.needs, on: position, service: run.service)
@@ -94,7 +95,7 @@ extension NodeSet {
         )
     }
 
-    /// Why no node at all takes the group: every node is asked (SCH-30).
+    /// Runs the filters on every node to explain why none accepts the group (SCH-30).
     func tallyOfRefusals(of run: inout GroupRun) -> RefusalTally {
         var tally = RefusalTally()
         for position in positionRange where self[position].exists {
@@ -104,10 +105,10 @@ extension NodeSet {
     }
 }
 
-// MARK: - Choosing the best
+// MARK: - Choosing the best nodes
 
 extension NodeSet {
-    /// A heap of all candidates among some nodes.
+    /// Returns a heap of the candidates among the given nodes.
     func candidates(
         among positions: some Sequence<Int32>,
         for run: inout GroupRun
@@ -120,7 +121,7 @@ extension NodeSet {
         return NodeHeap(ranks)
     }
 
-    /// The best nodes with room, the best first; at most `count`.
+    /// Returns up to `count` nodes with capacity, best first.
     ///
     /// - Source: RNK-5.
     func best(
@@ -138,11 +139,12 @@ extension NodeSet {
     }
 }
 
-/// The nodes that meet some fixed needs, by their load: shared by the small groups of one tick, so
-/// that not each of them walks over all nodes.
+/// The nodes that meet a set of static requirements, ordered by load.
 ///
-/// Within a tick a node's load only grows. So a stale rank is a lower bound, and it is enough to
-/// look at it again when it comes to the top.
+/// The small groups of a tick share this order, so that they do not each scan all nodes.
+///
+/// A node's load only increases within a tick. A stale rank is therefore a lower bound, and needs
+/// refreshing only when it reaches the top of the heap.
 struct LoadOrder: Sendable {
     private var heap: NodeHeap
     private var lent: [Int32] = []
@@ -156,7 +158,7 @@ struct LoadOrder: Sendable {
         heap = NodeHeap(ranks)
     }
 
-    /// Takes out the best nodes with room for a group, the best first; at most `count`.
+    /// Removes and returns up to `count` nodes with capacity for a group, best first.
     mutating func take(_ count: Int, for run: GroupRun, in nodes: NodeSet) -> [Int32] {
         var chosen: [Int32] = []
         var used: [NodeRank] = []
@@ -176,7 +178,7 @@ struct LoadOrder: Sendable {
         return chosen
     }
 
-    /// Puts back what was taken out, by its load now.
+    /// Reinserts the removed nodes with their current load.
     mutating func giveBack(in nodes: NodeSet) {
         for node in lent { heap.push(Self.rank(node, in: nodes)) }
         lent.removeAll(keepingCapacity: true)

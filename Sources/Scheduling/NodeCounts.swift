@@ -1,9 +1,13 @@
-/// How many active tasks of one service each node has; nodes without any take no room.
+/// The number of active tasks of one service on each node.
 ///
-/// An open-addressing table from node positions to counts, because the ranking asks it for every
-/// candidate. Nothing depends on the order in which it is walked.
+/// Nodes without tasks use no memory.
+///
+/// This is an open-addressing hash table from node index to count, because ranking queries it for
+/// every candidate. No result depends on its iteration order.
 struct NodeCounts: Sendable {
-    /// The node's position plus one in the upper half, the count in the lower; 0 = empty.
+    /// Each cell holds the node index plus one in its upper half and the count in its lower half.
+    ///
+    /// Zero means empty.
     private var cells: [UInt64] = []
     /// The number of nodes that have a task.
     private(set) var nodeCount = 0
@@ -21,7 +25,7 @@ struct NodeCounts: Sendable {
         return 0
     }
 
-    /// The nodes that have a task, in no order to rely on.
+    /// The nodes that have a task, in unspecified order.
     var nodes: [Int32] { cells.lazy.filter { $0 != 0 }.map(Self.node) }
 
     mutating func add(_ difference: Int32, to node: Int32) {
@@ -49,7 +53,7 @@ struct NodeCounts: Sendable {
         }
     }
 
-    /// Empties a cell and moves up what could no longer be found behind it.
+    /// Clears a cell and shifts later cells back to keep their probe sequences intact.
     private mutating func remove(at position: Int) {
         let mask = cells.count - 1
         var hole = position

@@ -1,30 +1,36 @@
 import Basics
 import SwarmModel
 
-/// What the scheduler keeps of a node for ranking and filtering; small and flat, as it is read in
-/// long rows.
+/// The scheduler's per-node data for ranking and filtering.
+///
+/// It is small and flat because it is scanned sequentially.
 struct NodeInfo: Sendable {
-    /// What the node has, less what its tasks reserve; negative when it is over-committed (ACC-2).
+    /// The node's capacity minus its tasks' reservations, which is negative if the node is
+    /// overcommitted (ACC-2).
     var availableCPU: Int64 = 0
     var availableMemory: Int64 = 0
-    /// Tasks on the node that are wanted to run (RNK-3).
+    /// The number of tasks on the node that are meant to run (RNK-3).
     var activeTasks: Int32 = 0
-    /// Tasks on the node from assigned to running, whatever is wanted of them.
+    /// The number of tasks on the node in states from assigned to running, regardless of their
+    /// desired state.
     var heldTasks: Int32 = 0
-    /// Which placement was the node's last, counted over all nodes: among equals, the node whose
-    /// turn is longest ago comes first.
+    /// The cluster-wide sequence number of the node's last placement.
+    ///
+    /// Ties go to the least recently used node.
     var turn: UInt32 = 0
-    /// Whether the store has the node; one that is gone is kept while it holds tasks.
+    /// Whether the node is in the store.
+    ///
+    /// A removed node is kept while it still has tasks.
     var exists = false
-    /// Whether it is ready and active (filter 1).
+    /// Whether the node is ready and active (filter 1).
     var acceptsNewTasks = false
 }
 
-/// Host-mode ports in use on one node, with the number of tasks that hold them.
+/// The host-mode ports in use on one node, with the number of tasks that use each.
 struct HostPorts: Sendable {
     private var holders: [UInt32: Int32] = [:]
 
-    /// A protocol and a published port as one number (SCH-24).
+    /// Packs a protocol and a published port into one number (SCH-24).
     static func key(of port: PortConfig) -> UInt32? {
         guard port.isFixedOnHost else { return nil }
         let transport: UInt32 =
@@ -36,7 +42,7 @@ struct HostPorts: Sendable {
         return transport << 16 | port.publishedPort & 0xFFFF
     }
 
-    /// The host-mode ports that a task asks for or holds.
+    /// The host-mode ports that a task requests or uses.
     static func keys(of task: SwarmTask) -> [UInt32] {
         guard let ports = task.endpoint?.ports, !ports.isEmpty else { return [] }
         return ports.compactMap(key)
@@ -52,9 +58,10 @@ struct HostPorts: Sendable {
     }
 }
 
-/// User-defined resources: what a node lists, less what its tasks were given.
+/// Accounting for generic resources: those that a node advertises, minus those assigned to its
+/// tasks.
 enum GenericStock {
-    /// How much of a kind is left.
+    /// The available amount of a resource kind.
     static func available(
         _ kind: String,
         of listed: [GenericResource],
@@ -65,7 +72,8 @@ enum GenericStock {
         return Int64(names.count) + counted
     }
 
-    /// What a task is given: the first free names, else a share of the count (ACC-3).
+    /// Returns the resources to assign to a task: the first free named resources, then discrete
+    /// units (ACC-3).
     static func take(
         _ wanted: [GenericResource],
         of listed: [GenericResource],
@@ -83,7 +91,7 @@ enum GenericStock {
         return taken
     }
 
-    /// How much one entry of a reservation asks for.
+    /// The amount that one reservation entry requests.
     static func amount(of resource: GenericResource) -> Int64 {
         if case .discrete(_, let value) = resource { return value }
         return 1
@@ -96,7 +104,7 @@ enum GenericStock {
         }
     }
 
-    /// The names of a kind that nobody has, in the order in which the node lists them.
+    /// The unassigned named resources of a kind, in the order in which the node lists them.
     private static func free(
         _ kind: String,
         of listed: [GenericResource],

@@ -1,10 +1,10 @@
-/// A node's place in the ranking for one group: the lower, the better.
+/// A node's rank for one group, where lower is better.
 ///
-/// - Source: RNK-1. Failures count only from the fifth on, so that the order is a total one.
+/// - Source: RNK-1. Fewer than five failures count as zero, so that the ordering is total.
 struct NodeRank: Sendable {
-    /// Failures from the fifth on, then active tasks of the service.
+    /// The failure count if it is at least five, then the service's active tasks.
     let major: UInt64
-    /// All active tasks, then the node's turn.
+    /// All active tasks, then the node's last placement.
     let minor: UInt64
     let node: Int32
 
@@ -15,18 +15,20 @@ struct NodeRank: Sendable {
         self.node = node
     }
 
-    /// Strictly better, as the rule has it: turns do not count.
+    /// Whether this rank is strictly better under RNK-1, which ignores the last placement.
     func isBetter(than other: NodeRank) -> Bool {
         (major, minor >> 32) < (other.major, other.minor >> 32)
     }
 
-    /// Better, or equal and longer not used: never both ways.
+    /// Whether this rank is better, or equal and less recently used.
+    ///
+    /// The ordering is strict.
     func comesBefore(_ other: NodeRank) -> Bool {
         major == other.major ? minor < other.minor : major < other.major
     }
 }
 
-/// A binary heap of nodes, the best on top.
+/// A binary heap of nodes, with the best node at the top.
 struct NodeHeap: Sendable {
     private var ranks: [NodeRank]
 
@@ -60,7 +62,7 @@ struct NodeHeap: Sendable {
         return first
     }
 
-    /// Exchanges the best for another, which may sink.
+    /// Replaces the top element and sifts it down.
     mutating func replaceBest(by rank: NodeRank) {
         ranks[0] = rank
         siftDown(0)

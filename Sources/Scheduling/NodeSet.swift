@@ -1,45 +1,45 @@
 import Basics
 import SwarmModel
 
-/// A node as the store has it.
+/// A boxed copy of a node from the store.
 private final class NodeBox: Sendable {
     let node: Node
     init(_ node: Node) { self.node = node }
 }
 
-/// All nodes as the scheduler sees them, kept up from changes and never counted anew.
+/// The scheduler's view of all nodes, updated incrementally from store changes.
 ///
-/// Nodes are referred to by their positions, which are used again once a node is gone and holds
-/// nothing. No decision depends on the order of positions.
+/// Nodes are referenced by index. An index is reused once its node is removed and has no tasks. No
+/// decision depends on index order.
 struct NodeSet: Sendable {
     private var positions: [NodeID: Int32] = [:]
     private var ids: [NodeID] = []
     private var free: [Int32] = []
     private(set) var infos: [NodeInfo] = []
-    /// Boxed, so that the first change after a copy does not copy every node.
+    /// The nodes are boxed so that the first write after a copy does not copy every node.
     private var boxes: [NodeBox?] = []
     private var hostPorts: [HostPorts] = []
     private var givenGenerics: [[GenericResource]] = []
     private(set) var services = ServiceLoads()
-    /// How many nodes there are.
+    /// The number of nodes.
     private(set) var count = 0
-    /// Another number whenever anything about any node changed but its tasks.
+    /// Changes whenever a node changes, apart from changes to its tasks.
     private(set) var edition = 0
     private var lastTurn: UInt32 = 0
 
     var positionRange: Range<Int32> { 0..<Int32(infos.count) }
 
-    /// Where the node is kept; also for a node that is gone but holds tasks.
+    /// Returns a node's index, even if the node is removed but still has tasks.
     func position(of node: NodeID) -> Int32? { positions[node] }
 
     func id(at position: Int32) -> NodeID { ids[Int(position)] }
 
-    /// The node as the store has it; `nil` if it is gone.
+    /// Returns the stored node, or `nil` if it was removed.
     func node(at position: Int32) -> Node? { boxes[Int(position)]?.node }
 
     subscript(position: Int32) -> NodeInfo { infos[Int(position)] }
 
-    /// The nodes there are, the one that was longest not used first.
+    /// The existing nodes, least recently used first.
     var idsByTurn: [NodeID] {
         positionRange.filter { self[$0].exists }
             .sorted { self[$0].turn < self[$1].turn }
@@ -50,7 +50,7 @@ struct NodeSet: Sendable {
         hostPorts[Int(position)].isInUse(port)
     }
 
-    /// How much of a user-defined resource is left (SCH-20).
+    /// The available amount of a generic resource (SCH-20).
     func availableGeneric(_ kind: String, on position: Int32) -> Int64 {
         GenericStock.available(
             kind,
@@ -59,7 +59,7 @@ struct NodeSet: Sendable {
         )
     }
 
-    /// What a task that reserves `wanted` is given here (ACC-3).
+    /// The generic resources to assign on this node to a task that reserves `wanted` (ACC-3).
     func takeGenerics(_ wanted: [GenericResource], on position: Int32) -> [GenericResource] {
         guard !wanted.isEmpty else { return [] }
         return GenericStock.take(
@@ -70,7 +70,7 @@ struct NodeSet: Sendable {
     }
 }
 
-// MARK: - Nodes come, change and go
+// MARK: - Node changes
 
 extension NodeSet {
     mutating func put(_ node: Node) {
@@ -104,7 +104,7 @@ extension NodeSet {
         forgetIfUnused(position)
     }
 
-    /// Puts the node behind all others of equal rank.
+    /// Moves the node behind all other nodes of equal rank.
     mutating func takeTurn(_ position: Int32) {
         if lastTurn == .max { renumberTurns() }
         lastTurn += 1
@@ -144,18 +144,18 @@ extension NodeSet {
     }
 }
 
-// MARK: - Tasks come, change and go
+// MARK: - Task changes
 
 extension SwarmTask {
-    /// Whether it takes room on its node (ACC-1).
+    /// Whether the task consumes resources on its node (ACC-1).
     var holdsRoom: Bool { nodeID != nil && state >= .assigned && state <= .running }
 
-    /// Whether it counts when nodes are ranked (RNK-3).
+    /// Whether the task counts when nodes are ranked (RNK-3).
     var isActiveOnNode: Bool { holdsRoom && desiredState <= .complete }
 }
 
 extension NodeSet {
-    /// Follows one task from what it was to what it is.
+    /// Updates the accounting for a task change.
     mutating func follow(_ before: SwarmTask?, _ after: SwarmTask?) {
         let held = before.flatMap { $0.holdsRoom ? $0 : nil }
         let holds = after.flatMap { $0.holdsRoom ? $0 : nil }
@@ -167,7 +167,8 @@ extension NodeSet {
         }
     }
 
-    /// A task that keeps its room may stop being wanted (ACC-5).
+    /// Updates the active task counts when a task's desired state changes while it keeps its
+    /// resources (ACC-5).
     private mutating func followDesired(_ before: SwarmTask, _ after: SwarmTask) {
         guard before.isActiveOnNode != after.isActiveOnNode, let node = after.nodeID,
             let position = positions[node]
@@ -188,7 +189,9 @@ extension NodeSet {
         if sign < 0 { forgetIfUnused(position) }
     }
 
-    /// Books what a task reserves; `sign` is 1 to take it and -1 to give it back.
+    /// Accounts for a task's reservations.
+    ///
+    /// `sign` is 1 to reserve and -1 to release.
     mutating func hold(_ task: SwarmTask, on position: Int32, by sign: Int32) {
         let index = Int(position)
         let reserved = task.spec.value.resources.reservations
@@ -208,7 +211,7 @@ extension NodeSet {
         }
     }
 
-    /// Books a task that the scheduler itself has just put on a node.
+    /// Accounts for a task that the scheduler has just assigned to a node.
     mutating func place(_ task: SwarmTask, on position: Int32, service: Int32) {
         hold(task, on: position, by: 1)
         takeTurn(position)

@@ -1,14 +1,14 @@
 import Basics
 import SwarmModel
 
-/// Tasks that wait for a node, grouped by service and spec version in order of arrival.
+/// The tasks that are waiting for a node, grouped by service and spec version in arrival order.
 ///
-/// A task is taken to be queued from the moment it is seen without a node until it has one or is
-/// dead; the few that were let go meanwhile are remembered by name (SCH-15, SCH-17).
+/// A task counts as queued from when it is seen without a node until it is assigned or terminates.
+/// The few tasks that are dropped in between are tracked by ID (SCH-15, SCH-17).
 struct PendingQueue: Sendable {
     struct Key: Hashable, Codable, Sendable {
         let service: ServiceID
-        /// `nil` = each task is scheduled alone.
+        /// The spec version, or `nil` to schedule each task individually.
         let specVersion: UInt64?
     }
 
@@ -20,16 +20,16 @@ struct PendingQueue: Sendable {
     private var groups: [Group] = []
     private var positions: [Key: Int] = [:]
     private var dropped: Set<TaskID> = []
-    /// Whether a queued task may have died or gone since the groups were last taken.
+    /// Whether a queued task may have terminated or been deleted since the groups were last taken.
     private(set) var mayBeStale = false
 
     init() {}
 
     var isEmpty: Bool { groups.isEmpty }
 
-    /// Follows one task from what it was to what it is.
+    /// Updates the queue for a task change.
     ///
-    /// - Returns: whether the task waits for a node.
+    /// - Returns: whether the task is waiting for a node.
     mutating func follow(_ before: SwarmTask?, _ after: SwarmTask?) -> Bool {
         let waited = before?.waitsForNode ?? false
         guard let after, after.waitsForNode else {
@@ -44,7 +44,7 @@ struct PendingQueue: Sendable {
         add(task.id, Key(service: task.serviceID, specVersion: task.specVersion))
     }
 
-    /// Lets a queued task go; it comes back with its next change.
+    /// Drops a task from the queue until its next change.
     mutating func drop(_ task: TaskID) { dropped.insert(task) }
 
     func hasDropped(_ task: TaskID) -> Bool { dropped.contains(task) }
@@ -76,10 +76,10 @@ struct PendingQueue: Sendable {
 }
 
 extension SwarmTask {
-    /// Whether it is pending and no node was chosen for it (SCH-3).
+    /// Whether the task is pending and has no node (SCH-3).
     var waitsForNode: Bool { nodeID == nil && state >= .pending && state <= .running }
 
-    /// Whether it is pending on a node that only has to be confirmed (SCH-3).
+    /// Whether the task is pending on a preassigned node that needs confirmation (SCH-3).
     var waitsForConfirmation: Bool { nodeID != nil && state == .pending }
 }
 

@@ -1,7 +1,9 @@
 package import Basics
 import SwarmModel
 
-/// Why a node does not take a task: the first filter that refused it, in the order of the filters.
+/// The first filter that rejected a node for a task.
+///
+/// The cases are in filter order.
 ///
 /// - Source: SCH-30.
 package enum Refusal: UInt8, Hashable, Codable, Sendable, CaseIterable {
@@ -13,7 +15,7 @@ package enum Refusal: UInt8, Hashable, Codable, Sendable, CaseIterable {
     case hostPortInUse
     case replicaLimit
 
-    /// What a task's error says of `count` nodes that refused for this reason.
+    /// The text in a task's error for `count` nodes that were rejected for this reason.
     package func explanation(nodes count: Int) -> String {
         let nodes = count == 1 ? "1 node" : "\(count) nodes"
         return switch self {
@@ -28,7 +30,7 @@ package enum Refusal: UInt8, Hashable, Codable, Sendable, CaseIterable {
     }
 }
 
-/// How many nodes each filter refused since a node last passed all of them.
+/// The number of nodes that each filter rejected since a node last passed all filters.
 ///
 /// - Source: SCH-30, SCH-31.
 struct RefusalTally: Hashable, Sendable {
@@ -43,7 +45,9 @@ struct RefusalTally: Hashable, Sendable {
         if !counts.isEmpty { counts = [] }
     }
 
-    /// The reasons, the most frequent first, in the order of the filters where they are equal.
+    /// The reasons, most frequent first.
+    ///
+    /// Ties are in filter order.
     var explanation: String {
         let counted = zip(Refusal.allCases, counts).filter { $0.1 > 0 }
         let sorted = counted.enumerated().sorted {
@@ -52,22 +56,22 @@ struct RefusalTally: Hashable, Sendable {
         return sorted.map { $0.element.0.explanation(nodes: $0.element.1) }.joined(separator: "; ")
     }
 
-    /// The error of a task that found no node (NSN-1).
+    /// The error for a task that has no suitable node (NSN-1).
     var error: String {
         let reasons = explanation
         return reasons.isEmpty ? "no suitable node" : "no suitable node (\(reasons))"
     }
 }
 
-/// One node's answer to one task, with what it would be ranked by.
+/// The filter result and ranking inputs of one node for one task.
 package struct NodeVerdict: Hashable, Sendable {
     package let node: NodeID
-    /// The first filter that refuses; `nil` if the node would take the task.
+    /// The first filter that rejects the node, or `nil` if the node can run the task.
     package let refusal: Refusal?
-    /// Failures of this service and version here in the last five minutes (RNK-2).
+    /// The failures of this service version on the node in the last five minutes (RNK-2).
     package let recentFailures: Int
-    /// Active tasks of the same service here, the task itself left out.
+    /// The active tasks of the same service on the node, excluding this task.
     package let serviceTasks: Int
-    /// All active tasks here, the task itself left out.
+    /// All active tasks on the node, excluding this task.
     package let activeTasks: Int
 }

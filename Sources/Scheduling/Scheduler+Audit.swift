@@ -2,9 +2,9 @@ import SwarmModel
 package import SwarmStore
 
 extension Scheduler {
-    /// Compares the mirrors with ones that are made anew from the store; O(all objects).
+    /// Compares the cached state with state rebuilt from the store, in O(all objects).
     ///
-    /// - Returns: what differs, in words; empty if all is well.
+    /// - Returns: a description of each difference.
     package func audit(against store: Store) -> [String] {
         var fresh = Scheduler()
         fresh.savedTurns = []
@@ -16,11 +16,13 @@ extension Scheduler {
             let wanted = fresh.nodes.position(of: id)
             let kept = nodes.position(of: id)
             guard let wanted, let kept else {
-                if wanted != nil || kept != nil { found.append("node \(id) is kept or missing") }
+                if wanted != nil || kept != nil {
+                    found.append("node \(id) is stale or missing in the scheduler's cache")
+                }
                 continue
             }
             if !fresh.nodes[wanted].hasSameRoom(as: nodes[kept]) {
-                found.append("the room of node \(id) is wrong")
+                found.append("the cached capacity of node \(id) is wrong")
             }
             let ports = Set(tasks.flatMap(HostPorts.keys))
             if ports.contains(where: {

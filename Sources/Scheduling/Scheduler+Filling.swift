@@ -5,11 +5,11 @@ import SwarmStore
 extension Scheduler {
     private static let assigned = "scheduler assigned task to node"
 
-    /// Fills nodes, the best first, until they are level, then goes round them.
+    /// Fills nodes, best first, until they are balanced, then continues round-robin.
     ///
-    /// The nodes have room and come the best first.
+    /// The nodes in `best` must have capacity and be sorted best first.
     ///
-    /// - Returns: how many were placed.
+    /// - Returns: the number of tasks placed.
     /// - Source: FIL-1, FIL-2.
     mutating func fill(
         _ best: [Int32],
@@ -25,9 +25,9 @@ extension Scheduler {
         return placed
     }
 
-    /// The first pass: stays on a node until the next one is strictly better.
+    /// The first pass, which keeps filling a node until the next node is strictly better.
     ///
-    /// Nodes that ran out of room are taken out of `open`.
+    /// Nodes that run out of capacity are removed from `open`.
     private mutating func fillUp(
         _ open: inout [Int32],
         _ wanted: Int,
@@ -55,7 +55,7 @@ extension Scheduler {
         return placed
     }
 
-    /// One later pass: one task for each node that still has room.
+    /// A later pass, which places one task on each node that still has capacity.
     private mutating func goRound(
         _ open: inout [Int32],
         _ wanted: Int,
@@ -79,7 +79,7 @@ extension Scheduler {
         nodes.rank(node, for: run).isBetter(than: nodes.rank(other, for: run))
     }
 
-    /// Asks the filters again and keeps count of what they refuse (SCH-30).
+    /// Reruns the filters on a node and tallies any rejection (SCH-30).
     private func hasRoom(_ node: Int32, for run: inout GroupRun) -> Bool {
         if let refusal = nodes.roomRefusal(of: run, by: node) {
             run.tally.count(refusal)
@@ -89,7 +89,7 @@ extension Scheduler {
         return true
     }
 
-    /// Assigns the group's next task to a node; a task that no longer waits is passed over.
+    /// Assigns the group's next task to a node, skipping tasks that are no longer pending.
     ///
     /// - Returns: whether a task was assigned.
     mutating func placeNext(
@@ -109,7 +109,7 @@ extension Scheduler {
         return false
     }
 
-    /// Writes a node into a task and books it (ACC-3).
+    /// Sets a task's node and accounts for its resources (ACC-3).
     mutating func assign(_ task: inout SwarmTask, _ decision: Decision) {
         task.nodeID = nodes.id(at: decision.node)
         if !decision.generic.isEmpty {
@@ -124,7 +124,7 @@ extension Scheduler {
     }
 }
 
-/// Where the next task of a group goes.
+/// The placement for the next task of a group.
 struct Decision: Sendable {
     let node: Int32
     let service: Int32
@@ -142,12 +142,12 @@ struct Decision: Sendable {
 // MARK: - Spreading
 
 extension Scheduler {
-    /// Shares tasks out over the branches of a tree so that the branches become level.
+    /// Distributes tasks over the branches of a tree so that the branches are balanced.
     ///
-    /// A branch that has branches itself may take more than it was asked for, as one of its own
-    /// may be that far behind the others.
+    /// A branch with sub-branches may take more tasks than requested, if one of its sub-branches is
+    /// far enough behind the others.
     ///
-    /// - Returns: how many were placed.
+    /// - Returns: the number of tasks placed.
     /// - Source: SPR-5.
     mutating func spread(
         _ wanted: Int,
@@ -189,8 +189,10 @@ extension Scheduler {
         return placed
     }
 
-    /// The nodes of a leaf to fill: the best ones when it is first asked; of those, whoever still
-    /// has room, ranked anew, when it is asked again.
+    /// Returns the nodes of a leaf to fill.
+    ///
+    /// The first call picks the best nodes. Later calls re-rank those of them that still have
+    /// capacity.
     private func choose(
         in leaf: inout SpreadTree,
         _ run: inout GroupRun

@@ -2,13 +2,13 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-// MARK: - Nobody takes them
+// MARK: - No suitable node
 
 extension Scheduler {
-    /// Says of the group's remaining tasks why they wait, and puts them back into the queue.
+    /// Sets the scheduling error on the group's remaining tasks and requeues them.
     ///
-    /// If `nobodyPlaced`, all nodes are asked for their reasons; else those count that refused since
-    /// the last placement.
+    /// If `nobodyPlaced` is true, the error covers all nodes. Otherwise, it covers the nodes that
+    /// were rejected since the last placement.
     ///
     /// - Source: NSN-1 to NSN-4.
     mutating func refuseRest(
@@ -42,7 +42,7 @@ extension Scheduler {
         }
     }
 
-    /// Writes a state and an error, unless the task has them already (NSN-4).
+    /// Writes a state and an error to a task, unless they are unchanged (NSN-4).
     private func write(
         _ state: TaskState,
         error: String,
@@ -64,7 +64,7 @@ extension Scheduler {
 extension Scheduler {
     private static let confirmed = "scheduler confirmed task can run on preassigned node"
 
-    /// Confirms tasks that have a node already, or says why they cannot run there.
+    /// Confirms preassigned tasks, or records why they cannot run on their node.
     ///
     /// - Source: SCH-5, NSN-5, NSN-6.
     mutating func confirmPreassigned(in store: inout Store) {
@@ -96,15 +96,17 @@ extension Scheduler {
     }
 }
 
-// MARK: - Why here, why not there
+// MARK: - Explaining placements
 
 extension Scheduler {
-    /// Whether a task waits that will not be tried again, as it is of an earlier spec (NSN-3).
+    /// Whether a pending task will not be retried because its spec is outdated (NSN-3).
     package func isPassedOver(_ task: TaskID) -> Bool { pending.hasDropped(task) }
 
-    /// What every node says to a task: the first filter that refuses it, and what it is ranked by.
+    /// Evaluates every node for a task, and returns the first rejecting filter and the ranking
+    /// inputs.
     ///
-    /// Room that the task itself takes counts as free, so that it also tells why a task may stay.
+    /// The task's own reservations count as free, so the result also explains why a task can stay
+    /// on its node.
     ///
     /// - Returns: one verdict for each node, in the order of ``Store/nodes``. O(nodes).
     package func verdicts(for task: SwarmTask, in store: Store) -> [NodeVerdict] {

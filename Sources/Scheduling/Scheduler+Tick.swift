@@ -2,14 +2,14 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What the groups of one tick share.
+/// The state that the groups of one tick share.
 struct Tick: Sendable {
-    /// Nodes by load, for each kind of fixed needs that a small group had.
+    /// The nodes ordered by load, for each set of static requirements that a small group used.
     var orders: [FixedNeeds: LoadOrder] = [:]
 }
 
 extension Scheduler {
-    /// Takes every waiting group out of the queue and finds nodes for it (SCH-15 to SCH-17).
+    /// Dequeues every pending group and schedules it (SCH-15 to SCH-17).
     mutating func tick(in store: inout Store) {
         let isStale = pending.mayBeStale
         var groups = pending.takeAll()
@@ -27,7 +27,7 @@ extension Scheduler {
         }
     }
 
-    /// Schedules like tasks together; one of them speaks for all (SCH-16).
+    /// Schedules identical tasks together, using one task to represent the group (SCH-16).
     private mutating func schedule(
         _ group: PendingQueue.Group,
         _ tick: inout Tick,
@@ -79,8 +79,7 @@ extension Scheduler {
         nodes.closeService(task.serviceID)
     }
 
-    /// Whether the group will touch so few nodes that looking at all of them would be the most of
-    /// the work.
+    /// Whether the group affects so few nodes that scanning all nodes would dominate the cost.
     func isSmall(_ run: GroupRun) -> Bool {
         let touched = run.count + nodes.services.nodeCount(run.service) + run.faulty.count
         return touched * 4 <= nodes.count
@@ -102,10 +101,10 @@ extension Scheduler {
     }
 }
 
-// MARK: - One by one
+// MARK: - Individual tasks
 
 extension Scheduler {
-    /// Schedules tasks without a spec version, each on the node that is best for it alone.
+    /// Schedules tasks without a spec version individually, each on its best node.
     private mutating func scheduleOneByOne(
         _ group: PendingQueue.Group,
         _ tick: inout Tick,
@@ -178,7 +177,7 @@ extension Scheduler {
         tick.orders[run.needs.fixed] = order
     }
 
-    /// Ranks all nodes once; afterwards only the node that got a task moves.
+    /// Ranks all nodes once, then re-ranks only the node that received a task.
     private mutating func placeOnBest(_ run: inout GroupRun, in store: inout Store) {
         var heap = nodes.candidates(among: nodes.positionRange, for: &run)
         while run.count > 0, let best = heap.best {

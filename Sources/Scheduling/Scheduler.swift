@@ -2,14 +2,14 @@ package import Basics
 import SwarmModel
 package import SwarmStore
 
-/// Chooses a node for every task that waits for one, and confirms those that have one already.
+/// Assigns a node to every pending task, and confirms preassigned tasks.
 ///
-/// Follows the store's changes with mirrors of its own: nodes with their room and their tasks per
-/// service, and the queue of waiting tasks. A run, put off until writes pause, works the queue off
+/// The scheduler updates its caches from store changes: each node's capacity and tasks per service,
+/// and the queue of pending tasks. A run is delayed until writes pause. It then drains the queue
 /// and writes the decisions to the store.
 ///
-/// After decoding, call ``restore(from:)`` before anything else: what the store knows isn't saved
-/// a second time.
+/// After decoding, call ``restore(from:)`` before any other method, because state that is in the
+/// store is not encoded again.
 ///
 /// - Source: SCH-1 to SCH-17.
 package struct Scheduler: Sendable {
@@ -17,27 +17,28 @@ package struct Scheduler: Sendable {
     var fits = FixedFits()
     var faults = FaultMemory()
     var pending = PendingQueue()
-    /// Preassigned tasks that are not confirmed yet, in order of arrival (SCH-3).
+    /// The preassigned tasks that are not confirmed yet, in arrival order (SCH-3).
     var preassigned: [TaskID] = []
     private var debounce = Debounce()
-    /// Whether something happened that may let a waiting task find a node (SCH-4).
+    /// Whether a change may have made a pending task schedulable (SCH-4).
     private var tickIsDue = false
-    /// Tasks the last run put on nodes, in order: the mirrors know them before they come back as
-    /// changes.
+    /// The tasks that the last run assigned, in order.
+    ///
+    /// The caches include them before their store changes arrive.
     var placed = OwnWrites()
-    /// Nodes in the order of their turns, between decoding and ``restore(from:)``.
+    /// The nodes in least recently used order, held between decoding and ``restore(from:)``.
     var savedTurns: [NodeID]?
 
     package init() {}
 
-    /// When ``timePassed(now:)`` has something to do; `nil` while nothing waits.
+    /// When ``timePassed(now:)`` next has work to do, or `nil` if no run is scheduled.
     package var nextDeadline: Moment? { debounce.deadline }
 
     package mutating func timePassed(now: Moment) { debounce.timePassed(now) }
 
-    /// Works off what waits if a run is due (SCH-5); else costs nothing.
+    /// Schedules the pending tasks if a run is due (SCH-5), and costs nothing otherwise.
     ///
-    /// Equal nodes take turns, so nothing is drawn from `random`.
+    /// Equal nodes are used in rotation, so `random` is not used.
     package mutating func run(_ store: inout Store, now: Moment, random: inout SeededGenerator) {
         guard debounce.takeDue() else { return }
         store.now = now
@@ -50,12 +51,12 @@ package struct Scheduler: Sendable {
     }
 }
 
-// MARK: - Following the store
+// MARK: - Store changes
 
 extension Scheduler {
-    /// Takes note of one change; writes nothing.
+    /// Handles a store change without writing to the store.
     package mutating func observe(_ change: StoreChange, now: Moment) {
-        precondition(savedTurns == nil, "a decoded Scheduler is to be restored first")
+        precondition(savedTurns == nil, "call restore(from:) before using a decoded Scheduler")
         debounce.commit(at: now)
         switch change {
         case .task(let before, let after): observe(before, after, now: now)
@@ -85,15 +86,16 @@ extension Scheduler {
         if Self.freesRoom(before, after) { tickIsDue = true }
     }
 
-    /// Whether the change may make room for a waiting task (SCH-4, ACC-4).
+    /// Whether the change may free capacity for a pending task (SCH-4, ACC-4).
     private static func freesRoom(_ before: SwarmTask?, _ after: SwarmTask?) -> Bool {
         guard let before else { return false }
         guard let after else { return before.holdsRoom }
         return after.isDead && before.isLive && before.state >= .pending
     }
 
-    /// Only tasks that the scheduler itself put there count against a node (RNK-2); those of
-    /// global services are never ranked.
+    /// Records a task failure against its node if the scheduler chose that node (RNK-2).
+    ///
+    /// Tasks of global services are never ranked.
     private mutating func noteFailure(_ before: SwarmTask?, _ after: SwarmTask?, now: Moment) {
         guard let before, let after, let node = after.nodeID,
             before.isLive, before.state >= .pending,
@@ -104,7 +106,8 @@ extension Scheduler {
     }
 }
 
-/// Decisions on their way through the store, so that they are not counted twice.
+/// The scheduler's own writes that have not yet come back as store changes, tracked to avoid
+/// counting them twice.
 struct OwnWrites: Sendable {
     private var tasks: [TaskID] = []
     private var next = 0
@@ -116,7 +119,7 @@ struct OwnWrites: Sendable {
         next = 0
     }
 
-    /// Whether the change is the next decision that comes back.
+    /// Whether a change is the scheduler's next expected write.
     mutating func isEcho(_ after: SwarmTask, of before: SwarmTask?) -> Bool {
         guard next < tasks.count, after.id == tasks[next], after.state == .assigned,
             before?.state == .pending
@@ -126,16 +129,17 @@ struct OwnWrites: Sendable {
     }
 }
 
-// MARK: - Beginning anew
+// MARK: - Initialization
 
 extension Scheduler {
-    /// Forgets everything and catches up with the store, as a manager does that becomes leader.
+    /// Resets all state and rebuilds it from the store, as a new leader does.
     ///
-    /// The first run is due at once. Tasks that are to stop and wait for a node are let lie
-    /// (SCH-2, SCH-5); failures before this are not known (RNK-2).
+    /// The first run is due immediately. Unassigned tasks that are meant to stop are skipped
+    /// (SCH-2, SCH-5). Earlier failures are unknown (RNK-2).
     package mutating func becomeLeader(_ store: Store) { begin(with: store) { _ in false } }
 
-    /// Stands in for the leader of somebody else's cluster, who has given some tasks up (NSN-3).
+    /// Emulates the leader of an external cluster, which has already dropped some tasks from its
+    /// queue (NSN-3).
     package mutating func standIn(forLeaderOf store: Store) {
         begin(with: store) { store.service($0.serviceID)?.passesOver($0) == true }
     }
@@ -156,7 +160,7 @@ extension Scheduler {
         if isTried { pending.add(task) } else { pending.drop(task.id) }
     }
 
-    /// Builds the mirrors again from the store as it was when the scheduler was encoded.
+    /// Rebuilds the caches from the store as it was when the scheduler was encoded.
     package mutating func restore(from store: Store) {
         nodes = NodeSet()
         readNodes(of: store, turns: savedTurns ?? [])

@@ -2,20 +2,21 @@ import Basics
 import SwarmModel
 package import SwarmStore
 
-/// The clusters on which the scheduler's speed is measured: the same as SwarmKit's own benchmarks
-/// use, so that the figures can be set side by side.
+/// The clusters for the scheduler benchmarks.
+///
+/// They match SwarmKit's benchmarks, so that the results are comparable.
 package struct SchedulingWorkload: Sendable {
     package enum Kind: String, Sendable, CaseIterable {
-        /// Tasks that cannot be grouped; nothing is asked of the nodes.
+        /// Tasks that cannot be grouped and have no requirements.
         case oneByOne = "one-by-one"
-        /// The same, each task a service of its own.
+        /// Like `oneByOne`, but each task has its own service.
         case loners
-        /// Tasks that cannot be grouped, and a plugin that only a third of the nodes has.
+        /// Tasks that cannot be grouped and need a plugin that only a third of the nodes have.
         case oneByOneConstrained = "one-by-one-constrained"
         case grouped
-        /// Grouped, with a reservation of 0.01 CPU and 16 MiB each.
+        /// Grouped tasks that each reserve 0.01 CPU and 16 MiB.
         case reserving = "grouped-reserving"
-        /// The same, in one of three zones.
+        /// Like `reserving`, but constrained to one of three zones.
         case constrained = "grouped-constrained"
     }
 
@@ -31,7 +32,9 @@ package struct SchedulingWorkload: Sendable {
         self.services = kind == .loners ? tasks : max(1, services)
     }
 
-    /// A store with all nodes, and all tasks pending; its changes are not taken yet.
+    /// Returns a store with all nodes and all tasks pending.
+    ///
+    /// Its changes have not been consumed.
     package func store(seed: UInt64 = 1) -> Store {
         var random = SeededGenerator(seed: seed)
         var store = Store(cluster: Cluster(id: ClusterID(using: &random)))

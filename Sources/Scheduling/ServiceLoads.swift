@@ -1,18 +1,22 @@
 import Basics
 import SwarmModel
 
-/// Active tasks per service and node; a service without any takes no room.
+/// Active task counts per service and node.
+///
+/// A service without active tasks uses no memory.
 struct ServiceLoads: Sendable {
     private var positions: [ServiceID: Int32] = [:]
     private var tables: [NodeCounts] = []
     private var free: [Int32] = []
 
-    /// The table of a service; `nil` while it has no active task.
+    /// A service's table, or `nil` if it has no active tasks.
     subscript(service: ServiceID) -> NodeCounts? {
         positions[service].map { tables[Int($0)] }
     }
 
-    /// Where the service's table is, made if there is none; ``release(_:)`` gives it back.
+    /// Returns the index of a service's table, creating the table if necessary.
+    ///
+    /// ``release(_:)`` frees it.
     mutating func position(of service: ServiceID) -> Int32 {
         if let position = positions[service] { return position }
         let position = free.popLast() ?? Int32(tables.count)
@@ -21,7 +25,7 @@ struct ServiceLoads: Sendable {
         return position
     }
 
-    /// Forgets the service if it has no active task left.
+    /// Frees a service's table if the service has no active tasks.
     mutating func release(_ service: ServiceID) {
         guard let position = positions[service], tables[Int(position)].isEmpty else { return }
         positions[service] = nil

@@ -1,13 +1,13 @@
 import SwarmModel
 
-/// What a spread preference looks at.
+/// The label that a spread preference uses.
 ///
 /// - Source: SPR-1.
 enum SpreadDescriptor: Hashable, Sendable {
     case nodeLabel(String)
     case engineLabel(String)
 
-    /// Reads a descriptor; `nil` for one that is to be ignored.
+    /// Parses a descriptor, and returns `nil` if it should be ignored.
     init?(_ text: String) {
         if let label = Self.suffix(of: text, after: "node.labels.") {
             self = .nodeLabel(label)
@@ -18,7 +18,7 @@ enum SpreadDescriptor: Hashable, Sendable {
         }
     }
 
-    /// The node's value; empty when it has none (SPR-3).
+    /// The node's label value, or an empty string if the node has no such label (SPR-3).
     func value(of node: Node) -> String {
         switch self {
         case .nodeLabel(let label): node.spec.labels[label] ?? ""
@@ -34,19 +34,21 @@ enum SpreadDescriptor: Hashable, Sendable {
     }
 }
 
-/// The nodes by the values of a group's spread preferences, one level for each.
+/// The nodes grouped by the label values of a group's spread preferences, with one level per
+/// preference.
 ///
 /// - Source: SPR-2 to SPR-4.
 struct SpreadTree: Sendable {
-    /// Active tasks of the service on all nodes below, whether they take more or not.
+    /// The service's active tasks on all nodes in this subtree, including nodes that cannot take
+    /// more.
     private(set) var tasks = 0
     var branches: [SpreadTree] = []
     /// The nodes of a leaf.
     private(set) var nodes: [Int32] = []
-    /// The best nodes of a leaf, once it was asked (RNK-5).
+    /// The best nodes of a leaf, set on the first visit (RNK-5).
     var chosen: [Int32]?
     private let value: String
-    /// The least load and longest unused turn below, for the order of branches.
+    /// The sort key for branches: the lowest load in this subtree, then the least recent placement.
     private var lightest = UInt64.max
 
     var isLeaf: Bool { branches.isEmpty }

@@ -2,13 +2,13 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What a task, and with it its whole group, asks of a node; read once per group (SCH-16).
+/// The requirements that a task and its whole group place on a node, read once per group (SCH-16).
 struct TaskNeeds: Sendable {
     let nanoCPUs: Int64
     let memoryBytes: Int64
     let generic: [GenericResource]
     let hostPorts: [UInt32]
-    /// 0 = no limit.
+    /// The maximum replicas per node, or 0 for no limit.
     let maxReplicas: Int32
     let fixed: FixedNeeds
 
@@ -25,12 +25,13 @@ struct TaskNeeds: Sendable {
         fixed = FixedNeeds(of: task, in: store)
     }
 
-    /// Whether the resource filter is on (SCH-30, filter 2).
+    /// Whether the resource filter is enabled (SCH-30, filter 2).
     var reservesResources: Bool { nanoCPUs != 0 || memoryBytes != 0 || !generic.isEmpty }
 }
 
-/// The part of the needs that no placement can change: whether a node meets them stays true until
-/// the node itself changes.
+/// The static requirements, which placements cannot affect.
+///
+/// Whether a node meets them changes only when the node changes.
 struct FixedNeeds: Hashable, Sendable {
     private let constraints: [Constraint]
     private let platforms: [Platform]
@@ -40,7 +41,7 @@ struct FixedNeeds: Hashable, Sendable {
 
     init(of task: SwarmTask, in store: Store) {
         let spec = task.spec.value
-        // A list that cannot be read switches the filter off (SCH-22).
+        // An invalid constraint list disables the filter (SCH-22).
         let expressions = store.flaw == .ignoresConstraints ? [] : spec.placement.constraints
         constraints = (try? Constraint.parse(expressions)) ?? []
         platforms = spec.placement.platforms
@@ -51,13 +52,13 @@ struct FixedNeeds: Hashable, Sendable {
         logDriver = spec.logDriver?.name ?? ""
     }
 
-    /// Whether every node meets them.
+    /// Whether there are no requirements, so that every node qualifies.
     var isEmpty: Bool {
         constraints.isEmpty && platforms.isEmpty && volumeDrivers.isEmpty
             && networkDrivers.isEmpty && (logDriver.isEmpty || logDriver == "none")
     }
 
-    /// The first of the filters Plugin, Constraint and Platform that refuses.
+    /// Returns the first rejection from the Plugin, Constraint and Platform filters.
     func refusal(by node: Node) -> Refusal? {
         if !hasPlugins(node) { return .missingPlugin }
         if !constraints.allMatch(node) { return .unmetConstraints }
@@ -86,7 +87,9 @@ extension FixedNeeds {
             && hasLogDriver(plugins)
     }
 
-    /// An engine that lists no log plugin at all does not report them.
+    /// Checks for the log driver.
+    ///
+    /// An engine that lists no log plugins is assumed not to report them, and passes.
     private func hasLogDriver(_ plugins: [EnginePlugin]) -> Bool {
         logDriver.isEmpty || logDriver == "none" || !plugins.contains { $0.type == "Log" }
             || Self.has("Log", logDriver, in: plugins)

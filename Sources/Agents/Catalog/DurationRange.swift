@@ -1,10 +1,10 @@
 import Basics
 
-/// A stretch of time between two bounds, both included; what happens takes one drawn from it.
+/// A closed range from which random durations are drawn.
 package struct DurationRange: Hashable, Codable, Sendable {
-    /// In nanoseconds; never negative.
+    /// The lower bound in nanoseconds, which is never negative.
     package let low: Int64
-    /// In nanoseconds; never below ``low``.
+    /// The upper bound in nanoseconds, which is never less than ``low``.
     package let high: Int64
 
     package init(_ low: Duration, _ high: Duration) {
@@ -12,12 +12,12 @@ package struct DurationRange: Hashable, Codable, Sendable {
         self.high = max(self.low, high.nanoseconds)
     }
 
-    /// A range of exactly one duration.
+    /// Creates a range that contains a single duration.
     package init(_ fixed: Duration) { self.init(fixed, fixed) }
 
     package static let zero = DurationRange(.zero)
 
-    /// Draws a duration evenly, in nanoseconds.
+    /// Draws a uniformly distributed duration, in nanoseconds.
     func draw(using generator: inout SeededGenerator) -> Int64 {
         low + Int64(generator.next() % (UInt64(high - low) + 1))
     }

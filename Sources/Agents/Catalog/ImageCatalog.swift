@@ -1,10 +1,12 @@
 import SwarmModel
 
-/// Which images there are, and how their containers behave.
+/// The available images and the behavior of their containers.
 ///
-/// A value without files behind it; `ImageCatalogFile` reads one from YAML.
+/// This type does no file I/O. `ImageCatalogFile` reads a catalog from YAML.
 package struct ImageCatalog: Hashable, Codable, Sendable {
-    /// In the order of the file; a later entry of the same repository replaces an earlier one.
+    /// The entries in file order.
+    ///
+    /// A later entry for the same repository replaces the earlier entry.
     package private(set) var entries: [ImageEntry] = []
     private var positions: [String: Int] = [:]
 
@@ -22,22 +24,22 @@ package struct ImageCatalog: Hashable, Codable, Sendable {
         for name in [entry.repository] + entry.aliases { positions[name] = position }
     }
 
-    /// This catalogue with another one's entries over it: whole repositories are replaced.
+    /// Returns this catalog overlaid with the entries of `other`, which replace whole repositories.
     package func merging(_ other: ImageCatalog) -> ImageCatalog {
         var merged = self
         for entry in other.entries { merged.add(entry) }
         return merged
     }
 
-    /// The entry that knows a repository, by its name or an alias.
+    /// Returns the entry for a repository name or alias.
     package func entry(for repository: String) -> ImageEntry? {
         positions[repository].map { entries[$0] }
     }
 
-    /// How containers of an image behave; `nil` = there is no such image.
+    /// Returns the profile of an image, or `nil` if the image does not exist.
     ///
-    /// A known repository has the tags of its entry and no others. An unknown repository has
-    /// every tag that ``UnknownImage`` does not deny.
+    /// A known repository has only the tags in its entry. An unknown repository has every tag that
+    /// ``UnknownImage`` does not treat as missing.
     package func profile(of image: String) -> ImageProfile? {
         guard let reference = ImageReference(image) else { return nil }
         let repository = Self.shortName(of: reference.repository)
@@ -46,7 +48,7 @@ package struct ImageCatalog: Hashable, Codable, Sendable {
         return UnknownImage.profile(repository: repository, tag: tag)
     }
 
-    /// Without `docker.io/` and `library/`, which go without saying.
+    /// Strips the implicit `docker.io/` and `library/` prefixes.
     private static func shortName(of repository: String) -> String {
         var name = repository[...]
         for prefix in ["docker.io/", "index.docker.io/", "library/"] where name.hasPrefix(prefix) {
@@ -55,18 +57,18 @@ package struct ImageCatalog: Hashable, Codable, Sendable {
         return String(name)
     }
 
-    /// What the engine says of an image it does not find.
+    /// The engine's error message for a missing image.
     package static func missingImageText(_ image: String) -> String {
         "No such image: " + (ImageReference(image)?.tagged ?? image)
     }
 }
 
-/// One repository with its tags.
+/// A repository and its tags.
 package struct ImageEntry: Hashable, Codable, Sendable {
     package var repository: String
-    /// Other names of the same images.
+    /// Alternative names for the repository.
     package var aliases: [String]
-    /// What it is, for a reader.
+    /// A human-readable description.
     package var note: String
     package var tags: [TaggedImage]
 
@@ -78,7 +80,7 @@ package struct ImageEntry: Hashable, Codable, Sendable {
         self.tags = tags
     }
 
-    /// The first tag pattern that matches decides; `nil` = no such tag.
+    /// Returns the profile of the first matching tag pattern, or `nil` if no pattern matches.
     func profile(tag: String) -> ImageProfile? {
         guard let found = tags.first(where: { $0.matches(tag) }) else { return nil }
         var profile = found.profile
@@ -87,7 +89,9 @@ package struct ImageEntry: Hashable, Codable, Sendable {
     }
 }
 
-/// A tag, or a pattern with `*` for any run of characters, and what it stands for.
+/// A tag or tag pattern and its profile.
+///
+/// In a pattern, `*` matches any sequence of characters.
 package struct TaggedImage: Hashable, Codable, Sendable {
     package var pattern: String
     package var profile: ImageProfile

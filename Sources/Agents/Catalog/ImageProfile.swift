@@ -1,40 +1,47 @@
 import SwarmModel
 
-/// How containers of one image behave: everything a simulated one does comes from here.
+/// The complete behavior of an image's simulated containers.
 package struct ImageProfile: Hashable, Codable, Sendable {
-    /// The tag it was found under; log lines may show it.
+    /// The tag that was looked up, which log lines can include.
     package var tag = "latest"
     package var sizeBytes: Int64 = 80_000_000
-    /// How long a node needs to pull it, the first time.
+    /// How long the first pull takes on a node.
     package var pull = DurationRange(.milliseconds(800), .seconds(2))
-    /// How long a node needs to create a container.
+    /// How long a node takes to create a container.
     package var create = DurationRange(.milliseconds(60), .milliseconds(250))
-    /// From the start of the container until its process runs.
+    /// The time from starting the container until its process is running.
     package var start = DurationRange(.milliseconds(200), .milliseconds(450))
-    /// From the stop signal until the process has ended; longer than the grace period is killed.
+    /// The time from the stop signal until the process exits.
+    ///
+    /// A process that exceeds the grace period is killed.
     package var stop = DurationRange(.milliseconds(100), .milliseconds(300))
-    /// What the process exits with after the stop signal.
+    /// The exit code after the stop signal.
     package var stopExitCode: Int32 = 143
-    /// `KEY=value`, as the image sets them; a service's own come first.
+    /// The image's environment variables, as `KEY=value`.
+    ///
+    /// The service's variables take precedence.
     package var environment: [String] = []
     package var logs: [LogRule] = []
     package var healthCheck: ImageHealthCheck?
     package var health = HealthBehavior()
-    /// The first rule that applies decides how the process ends by itself; none = it runs on.
+    /// Rules for when the process exits on its own.
+    ///
+    /// The first matching rule applies. If no rule matches, the process keeps running.
     package var exits: [ExitRule] = []
-    /// Requests a second that each container gets from nobody in particular.
+    /// The background requests per second that each container receives.
     package var requestsPerSecond = 0.0
     package var answers: [HTTPAnswer] = []
-    /// `os/architecture` of its only variant; empty = runs everywhere.
+    /// The `os/architecture` of a single-platform image, or empty if the image runs on any
+    /// platform.
     package var defaultPlatform = ""
-    /// `80/tcp`, as the image exposes them.
+    /// The ports that the image exposes, such as `80/tcp`.
     package var exposedPorts: [String] = []
-    /// Paths for which the image asks a volume.
+    /// The paths that the image declares as volumes.
     package var volumes: [String] = []
 
     package init() {}
 
-    /// The value a container sees for a variable: the service's, else the image's.
+    /// Returns the value of an environment variable from the service, or else from the image.
     func environmentValue(_ name: String, in spec: ContainerSpec) -> String? {
         if let value = spec.environmentValue(name) { return value }
         for entry in environment.reversed() where entry.hasPrefix(name + "=") {
@@ -43,7 +50,7 @@ package struct ImageProfile: Hashable, Codable, Sendable {
         return nil
     }
 
-    /// How a process of this image ends by itself, given its command and environment.
+    /// Returns the exit rule that applies to a container's command and environment.
     func exit(of spec: ContainerSpec) -> ExitRule? {
         if let sketch = SimulatedCommand(spec.command + spec.args) { return sketch.exit }
         return exits.first { rule in
@@ -53,7 +60,7 @@ package struct ImageProfile: Hashable, Codable, Sendable {
     }
 }
 
-/// A value that an environment variable must have, compared without regard to case.
+/// A required value for an environment variable, compared case-insensitively.
 package struct EnvironmentCondition: Hashable, Codable, Sendable {
     package var name: String
     package var value: String
@@ -68,14 +75,14 @@ package struct EnvironmentCondition: Hashable, Codable, Sendable {
     }
 }
 
-/// A process that ends by itself.
+/// Describes when and how a process exits on its own.
 package struct ExitRule: Hashable, Codable, Sendable {
-    /// Counted from when the process runs.
+    /// The time until the exit, measured from the start of the process.
     package var after: DurationRange
     package var code: Int32
-    /// All of them must hold.
+    /// The conditions that must all be true for the rule to apply.
     package var conditions: [EnvironmentCondition]
-    /// Only for containers whose service gives no command of its own.
+    /// Whether the rule applies only if the service does not set a command.
     package var onlyWithoutCommand: Bool
 
     package init(
@@ -91,9 +98,11 @@ package struct ExitRule: Hashable, Codable, Sendable {
     }
 }
 
-/// The `HEALTHCHECK` of an image; a service's own settings override it field by field.
+/// The `HEALTHCHECK` of an image.
+///
+/// The service's settings override it field by field.
 package struct ImageHealthCheck: Hashable, Codable, Sendable {
-    /// `CMD` or `CMD-SHELL` and its words.
+    /// `CMD` or `CMD-SHELL`, followed by the arguments.
     package var test: [String]
     package var interval = Duration.seconds(30)
     package var timeout = Duration.seconds(30)
@@ -103,33 +112,36 @@ package struct ImageHealthCheck: Hashable, Codable, Sendable {
     package init(test: [String]) { self.test = test }
 }
 
-/// How the application inside a container feels over time.
+/// How the health of a container's application changes over time.
 package struct HealthBehavior: Hashable, Codable, Sendable {
     package enum Failure: Hashable, Codable, Sendable {
-        /// More requests than this, health probes included, and it fails for good.
+        /// The application fails permanently after more than this many requests, including health
+        /// probes.
         case afterRequests(Int64)
-        /// It fails for good this long after the process started.
+        /// The application fails permanently this long after the process starts.
         case afterTime(Duration)
     }
 
     package var isNeverHealthy = false
-    /// It refuses probes until this long after the process started.
+    /// Probes fail until this long after the process starts.
     package var healthyAfter = Duration.zero
     package var failure: Failure?
-    /// Any of these keeps it from failing.
+    /// Conditions that prevent the failure if any of them is true.
     package var failsUnless: [EnvironmentCondition] = []
-    /// How long it needs to answer a probe; longer than the timeout counts as failed.
+    /// The response time for a probe.
+    ///
+    /// A probe that exceeds the timeout fails.
     package var probeTime = DurationRange(.milliseconds(60), .milliseconds(140))
 
     package init() {}
 }
 
-/// What a container answers to a request for a path.
+/// A container's HTTP response for a path.
 package struct HTTPAnswer: Hashable, Codable, Sendable {
     package var path: String
     package var status: Int
     package var body: LogTemplate
-    /// Given instead once the application is unwell; `nil` = the same as ever.
+    /// The status once the application is unhealthy, or `nil` to keep the normal status.
     package var failingStatus: Int?
 
     package init(path: String, status: Int, body: LogTemplate, failingStatus: Int? = nil) {

@@ -1,7 +1,8 @@
-/// As much of a command as a simulated container understands: waiting and exiting.
+/// A minimal command interpreter for simulated containers, which supports only sleeping and
+/// exiting.
 ///
-/// `sh -c "sleep 2; exit 7"` ends with 7 after two seconds; `sleep 5`, `true` and `false` likewise.
-/// Anything else is left to the image.
+/// For example, `sh -c "sleep 2; exit 7"` exits with code 7 after two seconds. `sleep 5`, `true`
+/// and `false` also work. For any other command, the image profile applies.
 struct SimulatedCommand: Equatable {
     private static let shells = ["sh", "bash", "ash", "/bin/sh", "/bin/bash"]
     private static let separators: [Character] = [" ", ";", "&", "'", "\""]
@@ -27,7 +28,7 @@ struct SimulatedCommand: Equatable {
         var waits = false
         var code: Int32?
 
-        /// Takes one word; `false` when the command is more than a sketch can tell.
+        /// Consumes one word, and returns `false` if the command is too complex to interpret.
         mutating func take(_ word: String, _ next: String) -> Bool {
             switch word {
             case "sleep":

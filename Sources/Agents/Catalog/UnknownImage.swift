@@ -1,9 +1,11 @@
-/// How an image behaves that no catalogue knows: its tag says so.
+/// Derives the behavior of an image that is not in the catalog from its tag.
 package enum UnknownImage {
-    /// Tags that do not exist, in any repository that no catalogue knows.
+    /// Tags that are treated as missing in every repository that is not in the catalog.
     package static let missingTags = ["bad", "missing", "nope", "nonexistent", "does-not-exist"]
 
-    /// A plain service that runs on, unless the tag says otherwise; `nil` = does not exist.
+    /// Returns the profile of a long-running service, unless the tag selects other behavior.
+    ///
+    /// Returns `nil` if the image does not exist.
     package static func profile(repository: String, tag: String) -> ImageProfile? {
         if missingTags.contains(tag) || tag.hasPrefix("no-such") { return nil }
         var profile = ImageProfile()

@@ -3,16 +3,17 @@ package import ContainerShell
 import SwarmModel
 import SwarmStore
 
-// Containers whose command is one that the shell knows: it is carried out, and what it does counts.
+// Runs container commands that the simulated shell supports. The command's behavior determines the
+// task's status.
 extension Agents {
-    /// Steps that a command may take without a pause before it is stopped.
+    /// The maximum number of steps that a command may take without pausing before it is stopped.
     private static let patience = 20_000
-    /// Who wants to wake sooner would have more steps than anybody can take.
+    /// The minimum sleep time, because shorter sleeps would produce too many steps to simulate.
     private static let shortestPause = Duration.milliseconds(10)
-    /// The most turns that a command has on its way to its end, once it is told to stop.
+    /// The maximum number of turns that a command gets to exit after a stop request.
     private static let lastTurnsMaximum = 2_000
 
-    /// Whether containers of a spec carry their command out themselves.
+    /// Whether the simulated shell can run the command of a container spec.
     static func isCommandKnown(_ spec: ContainerSpec) -> Bool {
         guard let word = (spec.command + spec.args).first else { return false }
         if ShellProcess.knows(word, FileTree.base(of: spec.image)) { return true }
@@ -21,7 +22,7 @@ extension Agents {
         }
     }
 
-    /// Gives a container the command that it will carry out.
+    /// Sets up the command that a container will run.
     mutating func prepareCommand(
         _ container: inout Container,
         _ task: SwarmTask,
@@ -75,7 +76,7 @@ extension Agents {
         return runSlots.place(of: task.digits) { runs[Int32($0)]?.task == task }.map { Int32($0) }
     }
 
-    /// The task is gone, and its log with it.
+    /// Discards the command and log of a deleted task.
     mutating func forgetCommand(of task: TaskID) {
         guard let slot = runSlot(of: task) else { return }
         if let container = containerSlot(of: task) { containers[container]?.run = nil }
@@ -83,7 +84,7 @@ extension Agents {
         runSlots.remove(task.digits, at: Int(slot))
     }
 
-    /// Its container is over: the command ends, the log stays.
+    /// Ends the command of a terminated container and keeps its log.
     mutating func endCommand(_ slot: Int32, at moment: Moment) {
         guard let number = containers[slot]?.run, runs[number]?.process != nil else { return }
         runs[number]?.output.flush(at: moment)
@@ -94,9 +95,9 @@ extension Agents {
         runs[number]?.files = FileTree.none
     }
 
-    // MARK: - Going on
+    // MARK: - Running
 
-    /// The container runs now, and its command begins.
+    /// Starts the command of a container that has just started.
     mutating func beginCommand(_ slot: Int32, at moment: Moment) {
         guard let container = containers[slot], let number = container.run else { return }
         if runs[number]?.probe == nil {
@@ -109,7 +110,7 @@ extension Agents {
         stepCommand(slot, .begin, at: moment)
     }
 
-    /// Does what is due of a command and its health check.
+    /// Runs the steps of a command and its health check that are due.
     mutating func continueCommand(_ slot: Int32, at moment: Moment) {
         guard let number = containers[slot]?.run else { return }
         if let wakeAt = runs[number]?.wakeAt, wakeAt <= moment {
@@ -120,7 +121,7 @@ extension Agents {
         }
     }
 
-    /// When a command or its health check next has something to do.
+    /// The time of the next step of a command or its health check.
     func commandDue(_ container: Container) -> Moment? {
         guard let number = container.run, let run = runs[number], run.process != nil else {
             return nil
@@ -128,7 +129,7 @@ extension Agents {
         return [run.wakeAt, run.probe?.due].compactMap { $0 }.min()
     }
 
-    /// Lets a command go on until it has to wait.
+    /// Runs a command until it blocks.
     mutating func stepCommand(
         _ slot: Int32,
         _ event: ShellProcess.Event,
@@ -181,7 +182,7 @@ extension Agents {
         Array("(simulated) \(name) does what the image catalogue says from here on\n".utf8)
     }
 
-    /// The image's own program takes the place of the command.
+    /// Replaces the command with the image's own program.
     private mutating func succeed(_ slot: Int32, _ run: CommandLife, at moment: Moment) {
         endCommand(slot, at: moment)
         containers[slot]?.run = nil
@@ -190,18 +191,18 @@ extension Agents {
         if run.successor?.health == nil { containers[slot]?.runningAt = moment }
     }
 
-    // MARK: - Ending
+    // MARK: - Stopping
 
-    /// Lets a command run on to its end, once it is told to stop.
+    /// Runs a command until it exits after a stop request.
     ///
-    /// Nobody answers its questions any more: it is out of the networks.
+    /// Its queries fail from this point, because the container has left its networks.
     ///
     /// - Parameters:
-    ///   - slot: its container.
-    ///   - signal: what it is sent.
-    ///   - moment: when.
-    /// - Returns: how long it took from then on, and what it ended with; `nil` for a container whose
-    ///   image decides.
+    ///   - slot: the slot of the command's container.
+    ///   - signal: the signal to send.
+    ///   - moment: the time at which the signal is sent.
+    /// - Returns: the time until the exit and the exit code, or `nil` if the image profile
+    ///   determines them.
     mutating func stopCommand(
         _ slot: Int32,
         by signal: UInt8,
@@ -247,9 +248,9 @@ extension Agents {
         return stop
     }
 
-    // MARK: - What the cluster is asked
+    // MARK: - Queries to the cluster
 
-    /// A question of a container's command or its health check.
+    /// A query from a container's command or health check.
     package struct CommandQuestion: Sendable {
         package let task: TaskID
         package let question: ShellQuestion
@@ -257,7 +258,7 @@ extension Agents {
         let isProbe: Bool
     }
 
-    /// Takes the questions that commands have asked since, in order.
+    /// Removes and returns the pending queries in order.
     package mutating func takeQuestions() -> [CommandQuestion] {
         if asked.isEmpty { return [] }
         var seen: Set<Int32> = []
@@ -284,7 +285,7 @@ extension Agents {
         }
     }
 
-    /// Tells a command what the cluster answers.
+    /// Passes the cluster's response to a command.
     package mutating func answer(
         _ question: CommandQuestion,
         with output: ShellOutput,
@@ -307,7 +308,7 @@ extension Agents {
 
     // MARK: - Files
 
-    /// The files of a container whose command is carried out; `nil` for another one.
+    /// The files of a container that runs a simulated command, or `nil` for any other container.
     package func files(of task: TaskID) -> FileTree? {
         guard let slot = runSlot(of: task), let run = runs[slot], run.process != nil else {
             return nil
@@ -315,16 +316,17 @@ extension Agents {
         return run.files
     }
 
-    /// Changes files of a container as another command in it has.
+    /// Applies the file changes that another command made in a container.
     ///
-    /// - Returns: whether there is such a container.
+    /// - Returns: whether the container is running a simulated command.
     package mutating func changeFiles(of task: TaskID, _ edits: FileTree.Edits) -> Bool {
         guard let slot = runSlot(of: task), runs[slot]?.process != nil else { return false }
         runs[slot]?.files.apply(edits)
         return true
     }
 
-    /// Whether a container's command takes connections; `nil` where its image decides.
+    /// Whether a container's command accepts connections, or `nil` if the image profile determines
+    /// this.
     package func listens(_ task: TaskID) -> Bool? {
         guard let slot = runSlot(of: task), let process = runs[slot]?.process else { return nil }
         return process.listens

@@ -2,9 +2,10 @@ import Basics
 import ContainerShell
 import SwarmModel
 
-// Health checks of containers whose command is carried out: commands, too.
+// Health checks of containers that run a simulated command. The checks also run in the simulated
+// shell.
 extension Agents {
-    /// Begins a probe, lets it go on, or gives it up.
+    /// Starts, continues or times out a probe.
     mutating func continueProbe(_ slot: Int32, at moment: Moment) {
         guard let container = containers[slot], let number = container.run,
             let probe = runs[number]?.probe, let process = runs[number]?.process
@@ -36,7 +37,7 @@ extension Agents {
             isOver = true
             switch process.step(event, &run.files, now: epoch + (moment - .zero)) {
             case .notFound where run.successor != nil:
-                // The image brings its own check along, and knows the program.
+                // The image provides its own health check and includes the program.
                 code = 0
             case .wrote, .notFound:
                 event = .woke

@@ -2,24 +2,25 @@ import Basics
 import ContainerShell
 import SwarmModel
 
-/// The command of a container that the shell carries out, with the container's files and what it wrote.
+/// A container command that the simulated shell runs, with the container's files and output.
 ///
-/// What was written is kept as long as the task.
+/// The output is kept as long as the task exists.
 struct CommandLife: Codable, Sendable {
     let task: TaskID
-    /// `nil` once it is over, or the image has taken over.
+    /// The shell process, or `nil` after it exits or the image's program replaces it.
     var process: ShellProcess?
     var files: FileTree
     var output = CommandOutput()
     @CompactMoment var wakeAt: Moment?
-    /// What the cluster is to answer next.
+    /// The pending query to the cluster.
     var question: ShellQuestion?
     var probe: HealthProbe?
-    /// Whether its input stays open, though nobody types.
+    /// Whether stdin stays open even though no input arrives.
     let hasInput: Bool
-    /// What the image does once the command comes to a program that only it has.
+    /// The image's behavior, which applies once the command runs a program that only the image
+    /// provides.
     let successor: Successor?
-    /// Whether that has happened.
+    /// Whether the image's program has replaced the command.
     var isSucceeded = false
 
     struct Successor: Codable, Sendable {
@@ -28,9 +29,11 @@ struct CommandLife: Codable, Sendable {
     }
 }
 
-/// The health check of a container whose command the shell carries out: another command in it.
+/// The health check of a container that runs a simulated command.
 ///
-/// - Source: AGT-26; the engine's own monitor for start period, retries and timeout.
+/// The check is a second command in the container.
+///
+/// - Source: AGT-26, and the engine's health monitor for the start period, retries and timeout.
 struct HealthProbe: Codable, Sendable {
     let words: [String]
     let interval: Int64
@@ -41,14 +44,14 @@ struct HealthProbe: Codable, Sendable {
 
     var process: ShellProcess?
     var question: ShellQuestion?
-    /// When it begins, goes on, or is given up.
+    /// When the next probe starts.
     var nextAt: Moment
     @CompactMoment var wakeAt: Moment?
     @CompactMoment var deadline: Moment?
     var streak = 0
     var health = ContainerHealth.starting
 
-    /// The longest pause, so that the moment after it is later and not before all others.
+    /// The maximum delay, which keeps time arithmetic from overflowing.
     private static let longest: Int64 = 1 << 60
 
     init(_ check: HealthConfig) {
@@ -63,18 +66,18 @@ struct HealthProbe: Codable, Sendable {
         nextAt = .zero
     }
 
-    /// The container runs: the first probe comes after a pause.
+    /// Schedules the first probe after the container starts.
     mutating func begin(at moment: Moment) {
         nextAt = moment + .nanoseconds(pause(at: moment, since: moment))
     }
 
-    /// How long it rests before it asks again.
+    /// The delay before the next probe.
     private func pause(at moment: Moment, since start: Moment) -> Int64 {
         let isStarting = health == .starting && (moment - start).nanoseconds < startPeriod
         return isStarting && startInterval > 0 ? startInterval : interval
     }
 
-    /// Notes what a probe ended with.
+    /// Records the result of a probe.
     mutating func finish(_ isWell: Bool, at moment: Moment, startedAt: Moment) {
         process = nil
         question = nil
@@ -91,7 +94,7 @@ struct HealthProbe: Codable, Sendable {
         nextAt = moment + .nanoseconds(pause(at: moment, since: startedAt))
     }
 
-    /// When something is to be done about it; `nil` while it waits for an answer only.
+    /// When the probe next starts, resumes or times out.
     var due: Moment {
         guard process != nil else { return nextAt }
         let deadline = deadline ?? nextAt

@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// What a command has written: its newest lines.
+/// The most recent output lines of a command.
 struct CommandOutput: Codable, Sendable {
     struct Line: Codable, Sendable {
         var moment: Moment
@@ -16,10 +16,10 @@ struct CommandOutput: Codable, Sendable {
 
     private(set) var lines: [Line] = []
     private var bytes = 0
-    /// What has no line end yet, of the output and of the errors.
+    /// The unterminated lines of stdout and stderr.
     private var open: [[UInt8]] = [[], []]
 
-    /// Takes in what was written at a moment.
+    /// Appends output that was written at `moment`.
     mutating func add(_ new: [UInt8], isError: Bool, at moment: Moment) {
         if new.isEmpty { return }
         let stream = isError ? 1 : 0
@@ -33,12 +33,14 @@ struct CommandOutput: Codable, Sendable {
         if open[stream].count > Self.lineMaximum { flush(at: moment) }
     }
 
-    /// What has no line end is a line all the same once nothing follows for a while.
+    /// Ends any unterminated lines.
+    ///
+    /// Call this when the command pauses or exits.
     mutating func flush(at moment: Moment) {
         for stream in 0...1 where !open[stream].isEmpty { endLine(stream, at: moment) }
     }
 
-    /// Keeps what is open as a line, or as several if it is long, as engines do.
+    /// Stores the unterminated output as a line, and splits long lines as the engine does.
     private mutating func endLine(_ stream: Int, at moment: Moment) {
         let line = open[stream]
         open[stream] = []
@@ -51,14 +53,14 @@ struct CommandOutput: Codable, Sendable {
         }
     }
 
-    /// Many at a time, so that each line costs little.
+    /// Drops old lines in a batch to keep the cost per line low.
     private mutating func dropOldest() {
         let dropped = max(1, lines.count / 4)
         bytes -= lines[..<dropped].reduce(0) { $0 + $1.text.utf8.count + 32 }
         lines.removeFirst(dropped)
     }
 
-    /// The lines after one moment up to another, the newest `limit` of them.
+    /// Returns the last `limit` lines written after `from`, up to and including `to`.
     func lines(of task: SwarmTask, from: Moment, to: Moment, limit: Int?) -> [LogLine] {
         let wanted = lines.filter { $0.moment > from && $0.moment <= to }
         return wanted.suffix(limit ?? wanted.count).map { line in
@@ -72,6 +74,6 @@ struct CommandOutput: Codable, Sendable {
         }
     }
 
-    /// When the next line after a moment is written, as far as it is known.
+    /// The time of the first known line after `moment`.
     func next(after moment: Moment) -> Moment? { lines.first { $0.moment > moment }?.moment }
 }

@@ -2,14 +2,13 @@ package import Basics
 package import ClusterSession
 package import SwarmModel
 
-/// What containers have written: worked out from the catalogue and the task whenever somebody
-/// asks, never kept.
+/// Container logs, generated on demand from the catalog and the task instead of stored.
 ///
-/// The same question always has the same answer. The newest lines of a container that has run for
-/// years cost no more than those of one that has just started. Requests that were sent on purpose
-/// leave no line: the task does not know of them.
+/// The same query always returns the same lines. The cost of reading the latest lines does not
+/// depend on the container's age. Explicitly sent requests are not logged, because the task does
+/// not record them.
 package struct ContainerLogs: Sendable {
-    /// The most lines one answer has, whatever was asked for.
+    /// The maximum number of lines per query, regardless of the requested limit.
     package static let linesMaximum = 1_000_000
 
     let catalog: ImageCatalog
@@ -17,16 +16,17 @@ package struct ContainerLogs: Sendable {
     let epoch: WallTime
     let seed: UInt64
 
-    /// The lines of a task written after `from`, up to and including `to`, oldest first.
+    /// Returns a task's lines written after `from`, up to and including `to`, oldest first.
     ///
     /// - Parameters:
-    ///   - task: the task; its milestones say when its process ran.
-    ///   - node: its node, for lines that name it.
-    ///   - from: the moment up to which the reader has them already.
-    ///   - to: the newest moment of interest.
-    ///   - limit: at most this many, the newest ones; `nil` = ``linesMaximum``.
-    ///   - silentFrom: when its process ended, or its machine went off, if no manager knows yet.
-    /// - Returns: the lines, raw.
+    ///   - task: the task, whose milestones determine when its process ran.
+    ///   - node: the task's node, for lines that mention it.
+    ///   - from: the time up to which the caller already has the lines.
+    ///   - to: the latest time to include.
+    ///   - limit: the maximum number of most recent lines, or `nil` for ``linesMaximum``.
+    ///   - silentFrom: when the process exited or the machine lost power, if the managers have not
+    ///     detected it yet.
+    /// - Returns: the raw lines.
     /// - Complexity: O(rules · limit).
     package func lines(
         of task: SwarmTask,
@@ -54,9 +54,9 @@ package struct ContainerLogs: Sendable {
         return places.suffix(Int(most)).map { line(at: $0, of: life, text) }
     }
 
-    /// When the next line after `moment` is written; `nil` when none will be, as far as is known.
+    /// Returns the time of the next line after `moment`, or `nil` if no further line is expected.
     ///
-    /// A container that is yet to start has none: its milestones will say.
+    /// A container that has not started has no lines until its milestones are recorded.
     package func nextMoment(
         of task: SwarmTask,
         after moment: Moment,
@@ -96,7 +96,7 @@ package struct ContainerLogs: Sendable {
         )
     }
 
-    /// Where a line stands among the others.
+    /// The sort position of a line.
     private struct Place: Comparable {
         let time: Int64
         let stream: Int
@@ -108,25 +108,26 @@ package struct ContainerLogs: Sendable {
     }
 }
 
-/// From when to when a process ran, and when it wrote.
+/// The lifetime of a process and its log streams.
 private struct ContainerLife {
     let profile: ImageProfile
     let health: HealthWatch?
     let probedPath: String
     let start: Moment
-    /// Nanoseconds since the start; ``ProbeSchedule/never`` while it runs.
+    /// The age at exit in nanoseconds, or ``ProbeSchedule/never`` while the process runs.
     let endAge: Int64
     var streams: [LogStream] = []
 
     func age(at moment: Moment) -> Int64 {
-        // The earliest moments of all are too far away to be subtracted.
+        // Subtracting from a time in the distant past would overflow.
         moment < start - .seconds(1) ? -1 : (moment - start).nanoseconds
     }
 }
 
 extension ContainerLogs {
-    /// The life of a task's process; `nil` if there was none, it could not be started, or nothing
-    /// it says is kept.
+    /// Returns the lifetime of a task's process.
+    ///
+    /// Returns `nil` if the process never ran or its log driver discards the output.
     private func life(of task: SwarmTask, silentFrom: Moment?) -> ContainerLife? {
         guard let startingAt = task.milestones.starting,
             let profile = images.profile(of: task.image) ?? catalog.profile(of: task.image)
@@ -196,7 +197,7 @@ extension ContainerLogs {
 }
 
 extension ContainerLife {
-    /// Health probes, and what nobody in particular asks.
+    /// Health probes and background requests.
     fileprivate var requests: [(LogTicks, String)] {
         var requests: [(LogTicks, String)] = []
         if let health { requests.append((.probes(health.schedule), probedPath)) }
@@ -209,7 +210,7 @@ extension ContainerLife {
 }
 
 extension SwarmTask {
-    /// Whether its node had a container that no process came of.
+    /// Whether the node created a container but could not start its process.
     fileprivate var couldNotStart: Bool {
         switch status.container?.exitCode {
         case 128: true
@@ -220,7 +221,7 @@ extension SwarmTask {
 }
 
 extension HealthConfig {
-    /// The path of the first address in the test.
+    /// The path of the first URL in the test command.
     fileprivate var probedPath: String? {
         for word in test.flatMap({ $0.split(separator: " ") }) {
             guard let scheme = word.firstRange(of: "://") else { continue }
@@ -232,7 +233,8 @@ extension HealthConfig {
 }
 
 extension SwarmTask {
-    /// Whether its process had the time for a last word: it was not killed, and not lost.
+    /// Whether the process exited gracefully and could write its final lines, instead of being
+    /// killed or lost.
     fileprivate var endedInPeace: Bool {
         guard let code = status.container?.exitCode else { return false }
         return code != 137 && code != 255
@@ -240,7 +242,7 @@ extension SwarmTask {
 }
 
 extension SeededGenerator {
-    /// The number it would draw next.
+    /// The next number, without advancing the generator.
     fileprivate var seedOfNext: UInt64 {
         var copy = self
         return copy.next()
@@ -248,15 +250,15 @@ extension SeededGenerator {
 }
 
 extension Agents {
-    /// The logs of all containers, as a value that a reader may keep.
+    /// A snapshot from which callers can read the logs of all containers.
     package var logs: ContainerLogs {
         ContainerLogs(catalog: catalog, images: images, epoch: epoch, seed: seed)
     }
 
-    /// The lines of a task's container written after `from`, up to and including `to`.
+    /// Returns a container's lines written after `from`, up to and including `to`.
     ///
-    /// See ``ContainerLogs/lines(of:node:from:to:limit:silentFrom:)``; nothing is written on a
-    /// machine that is off.
+    /// See ``ContainerLogs/lines(of:node:from:to:limit:silentFrom:)``. A machine that is powered
+    /// off writes no lines.
     package func logLines(
         of task: SwarmTask,
         node: Node?,
@@ -273,7 +275,7 @@ extension Agents {
         else {
             return lines
         }
-        // What the image wrote from its start on comes behind what the command has written.
+        // All of the image's lines, from its start, are placed after the command's output.
         let since = from < handedOver ? .zero : from
         lines += imageLines(of: task, node: node, from: since, to: to, limit: limit).map { line in
             var line = line
@@ -300,17 +302,17 @@ extension Agents {
         )
     }
 
-    /// When a task's container writes next after `moment`; `nil` when it will not.
+    /// Returns the time of a container's next line after `moment`, or `nil` if there is none.
     package func nextLogMoment(of task: SwarmTask, after moment: Moment) -> Moment? {
         if let run = runSlot(of: task.id).flatMap({ runs[$0] }), !run.isSucceeded {
-            // It may write whenever it wakes.
+            // The command may write output whenever it wakes.
             let next = run.wakeAt.map { max(Self.beat(notBefore: $0), moment) }
             return run.output.next(after: moment) ?? next
         }
         return logs.nextMoment(of: task, after: moment, silentFrom: silentFrom(task))
     }
 
-    /// When the task's process ended, or will, though no manager knows yet.
+    /// When the task's process exited or will exit, even if the managers have not detected it yet.
     private func silentFrom(_ task: SwarmTask) -> Moment? {
         if let slot = containerSlot(of: task.id) { return containers[slot]?.ending?.moment }
         guard let node = task.nodeID, let slot = sessionSlot(of: node) else { return nil }

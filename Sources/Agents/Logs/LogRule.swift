@@ -1,25 +1,27 @@
-/// When a container writes, and what.
+/// Defines when a container writes log lines, and their text.
 package struct LogRule: Hashable, Codable, Sendable {
     package enum Trigger: Hashable, Codable, Sendable {
-        /// Once, this long after the process started.
+        /// Fires once, this long after the process starts.
         case start(after: Duration)
-        /// Again and again; first one such stretch after the process started, plus `after`.
+        /// Fires repeatedly, starting one interval plus `after` after the process starts.
         case every(DurationRange, after: Duration)
-        /// For each request of these paths; empty = all of them.
+        /// Fires for each request to these paths, or for every request if the list is empty.
         case request(paths: [String])
-        /// Once, when the process is stopped or ends by itself.
+        /// Fires once, when the process is stopped or exits on its own.
         case stop
     }
 
     package var trigger: Trigger
-    /// All are written in this order each time; with ``picksOne`` one of them.
+    /// The lines to write in order on each trigger.
+    ///
+    /// With ``picksOne``, only one of them is written.
     package var lines: [LogTemplate]
     package var picksOne: Bool
-    /// How often ``lines`` are written each time.
+    /// How many times ``lines`` is repeated on each trigger.
     package var burst: Int
-    /// Between two lines of the same time.
+    /// The delay between two lines of the same trigger.
     package var gap: Duration
-    /// Whether the lines go to the container's standard error.
+    /// Whether the lines go to stderr.
     package var isError: Bool
 
     package init(
@@ -38,9 +40,9 @@ package struct LogRule: Hashable, Codable, Sendable {
         self.isError = isError
     }
 
-    /// How many lines are written each time.
+    /// The number of lines per trigger.
     package var linesEachTime: Int { (picksOne ? 1 : lines.count) * burst }
 
-    /// From the first to the last line of one time.
+    /// The time from the first line of a trigger to the last.
     package var duration: Duration { gap * max(0, linesEachTime - 1) }
 }

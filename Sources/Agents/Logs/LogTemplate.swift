@@ -1,21 +1,21 @@
 import Basics
 
-/// A line of output with places to be filled in: `{{.Task.Slot}} did {{counter}}`.
+/// A log line with placeholders, such as `{{.Task.Slot}} did {{counter}}`.
 ///
-/// What may stand between the braces is listed in ``Field/keywords``.
+/// ``Field/keywords`` lists the supported placeholders.
 package struct LogTemplate: Hashable, Sendable, ExpressibleByStringLiteral {
     package enum Part: Hashable, Sendable {
         case literal(String)
         case field(Field)
     }
 
-    /// As it was written.
+    /// The original template text.
     package let source: String
     package let parts: [Part]
 
-    /// Reads a template.
+    /// Parses a template.
     ///
-    /// - Throws: the first thing between braces that means nothing.
+    /// - Throws: an error for the first invalid placeholder.
     package init(_ source: String) throws(LogTemplateError) {
         var parts: [Part] = []
         var rest = source[...]
@@ -36,7 +36,7 @@ package struct LogTemplate: Hashable, Sendable, ExpressibleByStringLiteral {
         self.parts = parts
     }
 
-    /// Reads a template; one that cannot be read stands for itself.
+    /// Parses a template, and treats an invalid template as literal text.
     package init(lenient source: String) {
         do { self = try LogTemplate(source) } catch {
             self.source = source
@@ -66,7 +66,7 @@ extension LogTemplate: Codable {
 // MARK: - Fields
 
 extension LogTemplate {
-    /// One thing that is filled in.
+    /// A placeholder.
     package enum Field: Hashable, Sendable {
         case taskID, taskName, taskSlot, serviceID, serviceName, nodeID, nodeHostname
         case container, image, tag
@@ -77,7 +77,7 @@ extension LogTemplate {
         case number(ClosedRange<Int64>)
         case hexadecimal(digits: Int)
 
-        /// What may stand between the braces, for a reader who wrote something else.
+        /// The supported placeholders, for error messages.
         package static let keywords = [
             ".Task.ID", ".Task.Name", ".Task.Slot", ".Service.ID", ".Service.Name", ".Node.ID",
             ".Node.Hostname", ".Env.NAME", ".Request.Number", ".Request.Path", ".Request.Status",

@@ -1,7 +1,7 @@
 import Basics
 import SwarmModel
 
-/// What log lines of one container may speak of.
+/// The values available to the log templates of a container.
 struct LogTemplateValues {
     let task: SwarmTask
     let node: Node?
@@ -10,13 +10,13 @@ struct LogTemplateValues {
     let containerID: ContainerID
     let health: HealthWatch?
 
-    /// Fills a template in for line `number` of a stream, written at `moment`.
+    /// Expands the template for line `number` of a stream, written at `moment`.
     ///
     /// - Parameters:
     ///   - stream: the stream the line belongs to.
-    ///   - number: the line's place in it, from 0.
-    ///   - moment: when it is written.
-    ///   - age: the same in nanoseconds since the process started.
+    ///   - number: the zero-based index of the line in the stream.
+    ///   - moment: when the line is written.
+    ///   - age: the same time, in nanoseconds since the process started.
     /// - Returns: the line's text.
     func line(_ stream: LogStream, _ number: Int64, moment: Moment, age: Int64) -> String {
         var chance = SeededGenerator(seed: stream.seed ^ (UInt64(number) &* 0x9E37_79B9_7F4A_7C15))
@@ -33,7 +33,9 @@ struct LogTemplateValues {
         return text
     }
 
-    /// The container as the node expanded it; a task with a faulty template has no logs.
+    /// The container spec with its templates expanded.
+    ///
+    /// A task with an invalid template has no logs.
     private var container: ContainerSpec {
         (try? task.container(on: node?.description)) ?? task.spec.value.container
     }

@@ -1,18 +1,18 @@
 import Basics
 
-/// When a rule writes: a row of moments that can be entered anywhere.
+/// The times at which a rule fires, as a random-access sequence.
 ///
-/// Times are nanoseconds since the process started. Every row can tell its n-th moment and how
-/// many lie before a moment without walking through the others.
+/// Times are in nanoseconds since the process started. Each sequence computes its nth tick, and the
+/// number of ticks before a given time, without iterating.
 enum LogTicks: Sendable {
     case once(at: Int64)
-    /// One every `mean`, each moved by up to `spread` either way.
+    /// One tick every `mean`, with up to `spread` of jitter in either direction.
     case periodic(after: Int64, mean: Int64, spread: Int64, seed: UInt64)
     case probes(ProbeSchedule)
-    /// Requests of nobody in particular, so many a second.
+    /// Background requests at a fixed rate.
     case background(perSecond: Double)
 
-    /// The moment of tick `number`, counted from 0.
+    /// The time of the tick with the zero-based index `number`.
     func time(_ number: Int64) -> Int64 {
         switch self {
         case .once(let moment): return number == 0 ? moment : ProbeSchedule.never
@@ -26,7 +26,7 @@ enum LogTicks: Sendable {
         }
     }
 
-    /// How many ticks come before or at `time`.
+    /// The number of ticks at or before `time`.
     func count(by time: Int64) -> Int64 {
         switch self {
         case .once(let moment): return time >= moment ? 1 : 0
@@ -37,7 +37,7 @@ enum LogTicks: Sendable {
         }
     }
 
-    /// Corrects a guess that is at most a few ticks off.
+    /// Corrects an estimate that is off by at most a few ticks.
     private func exact(near guess: Int64, by moment: Int64) -> Int64 {
         var count = max(0, guess + 2)
         while count > 0, time(count - 1) > moment { count -= 1 }
@@ -45,24 +45,24 @@ enum LogTicks: Sendable {
     }
 }
 
-/// One rule's lines over the life of a container.
+/// The lines of one rule over a container's lifetime.
 struct LogStream: Sendable {
     let rule: LogRule
     let ticks: LogTicks
-    /// Seed of what is drawn for each line.
+    /// The seed for each line's random values.
     let seed: UInt64
-    /// The path of the requests; empty for rules about something else.
+    /// The request path, or an empty string if requests do not trigger the rule.
     var path = ""
 
     private var linesEachTime: Int64 { Int64(rule.linesEachTime) }
 
-    /// The moment of line `number`, counted from 0.
+    /// The time of the line with the zero-based index `number`.
     func time(_ number: Int64) -> Int64 {
         let tick = ticks.time(number / linesEachTime)
         return tick + (number % linesEachTime) * rule.gap.nanoseconds
     }
 
-    /// How many lines are written before or at `time`.
+    /// The number of lines written at or before `time`.
     func count(by time: Int64) -> Int64 {
         let ticked = ticks.count(by: time)
         guard ticked > 0 else { return 0 }

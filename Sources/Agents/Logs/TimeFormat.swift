@@ -1,13 +1,15 @@
 package import Basics
 
-/// A way to write a time, such as `yyyy-MM-dd HH:mm:ss.SSS`; other letters stand as they are.
+/// A time format such as `yyyy-MM-dd HH:mm:ss.SSS`.
+///
+/// Other characters are copied unchanged.
 package struct TimeFormat: Hashable, Sendable {
     private enum Part: Hashable, Sendable {
         case year, month, monthName, day, hour, minute, second, millisecond, microsecond
         case literal(String)
     }
 
-    // Longer ones first, so that `MMM` is not read as `MM` and `M`.
+    // The tokens, longest first, so that `MMM` is not parsed as `MM` and `M`.
     private static let tokens: [(text: String, part: Part)] = [
         ("yyyy", .year), ("MMM", .monthName), ("MM", .month), ("dd", .day), ("HH", .hour),
         ("mm", .minute), ("SSSSSS", .microsecond), ("SSS", .millisecond), ("ss", .second),
@@ -34,7 +36,7 @@ package struct TimeFormat: Hashable, Sendable {
         self.parts = parts
     }
 
-    /// The time in UTC.
+    /// Formats a time in UTC.
     package func text(of time: WallTime) -> String {
         let stamp = Array(time.rfc3339.utf8)
         let nanoseconds = time.nanoseconds % 1_000_000_000

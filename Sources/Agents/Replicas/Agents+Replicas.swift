@@ -1,19 +1,24 @@
 package import Basics
 package import SwarmModel
 
-// Containers that a runtime runs: what it reports takes the place of chance. All other rules are
-// the same for them.
+// Containers in a real runtime. The runtime's reports replace the random timing, and all other
+// rules stay the same.
 extension Agents {
-    /// What a forecast takes a runtime to need for a step.
+    /// The time that a forecast assumes for each step of a real runtime.
     private static let usualStep = Duration.milliseconds(300)
 
-    /// Has a runtime run the containers; only before there are any.
+    /// Switches to a real runtime.
+    ///
+    /// Call this only before any container exists.
     package mutating func useRuntime() {
-        precondition(containers.count == 0, "containers that are simulated stay so")
+        precondition(
+            containers.count == 0,
+            "cannot switch to a real runtime while simulated containers exist"
+        )
         replicas = .runtime
     }
 
-    /// What a new container begins with; `nil` for one that is simulated.
+    /// The initial runtime state of a new container, or `nil` for a simulated container.
     mutating func replicaLife(of task: SwarmTask) -> ReplicaLife? {
         guard replicas == .runtime, task.spec.value.runtime == .container else { return nil }
         wakeCount &+= 1
@@ -21,14 +26,14 @@ extension Agents {
         return ReplicaLife(number: wakeCount, health: check == nil ? .none : .starting)
     }
 
-    /// Notes that the runtime may have to be told something.
+    /// Records that the instructions for the runtime may have changed.
     mutating func noteOrders() { orderEdition &+= 1 }
 
     // MARK: - Reports
 
-    /// Takes in what the runtime says of a container.
+    /// Applies the runtime's report about a container.
     ///
-    /// - Returns: whether it was news; the same may be told again after a new start.
+    /// - Returns: whether the report changed anything. A report may be repeated after a restart.
     package mutating func take(_ report: ReplicaReport, now: Moment) -> Bool {
         timePassed(now: now)
         guard let slot = containerSlot(of: report.task), let container = containers[slot],
@@ -81,7 +86,7 @@ extension Agents {
     private mutating func healthChanged(_ slot: Int32, at now: Moment) {
         guard let container = containers[slot], container.phase == .started else { return }
         if container.replica?.health == .unhealthy {
-            // The engine found it unhealthy and stops it (AGT-26).
+            // The engine stops an unhealthy container (AGT-26).
             order(slot, .unhealthy, container.stopSignal, grace: container.stopGrace, at: now)
         } else if container.runningAt == nil {
             containers[slot]?.runningAt = now
@@ -114,9 +119,9 @@ extension Agents {
         }
     }
 
-    // MARK: - Orders
+    // MARK: - Instructions
 
-    /// Has the runtime stop a container, once it has left the load balancers.
+    /// Instructs the runtime to stop a container after it has left the load balancers.
     private mutating func order(
         _ slot: Int32,
         _ reason: ReplicaLife.Stop.Reason,
@@ -136,14 +141,15 @@ extension Agents {
         noteOrders()
     }
 
-    /// The load balancers know: now comes the stop signal (AGT-29).
+    /// Sends the stop signal now that the container has left the load balancers (AGT-29).
     mutating func sendStopSignal(_ slot: Int32) {
         containers[slot]?.replica?.stop?.isDue = true
         noteOrders()
     }
 
-    /// The swarm wants a container gone whose process runs, or is about to; `leaving` is how long it
-    /// needs to be out of the load balancers.
+    /// Shuts down a starting or running container at the swarm's request.
+    ///
+    /// `leaving` is the time that it takes to leave the load balancers.
     mutating func shutDownReplica(_ slot: Int32, after leaving: Duration, at now: Moment) {
         guard let container = containers[slot] else { return }
         let grace = container.stopGrace
@@ -151,15 +157,15 @@ extension Agents {
         queueReport(slot, at: now)
     }
 
-    /// Whether a container is about to stop, but not since the swarm wants it to.
+    /// Whether a container is stopping for a reason other than a shutdown by the swarm.
     func isStoppedByOthers(_ container: Container) -> Bool {
         guard container.phase == .stopping, container.ending == nil else { return false }
         return container.replica?.stop.map { $0.reason != .shutdown } ?? false
     }
 
-    /// Has the runtime stop a container at once, as somebody asked its engine to.
+    /// Instructs the runtime to stop a container immediately, after a direct request to its engine.
     ///
-    /// - Returns: whether a runtime has it.
+    /// - Returns: whether the container belongs to a real runtime.
     mutating func stopReplica(
         _ slot: Int32,
         by signal: UInt8?,
@@ -172,9 +178,10 @@ extension Agents {
         return true
     }
 
-    // MARK: - Looking ahead
+    // MARK: - Forecasts
 
-    /// Has chance decide from here on what a runtime would report: for copies that look ahead.
+    /// Replaces the runtime's reports with simulated behavior, in a copy that is used for a
+    /// forecast.
     package mutating func beginForecast(now: Moment) {
         guard replicas == .runtime else { return }
         replicas = .forecast

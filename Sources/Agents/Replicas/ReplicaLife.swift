@@ -1,27 +1,30 @@
 import SwarmModel
 
-/// What is known of a container that a runtime has.
+/// The known state of a container in a real runtime.
 struct ReplicaLife: Codable, Sendable {
-    /// An order to stop, from whoever gave it.
+    /// A stop request from any source.
     struct Stop: Codable, Sendable {
         enum Reason: UInt8, Codable, Sendable {
             case shutdown, byHand, unhealthy
         }
 
         var reason: Reason
-        /// `nil` = the usual one.
+        /// The stop signal, or `nil` for the default.
         var signal: UInt8?
-        /// In nanoseconds.
+        /// The grace period in nanoseconds.
         var grace: Int64
-        /// Whether the signal is to be sent now; before that it leaves the load balancers.
+        /// Whether to send the signal now.
+        ///
+        /// This is false while the container is leaving the load balancers.
         var isDue: Bool
     }
 
-    /// Another one for each container, also of the same task.
+    /// A number that is unique to each container, even among containers of the same task.
     let number: UInt32
-    /// `starting` until the runtime says that it is well; `none` if nobody asks.
+    /// `starting` until the runtime reports the container as healthy, or `none` without a health
+    /// check.
     var health: ContainerHealth
-    /// As its engine calls it; `nil` for a process.
+    /// The engine's container ID, or `nil` for a plain process.
     var id: ContainerID?
     var pid: Int32 = 0
     var endpoints: [ReplicaReport.Endpoint] = []

@@ -3,21 +3,25 @@ package import Replicas
 package import SwarmModel
 package import SwarmStore
 
-/// What a runtime is to make of one task's container.
+/// The desired state of a task's container in a real runtime.
 package struct ReplicaOrder: Hashable, Sendable {
     package let task: TaskID
-    /// Differs when a task's container is another one than before; `nil` = whatever there is.
+    /// Changes when the task gets a new container.
+    ///
+    /// `nil` matches any existing container.
     package let number: UInt32?
     package let goal: ReplicaGoal
-    /// Whether the runtime has said that its process runs.
+    /// Whether the runtime has reported that the process is running.
     package let hasProcess: Bool
 }
 
 extension Agents {
-    /// What is wanted of the runtime, by task: what is not among these is to be removed.
+    /// Returns the desired state of each task's container.
     ///
-    /// A container that is over stays, for its log, as long as its task is listed. A machine without
-    /// power has none that runs.
+    /// The runtime must remove any container that is not listed.
+    ///
+    /// A terminated container is kept for its log while its task exists. A machine that is powered
+    /// off has no running containers.
     ///
     /// - Complexity: O(tasks).
     package func replicaOrders(_ store: Store) -> [ReplicaOrder] {
@@ -61,7 +65,8 @@ extension Agents {
         }
     }
 
-    /// Where connections to a task's ports go on this machine, as long as it takes any.
+    /// The local endpoints for a task's ports, or an empty list if the task is not accepting
+    /// connections.
     package func endpoints(of task: TaskID) -> [ReplicaReport.Endpoint] {
         guard let slot = containerSlot(of: task), let container = containers[slot],
             container.phase == .started, container.runningAt != nil
@@ -71,6 +76,6 @@ extension Agents {
 }
 
 extension ReplicaGoal {
-    /// Nothing of it may run any more.
+    /// The container must be stopped immediately.
     fileprivate static let over = ReplicaGoal.stopped(signal: StopSignal.kill, grace: .zero)
 }

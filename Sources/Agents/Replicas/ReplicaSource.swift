@@ -1,9 +1,12 @@
-/// Who decides how a cluster's containers fare.
+/// The source of container behavior in a cluster.
 package enum ReplicaSource: UInt8, Codable, Sendable {
-    /// Chance and the image: nothing runs.
+    /// Random values and the image profile determine the behavior.
+    ///
+    /// No real containers run.
     case simulation
-    /// A runtime outside, by its reports.
+    /// An external runtime runs the containers and reports their state.
     case runtime
-    /// Nobody any more: a copy of a cluster with a runtime, which is run ahead to see what would come.
+    /// The cluster is a copy of a cluster with a runtime, and is run forward without the runtime to
+    /// make a forecast.
     case forecast
 }

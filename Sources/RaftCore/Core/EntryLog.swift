@@ -1,20 +1,22 @@
-/// Entries in order, in blocks that copies share.
+/// Log entries in index order, stored in blocks that copies share.
 ///
-/// A copy costs nothing, and the first change after it one block and the list of blocks: a log that
-/// readers hold copies of is never copied as a whole.
+/// Copying is O(1), and the first write after a copy duplicates only one block and the block list.
+/// The whole log is never duplicated, even while readers hold copies.
 struct EntryLog: Sendable {
     private static let blockBits: UInt64 = 6
     private static let blockSize = 1 << Int(blockBits)
 
-    /// What stands before the first entry: the end of what was compacted away.
+    /// The position before the first entry, which is the last compacted entry.
     private(set) var base = RaftPosition(index: 0, term: 0)
     private(set) var last = RaftPosition(index: 0, term: 0)
-    /// Each covers the indexes with the same upper bits; the first one begins after the base.
+    /// Each block covers the indexes that share their upper bits.
+    ///
+    /// The first block starts after the base.
     private var blocks: [[RawEntry]] = []
 
     init() {}
 
-    /// An empty log that goes on after a position.
+    /// Creates an empty log that continues after a position.
     init(after base: RaftPosition) {
         self.base = base
         last = base
@@ -32,13 +34,13 @@ struct EntryLog: Sendable {
             ? Int(index - base.index - 1) : Int(index & UInt64(Self.blockSize - 1))
     }
 
-    /// The entry at an index that the log has.
+    /// The entry at an index, which must be in the log.
     subscript(index: UInt64) -> RawEntry {
         let block = block(of: index)
         return blocks[block][offset(of: index, in: block)]
     }
 
-    /// The term of the entry at an index; `nil` if the log does not know.
+    /// The term of the entry at an index, or `nil` if the index is outside the log.
     func term(at index: UInt64) -> UInt64? {
         if index == last.index { return last.term }
         if index == base.index { return base.term }
@@ -49,12 +51,14 @@ struct EntryLog: Sendable {
 
     func matches(_ position: RaftPosition) -> Bool { term(at: position.index) == position.term }
 
-    /// Whether a log that ends there has all that this one may have committed.
+    /// Whether a log that ends at `other` is at least as up-to-date as this log.
     func isCovered(byLogEndingAt other: RaftPosition) -> Bool {
         other.term > last.term || (other.term == last.term && other.index >= last.index)
     }
 
-    /// The highest index, at most `index`, whose term is at most `term`; and that term, 0 if unknown.
+    /// Returns the highest position at or before `index` whose term is at most `term`.
+    ///
+    /// The returned term is 0 if it is unknown.
     func lastPosition(notAfter index: UInt64, term: UInt64) -> RaftPosition {
         var index = min(index, last.index)
         while index > base.index {
@@ -65,7 +69,7 @@ struct EntryLog: Sendable {
         return RaftPosition(index: index, term: self.term(at: index) ?? 0)
     }
 
-    /// Adds an entry, whose index must be the next one.
+    /// Appends an entry, which must have the next index.
     mutating func append(_ entry: RawEntry) {
         let block = block(of: entry.index)
         if block == blocks.count {
@@ -77,7 +81,7 @@ struct EntryLog: Sendable {
         last = RaftPosition(index: entry.index, term: entry.term)
     }
 
-    /// Takes away all entries from an index on.
+    /// Removes all entries at and after an index.
     mutating func truncate(from index: UInt64) {
         guard index > base.index, index <= last.index else { return }
         let newLast = index - 1
@@ -89,7 +93,7 @@ struct EntryLog: Sendable {
         last = RaftPosition(index: newLast, term: term)
     }
 
-    /// Forgets all entries up to an index, which stays known as the base.
+    /// Discards all entries through an index, which becomes the new base.
     mutating func compact(through index: UInt64) {
         guard index > base.index, index <= last.index, let term = term(at: index) else { return }
         if index == last.index {
@@ -103,7 +107,7 @@ struct EntryLog: Sendable {
         base = RaftPosition(index: index, term: term)
     }
 
-    /// Copies the entries of a range of indexes that the log has.
+    /// Copies the entries in a range of indexes, which must be in the log.
     func entries(from first: UInt64, through end: UInt64) -> [RawEntry] {
         guard first <= end else { return [] }
         if first == end { return [self[first]] }

@@ -1,5 +1,5 @@
 extension PeerCore {
-    /// Stands for election, after asking if it could be won.
+    /// Starts an election, with a pre-vote first if pre-vote is enabled.
     mutating func campaign() {
         guard role != .leader, isPromotable else { return }
         if configuration.usesPreVote { askBeforeCampaign() } else { stand(isForced: false) }
@@ -16,7 +16,7 @@ extension PeerCore {
         requestVotes(.requestPreVote, term: term + 1, isForced: false)
     }
 
-    /// Stands for election in a new term.
+    /// Becomes a candidate in a new term.
     private mutating func stand(isForced: Bool) {
         reset(term: term + 1)
         role = .candidate
@@ -27,7 +27,7 @@ extension PeerCore {
         requestVotes(.requestVote, term: term, isForced: isForced)
     }
 
-    /// Stands at once, because the leader hands over.
+    /// Starts an election immediately for a leadership transfer.
     mutating func takeOver() {
         guard role == .follower, isPromotable else { return }
         stand(isForced: true)
@@ -47,7 +47,9 @@ extension PeerCore {
         for position in progress.indices { progress[position].vote = nil }
     }
 
-    /// Counts an answer to this peer's candidacy; the first one of each voter counts.
+    /// Counts a response to this peer's vote request.
+    ///
+    /// Only the first response from each voter counts.
     mutating func count(vote isGranted: Bool, of voter: RaftID) {
         if let position = progressIndex(of: voter), progress[position].vote == nil {
             progress[position].vote = isGranted
@@ -65,13 +67,13 @@ extension PeerCore {
         }
     }
 
-    /// Whether requests for votes are ignored, because the leader is alive.
+    /// Whether the leader's lease is valid, in which case vote requests are ignored.
     var isInLease: Bool {
         configuration.checksQuorum && leader != nil
             && electionElapsed < configuration.electionTicks
     }
 
-    /// Answers a request for a vote or a pre-vote.
+    /// Responds to a vote or pre-vote request.
     mutating func handleVoteRequest(_ message: RawMessage) {
         let isPreVote = message.kind == .requestPreVote
         let isFree =
@@ -94,10 +96,11 @@ extension PeerCore {
         }
     }
 
-    /// Refuses a vote, and says how much is known to be committed.
+    /// Rejects a vote request, and includes this peer's commit index in the response.
     ///
-    /// The candidate may count by voters of whom one has gone meanwhile: when a leader removes itself
-    /// from two and nobody hears that it is committed, the other needs a vote it will never get.
+    /// The candidate's membership may still include a removed voter. If the leader of two peers
+    /// removes itself and the other peer never learns of the commit, that peer needs a vote that it
+    /// will never get.
     mutating func refuseVote(_ kind: RaftMessageKind, of candidate: RaftID) {
         var answer = RawMessage(kind, from: id, to: candidate, term: term)
         answer.isRejected = true
@@ -106,12 +109,12 @@ extension PeerCore {
         messages.append(answer)
     }
 
-    /// Counts a vote or a pre-vote for the candidacy that is going on.
+    /// Counts a vote or pre-vote in the current election.
     mutating func handleVote(_ message: RawMessage) {
         switch (role, message.kind) {
         case (.candidate, .vote): break
         case (.preCandidate, .preVote):
-            // A grant names the term that was asked for; one for an earlier candidacy is void.
+            // A granted pre-vote carries the requested term. Ignore grants from earlier elections.
             guard message.isRejected || message.term == term + 1 else { return }
         default: return
         }
@@ -119,7 +122,7 @@ extension PeerCore {
             log.matches(RaftPosition(index: message.commit, term: message.logTerm))
         {
             commit(through: message.commit)
-            // The change that is committed may have been this peer's own end.
+            // The newly committed change may have removed this peer.
             guard role == .candidate || role == .preCandidate else { return }
         }
         count(vote: !message.isRejected, of: message.from)

@@ -1,9 +1,9 @@
-/// The follower's side of replication.
+/// The follower side of log replication.
 extension PeerCore {
     mutating func handleAppend(_ message: RawMessage) {
         let previous = RaftPosition(index: message.index, term: message.logTerm)
         if previous.index < commit {
-            // An old message, or the leader does not know yet how far we are.
+            // The message is stale, or the leader does not know this peer's progress yet.
             send(.appendResponse, to: message.from, index: commit)
             return
         }
@@ -20,7 +20,7 @@ extension PeerCore {
         send(.appendResponse, to: message.from, index: end)
     }
 
-    /// Refuses entries that do not fit, and says where the logs may agree.
+    /// Rejects entries that do not match the log, with a hint of where the logs may match.
     private mutating func refuse(_ previous: RaftPosition, from sender: RaftID) {
         let hint = log.lastPosition(notAfter: previous.index, term: previous.term)
         var answer = RawMessage(.appendResponse, from: id, to: sender, term: term)
@@ -31,7 +31,9 @@ extension PeerCore {
         messages.append(answer)
     }
 
-    /// Takes over entries that follow on `index`; those already there are left, others give way.
+    /// Appends the entries that follow `index`.
+    ///
+    /// Matching entries are kept, and conflicting entries are overwritten.
     private mutating func take(_ entries: [RawEntry], after index: UInt64) {
         var fresh = 0
         while fresh < entries.count, log.term(at: entries[fresh].index) == entries[fresh].term {
@@ -67,7 +69,7 @@ extension PeerCore {
         send(.appendResponse, to: message.from, index: commit)
     }
 
-    /// Puts a snapshot in the place of the whole log.
+    /// Replaces the whole log with a snapshot.
     private mutating func install(_ offered: RawSnapshot) {
         log = EntryLog(after: offered.position)
         recentEntries = []

@@ -1,4 +1,4 @@
-/// The leader's side of replication.
+/// The leader side of log replication.
 extension PeerCore {
     mutating func broadcastAppend() {
         for position in progress.indices where progress[position].id != id {
@@ -15,14 +15,15 @@ extension PeerCore {
                 to: progress[position].id,
                 term: term
             )
-            // No more than the follower is known to have: the rest of its log may be another one.
+            // Cap the commit index at the match index, because the rest of the follower's log may
+            // differ.
             message.commit = min(progress[position].match, commit)
             message.context = context
             messages.append(message)
         }
     }
 
-    /// Sends a follower what it may be sent now.
+    /// Sends a follower the entries that flow control allows.
     ///
     /// - Returns: whether anything was sent.
     @discardableResult
@@ -45,7 +46,7 @@ extension PeerCore {
     }
 
     private mutating func sendSnapshot(to position: Int) -> Bool {
-        // One who is silent would not take it; its next word brings us here again.
+        // Skip inactive followers. Their next response triggers another attempt.
         guard let snapshot, progress[position].isActive else { return false }
         var message = RawMessage(.installSnapshot, from: id, to: progress[position].id, term: term)
         message.snapshot = snapshot
@@ -69,7 +70,7 @@ extension PeerCore {
     private mutating func handleHeartbeatResponse(_ message: RawMessage, _ position: Int) {
         if progress[position].state != .snapshot { progress[position].isPaused = false }
         if progress[position].match < log.last.index || progress[position].state == .probe {
-            // Also when nothing is left to send: if it was lost, the refusal tells.
+            // Send even an empty append. If earlier entries were lost, the follower rejects it.
             sendAppend(to: position, evenIfEmpty: true)
         }
         if message.context > progress[position].confirmedRead {
@@ -81,7 +82,8 @@ extension PeerCore {
     private mutating func handleRefusal(_ message: RawMessage, _ position: Int) {
         var hint = message.hint
         if message.logTerm > 0 {
-            // Entries of ours above that are of newer terms than any the follower has there.
+            // Skip the leader's entries whose terms are newer than any that the follower has at
+            // those indexes.
             hint = log.lastPosition(notAfter: hint, term: message.logTerm).index
         }
         guard progress[position].retreat(refused: message.index, hint: hint) else { return }
@@ -90,7 +92,7 @@ extension PeerCore {
     }
 
     private mutating func handleAcknowledgement(_ message: RawMessage, _ position: Int) {
-        // A log cannot be longer than ours up to where it agrees; only a planted flaw says so.
+        // A match index beyond the leader's log is possible only with an injected bug.
         guard message.index <= log.last.index else { return }
         let wasPaused = progress[position].isPaused
         let isProbed =
@@ -108,7 +110,7 @@ extension PeerCore {
         } else if wasPaused {
             sendAppend(to: position, evenIfEmpty: true)
         }
-        // The voters may have changed with what was committed.
+        // The commit may have changed the voters.
         guard let position = progressIndex(of: message.from) else { return }
         while progress[position].next <= log.last.index {
             guard sendAppend(to: position, evenIfEmpty: false) else { break }

@@ -1,4 +1,4 @@
-/// What a peer hands out, without the users' types.
+/// A peer's pending output, without the generic payload and state types.
 struct RawReady: Sendable {
     var hardState: RaftHardState?
     var softState: RaftSoftState?
@@ -11,14 +11,14 @@ struct RawReady: Sendable {
 
 extension PeerCore {
     @inline(__always) var hardState: RaftHardState {
-        // The planted flaw: a vote that never reaches the disk.
+        // The injected bug `forgetsVote` keeps the vote from being persisted.
         let saved = configuration.flaws.contains(.forgetsVote) ? nil : vote
         return RaftHardState(term: term, vote: saved, commit: commit)
     }
 
     var softState: RaftSoftState { RaftSoftState(role: role, leader: leader) }
 
-    // Inlined, as otherwise the whole peer would be copied to be asked.
+    // Inlined to avoid copying the whole peer on each access.
     @inline(__always) var hasReady: Bool {
         if !messages.isEmpty || log.last.index > stable || commit > applied || isInstalling {
             return true
@@ -35,7 +35,7 @@ extension PeerCore {
         reads.contains { $0.isDue(at: commit) }
     }
 
-    /// Hands out what has come up since the last time; the arrays of `ready` are used again.
+    /// Collects the output since the last call, reusing the arrays of `ready`.
     mutating func collect(into ready: inout RawReady) {
         if !ready.messages.isEmpty { ready.messages.removeAll(keepingCapacity: true) }
         swap(&ready.messages, &messages)
@@ -63,6 +63,6 @@ extension PeerCore {
 }
 
 extension RaftRead {
-    /// Whether everything that the answer rests on is handed out with the next Ready.
+    /// Whether the next Ready delivers all the entries that this read depends on.
     fileprivate func isDue(at commit: UInt64) -> Bool { index ?? 0 <= commit }
 }

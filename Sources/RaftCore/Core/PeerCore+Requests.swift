@@ -1,6 +1,6 @@
-/// What the host asks a peer for.
+/// Requests from the host to a peer.
 extension PeerCore {
-    /// Adds an entry to the leader's log and sends it out.
+    /// Appends an entry to the leader's log and replicates it.
     mutating func propose(_ kind: RawEntry.Kind, body: SharedBody?) throws(RaftRefusal)
         -> RaftPosition
     {
@@ -20,7 +20,7 @@ extension PeerCore {
         guard commit >= pendingMembershipIndex else { throw .membershipPending }
         if let refusal = membership.refusal(of: change) { throw refusal }
         let pending = pendingMembershipIndex
-        // Before the proposal: a sole voter commits within it.
+        // Set this first, because a sole voter commits during the proposal.
         pendingMembershipIndex = log.last.index + 1
         do throws(RaftRefusal) {
             return try propose(.membership, body: MembershipBox(change))
@@ -30,7 +30,7 @@ extension PeerCore {
         }
     }
 
-    /// Lets a change that is committed take effect.
+    /// Applies a committed membership change.
     mutating func makeChange(_ change: RaftMembershipChange) {
         if role == .leader, case .remove(let peer) = change {
             sayGoodbye(to: peer)
@@ -51,7 +51,7 @@ extension PeerCore {
         }
     }
 
-    /// Tells a peer that it is removed, or all others when the leader itself goes.
+    /// Notifies a peer of its removal, or notifies all other peers if the leader is removed.
     private mutating func sayGoodbye(to peer: RaftID) {
         if peer == id {
             broadcastAppend()
@@ -61,23 +61,25 @@ extension PeerCore {
         }
     }
 
-    /// Takes over a membership as a whole.
+    /// Replaces the whole membership.
     mutating func adopt(_ newMembership: RaftMembership) {
         membership = newMembership
         matchProgress()
     }
 
-    /// Keeps one progress for each voter, in the order of the voters.
+    /// Keeps one `Progress` per voter, in voter order.
     private mutating func matchProgress() {
         let known = progress
         progress = membership.voters.map { voter in
-            // A new voter counts as heard of, or the next check of the quorum might fail for it.
+            // Mark a new voter as active, so that it does not fail the next quorum check.
             known.first { $0.id == voter }
                 ?? Progress(voter, next: max(log.last.index, 1), isActive: true)
         }
     }
 
-    /// Begins to hand leadership over; after an election timeout without success it goes on leading.
+    /// Starts a leadership transfer.
+    ///
+    /// The transfer is aborted if it does not finish within an election timeout.
     mutating func transferLeadership(to peer: RaftID) throws(RaftRefusal) {
         guard role == .leader else { throw .notLeader(leader: leader) }
         guard let position = progressIndex(of: peer) else { throw .notMember }
@@ -106,7 +108,7 @@ extension PeerCore {
 
     private var hasCommittedInTerm: Bool { log.term(at: commit) == term }
 
-    /// Notes a read, and asks a quorum whether this peer still leads.
+    /// Queues a read, and confirms with a quorum that this peer is still the leader.
     mutating func admitRead(token: UInt64, asker: RaftID) {
         readSequence += 1
         let index = hasCommittedInTerm ? commit : 0
@@ -116,9 +118,9 @@ extension PeerCore {
         if isSoleVoter { answerReads() } else { broadcastHeartbeat() }
     }
 
-    /// Answers the reads that a quorum has confirmed.
+    /// Completes the reads that a quorum has confirmed.
     ///
-    /// A leader that has committed nothing in its term does not know yet what is committed.
+    /// A leader does not know the commit index until it has committed an entry in its own term.
     mutating func answerReads() {
         guard role == .leader, hasCommittedInTerm else { return }
         let own = id
@@ -134,7 +136,7 @@ extension PeerCore {
         }
     }
 
-    /// Tells this peer's own askers that leadership is lost.
+    /// Fails this peer's own pending reads after it loses leadership.
     mutating func dropReads() {
         for read in pendingReads where read.asker == id {
             answeredReads.append(RaftRead(token: read.token, index: nil))
@@ -142,9 +144,9 @@ extension PeerCore {
         pendingReads = []
     }
 
-    // MARK: Reports of the host
+    // MARK: Reports from the host
 
-    /// Notes that a message to a peer could not be sent: no more are sent ahead.
+    /// Records that a message to a peer could not be sent, and stops pipelining entries to it.
     mutating func reportUnreachable(_ peer: RaftID) {
         guard role == .leader, let position = progressIndex(of: peer),
             progress[position].state == .replicate
@@ -152,21 +154,23 @@ extension PeerCore {
         progress[position].becomeProbe()
     }
 
-    /// Notes what became of a snapshot; without a report a lost one is found out in time.
+    /// Records whether a snapshot was delivered.
+    ///
+    /// Without this report, a lost snapshot is detected later.
     mutating func reportSnapshot(to peer: RaftID, isDelivered: Bool) {
         guard role == .leader, let position = progressIndex(of: peer),
             progress[position].state == .snapshot
         else { return }
         if !isDelivered { progress[position].pendingSnapshot = 0 }
         progress[position].becomeProbe()
-        // The follower's word, or the next heartbeat's answer, goes on from here.
+        // The follower's next append or heartbeat response resumes replication.
         progress[position].isPaused = true
     }
 
-    /// Puts a state in the place of all entries handed out so far.
+    /// Replaces all applied entries with a snapshot.
     ///
-    /// - Returns: the snapshot; `nil` if there is nothing new, or not all committed entries have
-    ///   been handed out.
+    /// - Returns: the snapshot, or `nil` if there are no new entries or some committed entries have
+    ///   not been delivered for applying.
     mutating func compact(body: SharedBody, keeping kept: UInt64) -> RawSnapshot? {
         guard applied == commit, applied > snapshot?.position.index ?? 0,
             let term = log.term(at: applied)

@@ -1,8 +1,10 @@
 import Basics
 
-/// How a peer begins: new, or from what a disk kept.
+/// Starting a new peer and restoring a peer from disk.
 extension PeerCore {
-    /// The first peers of a group: their membership is the beginning of everybody's log.
+    /// Bootstraps a new group.
+    ///
+    /// The initial voters become the first entries of every peer's log.
     mutating func bootstrap(voters: [RaftID]) {
         guard !voters.isEmpty else { return }
         term = 1
@@ -14,7 +16,9 @@ extension PeerCore {
         commit(through: log.last.index)
     }
 
-    /// Takes over what was on disk; everything else begins anew.
+    /// Restores the persistent state.
+    ///
+    /// All volatile state starts fresh.
     mutating func restore(
         _ state: RaftHardState,
         snapshot kept: RawSnapshot?,
@@ -35,9 +39,10 @@ extension PeerCore {
         if state.commit > 0 || state.term > 0 { reportedHardState = hardState }
     }
 
-    /// Goes on as the only voter with all that is committed, after the others are lost for good.
+    /// Continues as the only voter with all committed entries, after the other peers are
+    /// permanently lost.
     ///
-    /// The removals become part of the log, so that peers that join later agree on it.
+    /// The removals are appended to the log, so that peers that join later agree on the membership.
     ///
     /// - Source: RFT-7.
     mutating func forceNewGroup() {

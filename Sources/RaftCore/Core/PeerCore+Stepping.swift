@@ -1,5 +1,5 @@
 extension PeerCore {
-    /// Takes in a message.
+    /// Processes a message.
     mutating func step(_ message: RawMessage) {
         guard message.to == id, !membership.isRemoved(message.from) else { return }
         if message.term > term {
@@ -22,13 +22,13 @@ extension PeerCore {
         }
     }
 
-    /// Follows into a newer term, where the message asks for that.
+    /// Steps down to follower in the message's newer term, if the message type requires it.
     ///
-    /// - Returns: whether the message is to be looked at.
+    /// - Returns: whether to process the message.
     private mutating func takeNewerTerm(_ message: RawMessage) -> Bool {
         switch message.kind {
         case .requestVote, .requestPreVote:
-            // A peer that was cut off must not unseat a leader that the others hear.
+            // A peer that was partitioned must not depose a leader that the other peers can reach.
             if !message.isForced, isInLease { return false }
             if message.kind == .requestVote { becomeFollower(term: message.term, leader: nil) }
         case .preVote where !message.isRejected: break
@@ -41,12 +41,12 @@ extension PeerCore {
         return true
     }
 
-    /// Tells the sender of a message of an older term that it is outdated, where that matters.
+    /// Notifies the sender of a message from an older term that its term is stale, if necessary.
     private mutating func answerOlderTerm(_ message: RawMessage) {
         switch message.kind {
         case .append, .heartbeat, .installSnapshot:
-            // The leader of an older term would never hear of the newer one: with pre-votes and
-            // leases, requests for votes are not answered. The answer's term makes it step down.
+            // With pre-vote and leases, vote requests are ignored, so a stale leader would never
+            // learn of the newer term. The term in this response makes it step down.
             send(.appendResponse, to: message.from)
         case .requestPreVote: refuseVote(.preVote, of: message.from)
         default: break
@@ -54,7 +54,7 @@ extension PeerCore {
     }
 
     private mutating func handleLeader(_ message: RawMessage) {
-        // There are no two leaders of one term; only a planted flaw brings us here as one.
+        // A term has at most one leader, so a leader gets here only with an injected bug.
         if role == .leader { return }
         if role == .follower {
             leader = message.from

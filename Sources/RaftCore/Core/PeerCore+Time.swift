@@ -28,7 +28,7 @@ extension PeerCore {
         }
     }
 
-    /// Gives up if no quorum was heard of since the last check.
+    /// Steps down if a quorum has not responded since the last check.
     ///
     /// - Source: RFT-1, timeline (i).
     private mutating func checkQuorum() {
@@ -37,7 +37,7 @@ extension PeerCore {
             if progress[position].id == id || progress[position].isActive { active += 1 }
             progress[position].isActive = false
             if progress[position].state == .snapshot {
-                // A snapshot that was lost on the way is found out by probing again.
+                // Probe again to detect a snapshot that was lost in transit.
                 progress[position].snapshotAge += 1
                 if progress[position].snapshotAge >= 2 {
                     progress[position].pendingSnapshot = 0
@@ -51,7 +51,7 @@ extension PeerCore {
         becomeFollower(term: term, leader: nil)
     }
 
-    /// After how many ticks the next one does something; `nil` if no number of them does.
+    /// The number of ticks until a tick has an effect, or `nil` if no tick will.
     @inline(__always) var ticksUntilWork: Int? {
         if role == .leader {
             if isSoleVoter { return nil }
@@ -64,7 +64,7 @@ extension PeerCore {
         return isPromotable ? max(1, electionTimeout - electionElapsed) : nil
     }
 
-    /// Does what that many ticks would, and takes no longer for the idle ones among them.
+    /// Advances by `ticks` ticks, skipping idle ticks in constant time.
     mutating func advance(ticks: Int) {
         var left = ticks
         while left > 0 {
@@ -78,7 +78,7 @@ extension PeerCore {
         }
     }
 
-    /// Lets ticks pass of which none does anything.
+    /// Skips ticks that have no effect.
     private mutating func passIdle(_ ticks: Int) {
         if role == .leader {
             heartbeatElapsed += ticks

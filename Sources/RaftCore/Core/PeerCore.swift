@@ -1,73 +1,78 @@
 import Basics
 
-/// One peer of a raft group: the protocol itself, without the users' types.
+/// The Raft protocol for one peer, without the generic payload and state types.
 ///
-/// Follows the raft paper and, where the paper leaves it open, etcd's implementation, which SwarmKit
-/// uses: pre-vote, a checked quorum with leases, progress for each follower, one membership change at
-/// a time.
+/// It follows the Raft paper. Where the paper leaves a choice, it follows etcd's implementation,
+/// which SwarmKit uses: pre-vote, check-quorum with leases, per-follower progress, and one
+/// membership change at a time.
 ///
-/// A change of the membership takes effect when a peer learns that it is committed, and a leader
-/// proposes the next one only after that. So any entry of a second change travels with a commit index
-/// that covers the first: no peer that holds the second in its log still counts by the voters before
-/// the first. Two peers that count by different voters are at most one change apart, and then their
-/// quorums meet; or one of them lacks a committed entry, and the log check keeps it from winning.
+/// A membership change takes effect when a peer learns that it is committed, and the leader
+/// proposes the next change only after that. The entry for a second change is therefore always sent
+/// with a commit index that covers the first, so no peer that holds the second change still uses
+/// the membership from before the first. If two peers use different memberships, either they are
+/// one change apart and their quorums overlap, or one peer lacks a committed entry and the log
+/// check keeps it from winning an election.
 struct PeerCore: Codable, Sendable {
     let id: RaftID
     var configuration: RaftConfiguration
     var random: SeededGenerator
 
-    // On disk.
+    // Persistent state.
     var term: UInt64 = 0
     var vote: RaftID?
     var commit: UInt64 = 0
     var log = EntryLog()
-    /// The newest snapshot, for followers that need what the log no longer has.
+    /// The latest snapshot, for followers that need compacted entries.
     var snapshot: RawSnapshot?
 
-    // In memory.
+    // Volatile state.
     var role = RaftRole.follower
     var leader: RaftID?
-    /// The members as of the commit index.
+    /// The membership as of the commit index.
     var membership = RaftMembership()
-    /// One for each voter, in the order of the voters.
+    /// The progress of each voter, in voter order.
     var progress: [Progress] = []
-    /// The newest entry with a membership change; one that was cut off may still be noted.
+    /// The index of the latest membership change.
+    ///
+    /// The entry may have been truncated since.
     var lastMembershipIndex: UInt64 = 0
-    /// A leader proposes no membership change before this is committed.
+    /// The leader proposes no membership change until this index is committed.
     var pendingMembershipIndex: UInt64 = 0
-    /// To whom leadership is being handed over.
+    /// The target of the current leadership transfer.
     var transferee: RaftID?
-    /// Ticks since that began.
+    /// The ticks since the leadership transfer started.
     var transferElapsed = 0
 
-    // Time.
-    /// Ticks since the leader was heard of; a leader's: since it last checked its quorum.
+    // Timers.
+    /// The ticks since the last message from the leader.
+    ///
+    /// On a leader, the ticks since the last quorum check.
     var electionElapsed = 0
     var heartbeatElapsed = 0
-    /// How long this peer waits this time.
+    /// The current randomized election timeout, in ticks.
     var electionTimeout = 0
 
     // Reads.
     var readSequence: UInt64 = 0
     var pendingReads: [PendingRead] = []
-    /// Reads with an index that is perhaps not handed out yet.
+    /// Confirmed reads whose index may not have been delivered for applying yet.
     var answeredReads: [RaftRead] = []
 
-    // What waits to be handed out.
+    // Pending output.
     var messages: [RawMessage] = []
-    /// The end of what was handed out to be written to disk.
+    /// The last index delivered to the host for writing to disk.
     var stable: UInt64 = 0
-    /// The end of what was handed out to be applied.
+    /// The last index delivered to the host for applying.
     var applied: UInt64 = 0
-    /// Whether the snapshot came from a leader and was not handed out yet.
+    /// Whether the snapshot came from a leader and has not been delivered to the host yet.
     var isInstalling = false
     var reportedHardState = RaftHardState()
     var reportedSoftState = RaftSoftState(role: .follower, leader: nil)
-    /// The entries that were copied last: the same few go to the disk, to each follower and to be
-    /// applied.
+    /// A cache of the last entries copied, because the same entries go to the disk, to each
+    /// follower and to the state machine.
     var recentEntries: [RawEntry] = []
 
-    /// All but what needs the users' types: log, snapshot, messages.
+    /// Excludes the log, the snapshot and the messages, which need the generic types.
     enum CodingKeys: String, CodingKey {
         case id, configuration, random, term, vote, commit, role, leader, membership, progress
         case lastMembershipIndex, pendingMembershipIndex, transferee, transferElapsed
@@ -85,10 +90,10 @@ struct PeerCore: Codable, Sendable {
 
     // MARK: Roles
 
-    /// Whether this peer may be elected, as far as it knows.
+    /// Whether this peer can be elected, according to its own membership.
     var isPromotable: Bool { membership.isVoter(id) }
 
-    /// Whether the leader alone decides.
+    /// Whether this peer is the only voter.
     var isSoleVoter: Bool { progress.count == 1 && progress[0].id == id }
 
     mutating func drawElectionTimeout() {
@@ -96,7 +101,7 @@ struct PeerCore: Codable, Sendable {
         electionTimeout = configuration.electionTicks + Int(random.next() % span)
     }
 
-    /// Forgets what belongs to the term and the role before.
+    /// Resets the state of the previous term and role.
     mutating func reset(term newTerm: UInt64) {
         if newTerm != term {
             term = newTerm
@@ -124,7 +129,7 @@ struct PeerCore: Codable, Sendable {
         for position in progress.indices {
             progress[position] = Progress(progress[position].id, next: next)
         }
-        // There may be a change in the part of the log that is not known to be committed.
+        // The uncommitted part of the log may contain a membership change.
         pendingMembershipIndex = log.last.index
         append(.empty(index: next, term: term))
         advanceCommit()
@@ -138,7 +143,7 @@ struct PeerCore: Codable, Sendable {
         return nil
     }
 
-    /// Adds an entry to a leader's own log.
+    /// Appends an entry to the leader's own log.
     mutating func append(_ entry: RawEntry) {
         log.append(entry)
         recentEntries = [entry]
@@ -147,7 +152,8 @@ struct PeerCore: Codable, Sendable {
         if configuration.flaws.contains(.commitsWithoutQuorum) { commit(through: entry.index) }
     }
 
-    /// Entries of a range of indexes, as the array that was made last if it is the same.
+    /// Returns the entries in a range of indexes, reusing the cached array if it covers the same
+    /// range.
     mutating func entries(from first: UInt64, through end: UInt64) -> [RawEntry] {
         guard first <= end else { return [] }
         if let known = recentEntries.first, known.index == first,
@@ -160,7 +166,7 @@ struct PeerCore: Codable, Sendable {
         return copy
     }
 
-    /// Takes entries for committed up to an index, and lets membership changes among them take effect.
+    /// Commits the entries through an index and applies their membership changes.
     mutating func commit(through index: UInt64) {
         let end = min(index, log.last.index)
         guard end > commit else { return }
@@ -172,7 +178,7 @@ struct PeerCore: Codable, Sendable {
         }
     }
 
-    /// The highest value that a quorum of the voters has reached.
+    /// The highest value that a quorum of voters has reached.
     func quorumValue(_ value: (Progress) -> UInt64) -> UInt64 {
         let quorum = progress.count / 2 + 1
         var best: UInt64 = 0
@@ -185,11 +191,13 @@ struct PeerCore: Codable, Sendable {
         return best
     }
 
-    /// Commits what a quorum has, if the newest of it is of this leader's own term.
+    /// Commits the entries that a quorum has replicated, if the latest of them is from the current
+    /// term.
     ///
-    /// Entries of earlier terms are committed by what follows them only (the paper's figure 8).
+    /// Entries from earlier terms are committed only indirectly, by a later entry (figure 8 in the
+    /// Raft paper).
     ///
-    /// - Returns: whether anything new is committed.
+    /// - Returns: whether the commit index advanced.
     @discardableResult mutating func advanceCommit() -> Bool {
         var hasAdvanced = false
         while role == .leader {
@@ -206,12 +214,12 @@ struct PeerCore: Codable, Sendable {
     }
 }
 
-/// A read for which the leader makes sure that it still leads.
+/// A read that is waiting for a quorum to confirm the leader.
 struct PendingRead: Codable, Sendable {
     var sequence: UInt64
     var token: UInt64
-    /// Who asked.
+    /// The peer that requested the read.
     var asker: RaftID
-    /// What was committed when it was asked; 0 if that was not known yet.
+    /// The commit index at the time of the request, or 0 if it was not known yet.
     var index: UInt64
 }

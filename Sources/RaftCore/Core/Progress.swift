@@ -1,31 +1,33 @@
-/// What a leader knows of one voter's log, and how it sends to it; any peer's tally of votes.
+/// A leader's replication state for one voter.
+///
+/// Candidates also use it to tally votes.
 struct Progress: Codable, Sendable {
     enum State: UInt8, Codable, Sendable {
-        /// Where the logs agree is unknown: one message at a time.
+        /// The match index is unknown, so the leader sends one message at a time.
         case probe
-        /// Entries are sent ahead of the acknowledgements.
+        /// Entries are pipelined without waiting for acknowledgments.
         case replicate
-        /// A snapshot is on its way.
+        /// A snapshot is in flight.
         case snapshot
     }
 
     let id: RaftID
-    /// The highest index known to be the same in both logs.
+    /// The highest index known to match in both logs.
     var match: UInt64 = 0
     /// The next index to send.
     var next: UInt64
-    /// The index of the snapshot on its way.
+    /// The index of the snapshot in flight.
     var pendingSnapshot: UInt64 = 0
-    /// The newest read that this voter has confirmed the leader for.
+    /// The sequence number of the latest read for which this voter confirmed the leader.
     var confirmedRead: UInt64 = 0
     var state = State.probe
-    /// Whether nothing more may be sent until the voter is heard of.
+    /// Whether sending is paused until the voter responds.
     var isPaused = false
-    /// Whether the voter was heard of since the quorum was last checked.
+    /// Whether the voter has responded since the last quorum check.
     var isActive = false
-    /// How often the quorum was checked since the snapshot was sent.
+    /// The number of quorum checks since the snapshot was sent.
     var snapshotAge: UInt8 = 0
-    /// What the voter answered to this peer's candidacy.
+    /// The voter's response to this peer's vote request.
     var vote: Bool?
 
     init(_ id: RaftID, next: UInt64, isActive: Bool = false) {
@@ -36,7 +38,7 @@ struct Progress: Codable, Sendable {
 
     var inFlight: UInt64 { next - 1 - match }
 
-    /// How many entries the next message may carry.
+    /// The maximum number of entries in the next message.
     func room(_ configuration: RaftConfiguration) -> Int {
         guard state == .replicate else { return configuration.entriesPerMessage }
         let left = configuration.entriesInFlight - Int(inFlight)
@@ -64,7 +66,7 @@ struct Progress: Codable, Sendable {
         isPaused = true
     }
 
-    /// Takes an acknowledgement; `false` if it says nothing new.
+    /// Records an acknowledgment, and returns `false` if it is stale.
     mutating func acknowledge(_ index: UInt64) -> Bool {
         next = max(next, index + 1)
         guard index > match else { return false }
@@ -73,7 +75,7 @@ struct Progress: Codable, Sendable {
         return true
     }
 
-    /// Goes back after a refusal; `false` if the refusal is an old one.
+    /// Lowers the next index after a rejection, and returns `false` if the rejection is stale.
     mutating func retreat(refused: UInt64, hint: UInt64) -> Bool {
         if state == .replicate {
             guard refused > match else { return false }
@@ -86,7 +88,7 @@ struct Progress: Codable, Sendable {
         return true
     }
 
-    /// Notes that entries were sent.
+    /// Records that entries were sent.
     mutating func sent(_ count: Int, limit: Int) {
         if state == .replicate {
             next += UInt64(count)

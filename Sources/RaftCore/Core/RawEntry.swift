@@ -1,13 +1,13 @@
-/// A payload, a snapshot's state or a membership change that entries of many logs refer to.
+/// A payload, snapshot state or membership change that several logs can share.
 typealias SharedBody = any AnyObject & Sendable
 
-/// An entry as the protocol sees it: what it carries is somebody else's.
+/// A log entry whose body is opaque to the protocol.
 ///
-/// The protocol is not generic, so that it is compiled once and as well as it can be; what the users'
-/// types are is known again where entries are handed out.
+/// The protocol is not generic, so that it is compiled once and fully optimized. The generic types
+/// are restored when entries are delivered to the host.
 struct RawEntry: Sendable {
     enum Kind: UInt8, Codable, Sendable {
-        /// A new leader's first entry.
+        /// The no-op entry that a new leader appends.
         case empty
         case payload
         case membership
@@ -15,7 +15,7 @@ struct RawEntry: Sendable {
 
     var index: UInt64
     var term: UInt64
-    /// Nothing, a `PayloadBox` or a `MembershipBox`, as the kind says.
+    /// `nil`, a `PayloadBox` or a `MembershipBox`, depending on `kind`.
     var body: SharedBody?
     var kind: Kind
 
@@ -29,7 +29,7 @@ struct RawEntry: Sendable {
         RawEntry(index: index, term: term, body: MembershipBox(change), kind: .membership)
     }
 
-    /// The change that an entry of that kind carries.
+    /// The change that a membership entry carries.
     var membershipChange: RaftMembershipChange? {
         guard kind == .membership, let body else { return nil }
         return unsafeDowncast(body, to: MembershipBox.self).change
@@ -46,11 +46,11 @@ final class MembershipBox: Sendable {
     init(_ change: RaftMembershipChange) { self.change = change }
 }
 
-/// The state as of an index, in the place of all entries up to it.
+/// The state as of an index, which replaces all entries through that index.
 final class RawSnapshot: Sendable {
     let position: RaftPosition
     let membership: RaftMembership
-    /// A `PayloadBox` of the users' state.
+    /// A `PayloadBox` that holds the host's state.
     let body: SharedBody
 
     init(position: RaftPosition, membership: RaftMembership, body: SharedBody) {

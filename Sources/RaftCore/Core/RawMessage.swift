@@ -1,4 +1,4 @@
-/// What peers say to each other.
+/// The types of messages between peers.
 package enum RaftMessageKind: String, Hashable, Codable, Sendable {
     case requestPreVote
     case preVote
@@ -9,35 +9,37 @@ package enum RaftMessageKind: String, Hashable, Codable, Sendable {
     case heartbeat
     case heartbeatResponse
     case installSnapshot
-    /// The leader hands over: campaign at once.
+    /// The leader is transferring leadership, so the receiver must start an election immediately.
     case timeoutNow
-    /// A follower passes a linearizable read on to the leader.
+    /// A follower forwards a linearizable read to the leader.
     case readIndex
     case readIndexResponse
 
-    /// Whether only a leader says this.
+    /// Whether only a leader sends this type of message.
     var isLeaders: Bool { self == .append || self == .heartbeat || self == .installSnapshot }
 }
 
-/// A message as the protocol sees it; one flat form for all kinds.
+/// The protocol's internal message, with one flat layout for all types.
 struct RawMessage: Sendable {
     var from: RaftID
     var to: RaftID
-    /// The sender's term; in a pre-vote the term that is asked for.
+    /// The sender's term, or the proposed term in a pre-vote.
     var term: UInt64
-    /// What the entries follow on, what is acknowledged or refused, or the end of a candidate's log.
+    /// The index before the entries, the acknowledged or rejected index, or a candidate's last
+    /// index.
     var index: UInt64 = 0
-    /// The term of the entry at `index`, or at `hint` in a refusal.
+    /// The term of the entry at `index`, or at `hint` in a rejection.
     var logTerm: UInt64 = 0
     var commit: UInt64 = 0
-    /// In a refusal: the highest index at which the logs may agree.
+    /// In a rejection, the highest index at which the logs may match.
     var hint: UInt64 = 0
-    /// The read that is asked for, or the newest one that a heartbeat confirms.
+    /// The requested read, or the latest read that a heartbeat confirms.
     var context: UInt64 = 0
     private var cargo: Cargo?
     var kind: RaftMessageKind
     var isRejected = false
-    /// In a request for votes: the leader itself asked for the election, so its lease is no reason.
+    /// In a vote request, whether the election is a leadership transfer, which overrides the
+    /// leader's lease.
     var isForced = false
 
     init(_ kind: RaftMessageKind, from: RaftID, to: RaftID, term: UInt64) {
@@ -47,7 +49,7 @@ struct RawMessage: Sendable {
         self.term = term
     }
 
-    /// What few messages carry; most are passed around without it.
+    /// The entries and snapshot, boxed because most messages have neither.
     private final class Cargo: Sendable {
         let entries: [RawEntry]
         let snapshot: RawSnapshot?
@@ -74,7 +76,7 @@ struct RawMessage: Sendable {
     }
 }
 
-/// All but the entries and the snapshot, which need the users' types.
+/// Excludes the entries and the snapshot, which need the generic types.
 extension RawMessage: Codable {
     enum CodingKeys: String, CodingKey {
         case from, to, term, index, logTerm, commit, hint, context, kind, isRejected, isForced
