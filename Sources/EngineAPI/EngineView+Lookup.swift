@@ -2,14 +2,16 @@ import Basics
 package import SwarmModel
 import SwarmStore
 
-// What a client calls by its id, its name, or the beginning of its id.
+// Lookup of objects by ID, name or ID prefix.
 extension EngineView {
     package func service(_ reference: String) throws(EngineError) -> Service {
         if let id = ServiceID(reference), let service = store.service(id) { return service }
         return try only("service", reference, \.name, store.findServices)
     }
 
-    /// Nodes are called by host name; a node's own name does not count.
+    /// Finds a node by ID or hostname.
+    ///
+    /// The name in the node's spec is ignored.
     package func node(_ reference: String) throws(EngineError) -> Node {
         if let id = NodeID(reference), let node = store.node(id) { return node }
         return try only("node", reference, \.description.hostname, store.findNodes)
@@ -17,7 +19,7 @@ extension EngineView {
 
     package func task(_ reference: String) throws(EngineError) -> SwarmTask {
         if let id = TaskID(reference), let task = store.task(id) { return task }
-        // Two walks over all tasks, but only for who does not give a whole id.
+        // This scans all tasks twice, but only if the reference is not a full ID.
         return try only("task", reference, \.name, store.findTasks)
     }
 
@@ -31,15 +33,15 @@ extension EngineView {
         return try only("config", reference, \.name, store.findConfigs)
     }
 
-    /// A network of the swarm, predefined ones included.
+    /// Finds a swarm network, including the predefined networks.
     package func network(_ reference: String) throws(EngineError) -> Network {
         if let id = NetworkID(reference), let network = store.network(id) { return network }
         return try only("network", reference, \.name, store.findNetworks)
     }
 
-    /// The one object of that name, else the one whose id begins so.
+    /// Returns the only object with this name, or else the only object with this ID prefix.
     ///
-    /// The store finds names whatever their case; the engine then compares them exactly.
+    /// The store matches names case-insensitively, and the engine then compares them exactly.
     private func only<Object>(
         _ kind: String,
         _ reference: String,

@@ -4,27 +4,28 @@ package import Machines
 package import SwarmModel
 package import SwarmStore
 
-/// A cluster at one moment, as the engine of one of its machines sees it.
+/// A snapshot of a cluster as seen by one machine's engine.
 ///
-/// Everything that is read is read through such a view, and it is a value: an answer is of one
-/// moment, whatever happens meanwhile.
+/// All reads go through a view. It is a value type, so a response is consistent even if the cluster
+/// changes meanwhile.
 package struct EngineView: Sendable {
     package let snapshot: ClusterSnapshot
-    /// The machine's host name.
+    /// The machine's hostname.
     package let machine: String
-    /// What the machine is in the swarm; `nil` while it is in none.
+    /// The machine's swarm node, or `nil` if the machine is not in a swarm.
     package let node: Node?
-    /// Whether it waits for the unlock key.
+    /// Whether the engine is waiting for the unlock key.
     package let isLocked: Bool
-    /// Why its engine cannot read the swarm's state now; `nil` = it can.
+    /// The error that prevents the engine from reading the swarm's state, or `nil` if it can read
+    /// the state.
     package let readingRefusal: EngineError?
-    /// What the machine has by itself; `nil` where nobody runs it.
+    /// The machine's local engine state, or `nil` if that is not simulated.
     package var engine: MachineEngine?
-    /// How the answers are to look.
+    /// The API version that responses are formatted for.
     package var form = APIForm.newest
-    /// The JSON of what has not changed since it was listed.
+    /// The cached JSON of objects that have not changed since they were last listed.
     let lists: EncodedLists
-    /// Whom the nodes trust; `nil` = nobody tells.
+    /// The trust root of the nodes, or `nil` if it is not available.
     let tls: EngineTLSInfo?
 
     package init(
@@ -47,18 +48,18 @@ package struct EngineView: Sendable {
     }
 
     package var store: Store { snapshot.store }
-    /// What the machine has by itself: what every engine has, at least.
+    /// The machine's local engine state, or the state of a fresh engine if there is none.
     package var own: MachineEngine {
         engine ?? MachineEngine(machine: machine, seed: 0, now: epoch)
     }
     package var epoch: WallTime { snapshot.epoch }
-    /// Where the versions of its objects are from.
+    /// The timeline that object versions belong to.
     var timeLine: TimeLine { TimeLine(era: snapshot.era, epoch: epoch) }
     package var isManager: Bool { node?.manager != nil }
 
-    /// Lets managers pass that can read the cluster's state.
+    /// Checks that the machine is a manager that can read the cluster's state.
     ///
-    /// - Throws: 503 on a machine that is none, 500 while it knows of no leader to ask.
+    /// - Throws: 503 if the machine is not a manager, or 500 if it knows no leader.
     package func requireManager() throws(EngineError) {
         guard node != nil else { throw .notInSwarm }
         if isLocked { throw .swarmLocked }
@@ -68,31 +69,31 @@ package struct EngineView: Sendable {
 }
 
 extension EngineError {
-    /// What an engine says that is in no swarm.
+    /// The error from an engine that is not in a swarm.
     package static let notInSwarm = EngineError(
         status: 503,
         message: "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm "
             + "join\" to connect this node to swarm and try again."
     )
-    /// What a worker's engine says.
+    /// The error from a worker's engine.
     package static let workerOnly = EngineError(
         status: 503,
         message: "This node is not a swarm manager. Worker nodes can't be used to view or modify "
             + "cluster state. Please run this command on a manager node or promote the current "
             + "node to a manager."
     )
-    /// What an engine says that is in a swarm already.
+    /// The error from an engine that is already in a swarm.
     package static let alreadyInSwarm = EngineError(
         status: 503,
         message: "This node is already part of a swarm. Use \"docker swarm leave\" to leave this "
             + "swarm and join another one."
     )
-    /// What an engine says that shall leave, and is in no swarm.
+    /// The error for a leave request to an engine that is not in a swarm.
     package static let notPartOfSwarm = EngineError(
         status: 503,
         message: "This node is not part of a swarm"
     )
-    /// What a manager says that waits for its unlock key.
+    /// The error from a manager that is waiting for its unlock key.
     package static let swarmLocked = EngineError(
         status: 503,
         message: "Swarm is encrypted and needs to be unlocked before it can be used. Please use "

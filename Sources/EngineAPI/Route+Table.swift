@@ -1,21 +1,21 @@
-/// A call as it is written in a request, and what it means.
+/// An API call's method and path pattern, and the route that they map to.
 package struct ServedCall: Sendable {
-    /// How long an answer takes that nobody else has to wait for.
+    /// How long a call takes to handle, not counting any waits.
     package enum Cost: Sendable {
         case brief
         /// Brief if the cluster has few objects.
         case list
-        /// Brief if little is sent.
+        /// Brief if the request body is small.
         case command
         case long
     }
 
     package let method: String
-    /// With `{name}` in the place of what a client names.
+    /// The path pattern, with `{name}` as the placeholder for a name.
     package let path: String
     package let cost: Cost
     private let parts: [String]
-    /// Whether a name may have slashes in it, as those of images have.
+    /// Whether the name may contain slashes, as image names do.
     private let takesSlashes: Bool
     private let route: @Sendable (String) -> Route
 
@@ -44,7 +44,7 @@ package struct ServedCall: Sendable {
 
     fileprivate static func key(_ method: String, _ part: String) -> String { method + " " + part }
 
-    /// What it means with the parts of a path; `nil` if they are another call's.
+    /// Returns the route for the path components, or `nil` if they do not match this call.
     fileprivate func route(of asked: [String]) -> Route? {
         guard let place = parts.firstIndex(of: "{name}") else {
             return asked == parts ? route("") : nil
@@ -59,7 +59,9 @@ package struct ServedCall: Sendable {
 }
 
 extension Route {
-    /// The call that a method and a path's parts mean; `nil` when there is none.
+    /// Finds the route for a method and path components.
+    ///
+    /// Returns `nil` if no call matches.
     package init?(method: String, parts: [String]) {
         guard let found = Self.find(method, parts) else { return nil }
         self = found.route
@@ -78,7 +80,9 @@ extension Route {
 
     private static let byFirstPart = Dictionary(grouping: served, by: \.key)
 
-    /// All calls that are answered; of two that fit, the first one counts.
+    /// All supported calls.
+    ///
+    /// If two match, the first takes precedence.
     package static let served: [ServedCall] =
         [
             ServedCall("GET /_ping", .brief, .reading(.ping)),
@@ -140,7 +144,7 @@ extension Route {
             ServedCall("DELETE /volumes/{name}") { .change(.removeVolume($0)) },
         ] + ofMachines
 
-    /// What a machine has by itself.
+    /// The calls for a machine's local objects.
     private static let ofMachines: [ServedCall] =
         [
             ServedCall("GET /containers/json", .container(.list)),

@@ -1,9 +1,10 @@
 package import SwarmModel
 
 extension Route {
-    /// What is said of a call that a real engine answers and skep does not; `nil` for any other.
+    /// Returns the error for a call that Docker supports and skep does not, or `nil` for any other
+    /// call.
     ///
-    /// There is no ``Route`` for it: nothing is looked up, whatever it names.
+    /// These calls have no ``Route``, so the objects that they name are never looked up.
     package static func refusal(method: String, parts: [String]) -> EngineError? {
         words(method, parts).map { EngineError(status: 501, message: $0) }
     }
@@ -11,15 +12,19 @@ extension Route {
     private static func words(_ method: String, _ parts: [String]) -> String? {
         switch (method, parts.first ?? "", parts.count, parts.last ?? "") {
         case ("GET", "containers", 4, "ws"):
-            "skep attaches without web sockets: POST /containers/ID/attach does it"
+            "skep cannot attach over WebSocket. Use POST /containers/ID/attach"
         case ("POST", "build", 2, "prune"), ("POST", "session", 1, _), ("POST", "grpc", 1, _):
-            "skep builds as the classic builder does: set DOCKER_BUILDKIT=0"
+            "skep supports only the classic builder. Set DOCKER_BUILDKIT=0"
         case ("GET", "images", _, "attestations"), ("POST", "images", _, "push"):
-            "skep asks no registry: docker save writes an image to a file"
-        case ("GET", "images", 2, "search"): "skep asks no registry: its images are simulated"
-        case ("PUT", "volumes", 2, _): "skep has no cluster volumes"
+            "skep does not contact registries. Use docker save to write an image to a file"
+        case ("GET", "images", 2, "search"):
+            "skep does not contact registries because its images are simulated"
+        case ("PUT", "volumes", 2, _): "skep does not support cluster volumes"
         case ("POST", "plugins", _, _), ("GET", "plugins", 2, "privileges"):
-            "skep asks no registry: docker plugin create makes a plugin of a folder"
+            """
+            skep does not contact registries. Use docker plugin create to create a plugin from \
+            a directory
+            """
         default: nil
         }
     }

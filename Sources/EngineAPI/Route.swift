@@ -1,4 +1,4 @@
-/// One of the calls of the Engine API that are answered, with what its path names.
+/// A supported Engine API call, with the name from its path.
 package enum Route: Hashable, Sendable {
     case reading(Reading)
     case change(Change)
@@ -8,7 +8,7 @@ package enum Route: Hashable, Sendable {
     case image(Image)
     case stream(Stream)
 
-    /// Whether it is about what one machine has by itself.
+    /// Whether the call involves a machine's local objects.
     package var concernsMachine: Bool {
         switch self {
         case .container, .exec, .image, .swarm(.info): true
@@ -34,7 +34,7 @@ package enum Route: Hashable, Sendable {
         }
     }
 
-    /// What is answered from the cluster as it is.
+    /// Calls that only read the cluster's current state.
     package enum Reading: Hashable, Sendable {
         case ping, version, authenticate
         case swarm, unlockKey
@@ -49,7 +49,7 @@ package enum Route: Hashable, Sendable {
         case distribution(String)
     }
 
-    /// What makes, changes or removes an object.
+    /// Calls that create, update or remove an object.
     package enum Change: Hashable, Sendable {
         case updateNode(String), removeNode(String)
         case createService, updateService(String), removeService(String)
@@ -61,7 +61,7 @@ package enum Route: Hashable, Sendable {
         case removePlugin(String)
     }
 
-    /// What a machine does with the swarm as a whole.
+    /// Calls for swarm membership and settings.
     package enum Swarm: Hashable, Sendable {
         case info, initialize, join, leave, update, unlock
     }
@@ -75,12 +75,12 @@ package enum Route: Hashable, Sendable {
         case files(String), fileStatus(String), putFiles(String)
     }
 
-    /// What is done to a container that exists.
+    /// An action on an existing container.
     package enum ContainerAct: String, Hashable, Sendable, CaseIterable {
         case start, stop, restart, kill, pause, unpause, rename, update
     }
 
-    /// Commands in containers.
+    /// Calls that run commands in containers.
     package enum Exec: Hashable, Sendable {
         case create(container: String), start(String), resize(String), inspect(String)
     }
@@ -91,7 +91,7 @@ package enum Route: Hashable, Sendable {
         case save, saveOne(String), load
     }
 
-    /// What is answered bit by bit.
+    /// Calls with a streamed response.
     package enum Stream: Hashable, Sendable {
         case events
         case serviceLogs(String), taskLogs(String), containerLogs(String)
@@ -99,7 +99,7 @@ package enum Route: Hashable, Sendable {
         case pull, build
     }
 
-    /// Whether whole files are sent along, so that there may be much of it.
+    /// Whether the request body contains files and may therefore be large.
     package var takesFiles: Bool {
         switch self {
         case .stream(.pull), .stream(.build), .image(.load), .container(.putFiles),

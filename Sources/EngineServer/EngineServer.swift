@@ -6,14 +6,14 @@ import NIOPosix
 import SwarmModel
 import TLS
 
-/// Serves the Engine API over a cluster session, on as many sockets as are asked for.
+/// Serves the Engine API for a cluster session on any number of sockets.
 package actor EngineServer {
-    /// One address with the machine whose engine answers there.
+    /// An address and the machine whose engine is served there.
     package struct Listener: Hashable, Sendable {
         package var address: ListenAddress
-        /// A host name; `nil` = a manager's engine that can help.
+        /// A hostname, or `nil` for any available manager.
         package var machine: String?
-        /// Whether clients there may only look: nothing is changed, and no command run.
+        /// Whether clients are read-only, so that they cannot make changes or run commands.
         package var isReadOnly: Bool
 
         package init(_ address: ListenAddress, machine: String? = nil, isReadOnly: Bool = false) {
@@ -39,10 +39,10 @@ package actor EngineServer {
 
     /// - Parameters:
     ///   - session: the cluster.
-    ///   - roster: its machines.
-    ///   - identity: what the server says of itself.
-    ///   - tls: how both sides prove who they are on TCP; `nil` = they do not.
-    ///   - limits: what clients may ask of it.
+    ///   - roster: the cluster's machines.
+    ///   - identity: the identity that the server reports.
+    ///   - tls: the mutual TLS settings for TCP, or `nil` for no authentication.
+    ///   - limits: the limits on client requests.
     package init(
         session: any ClusterSession,
         roster: MachineDirectory,
@@ -58,12 +58,14 @@ package actor EngineServer {
         count = ConnectionCount(maximum: limits.connections)
     }
 
-    /// Begins to listen; what was begun is undone when one address fails.
+    /// Starts listening.
     ///
-    /// - Returns: the addresses, with the ports that were chosen.
-    /// - Throws: ``ListenError``, with words for the user.
+    /// If any address fails, the listeners that already started are stopped.
+    ///
+    /// - Returns: the bound addresses, including any ports that the system chose.
+    /// - Throws: ``ListenError`` with a message for the user.
     package func start(_ listeners: [Listener]) async throws(ListenError) -> [ListenAddress] {
-        // One thread: what takes time is done elsewhere.
+        // One thread is enough because slow work runs elsewhere.
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         self.group = group
         let executor = LoopExecutor(group.next())
@@ -89,7 +91,7 @@ package actor EngineServer {
         if let source { await feed.follow(source) }
     }
 
-    /// Stops listening, closes all connections and takes the sockets away.
+    /// Stops listening, closes all connections and removes the socket files.
     package func stop() async {
         following?.cancel()
         for channel in channels { try? await channel.close() }
@@ -117,7 +119,7 @@ package actor EngineServer {
         let brief = BriefAnswers(executor: executor) { [count] request in
             count.isFew && endpoint.isBrief(request)
         }
-        // Single containers, images and exec do not go through the session's commands.
+        // Standalone containers, images and exec bypass the session's commands.
         let gate = await session.writeGate
         let secured = try listener.address.isTCP ? tls?.context() : nil
         let bootstrap = ServerBootstrap(group: group)
@@ -174,13 +176,16 @@ package actor EngineServer {
 }
 
 extension APIRequest {
-    /// Whether it asks for nothing but an answer.
+    /// Whether the request is read-only.
     fileprivate var isLook: Bool { ["GET", "HEAD"].contains(method) && !wantsUpgrade }
 }
 
 extension EngineError {
     fileprivate static let readOnly = EngineError(
         status: 403,
-        message: "this cluster is only looked at here: nothing can be changed or run"
+        message: """
+            this endpoint is read-only: it does not allow changing the cluster or running \
+            commands
+            """
     )
 }

@@ -2,44 +2,49 @@ package import Basics
 package import ContainerShell
 package import SwarmModel
 
-/// The engine of one machine at work, as whoever serves it or looks at it reaches it.
+/// One machine's running engine, as the server and the console access it.
 package protocol EngineAtWork: Sendable {
-    /// What the machine has now.
+    /// Returns the machine's current state.
     func reading() async -> MachineEngine
 
-    /// One element at once, and one after changes: a slow reader misses some and holds nobody up.
+    /// Yields once immediately and then after changes.
+    ///
+    /// A slow reader misses some elements and does not block others.
     func news() async -> AsyncStream<Void>
 
-    /// Changes what needs no process to be started or ended.
+    /// Makes a change that does not start or stop a process.
     ///
-    /// - Parameter act: is told the time; what it throws undoes what it did.
-    /// - Returns: what it returns; all is kept by then.
-    /// - Throws: what it throws.
+    /// - Parameter act: receives the current time. If it throws, its changes are rolled back.
+    /// - Returns: the result of `act`, after the changes have been saved.
+    /// - Throws: the error that `act` throws.
     func change<Result: Sendable>(
         _ act: @Sendable (inout MachineEngine, WallTime) throws(EngineError) -> Result
     ) async throws(EngineError) -> Result
 
-    /// Tells something that was done to a container, such as a command that was run in it.
+    /// Emits an event for a container, such as an exec.
     func note(_ action: String, of id: ContainerID, _ more: [String: String]) async
 
     // MARK: Containers
 
     /// Starts a container.
     ///
-    /// - Returns: whether it did not run already.
+    /// - Returns: `false` if the container was already running.
     func start(_ id: ContainerID) async throws(EngineError) -> Bool
 
-    /// Asks a container's process to end, and ends it when its time is over.
+    /// Signals a container's process to stop, and kills it after the timeout.
     ///
     /// - Parameters:
-    ///   - id: which one.
-    ///   - signal: by name or number; `nil` = the container's own.
-    ///   - seconds: how long it has, less than 0 for ever; `nil` = the container's own.
-    /// - Returns: whether it ran.
-    /// - Throws: 400 for a signal that there is not.
+    ///   - id: the container's ID.
+    ///   - signal: a signal name or number, or `nil` for the container's stop signal.
+    ///   - seconds: the timeout, negative to wait indefinitely, or `nil` for the container's
+    ///     timeout.
+    /// - Returns: whether the container was running.
+    /// - Throws: 400 for an unknown signal.
     func stop(_ id: ContainerID, signal: String?, seconds: Int?) async throws(EngineError) -> Bool
 
-    /// Sends a container's process a signal, and waits for its end if it has no choice.
+    /// Sends a signal to a container's process.
+    ///
+    /// If the signal cannot be caught, waits for the process to exit.
     func signal(_ id: ContainerID, _ name: String) async throws(EngineError)
 
     func pause(_ id: ContainerID, _ isOn: Bool) async throws(EngineError)
@@ -54,18 +59,18 @@ package protocol EngineAtWork: Sendable {
 
     func disconnect(_ id: ContainerID, from network: String) async throws(EngineError)
 
-    /// What a container's process last ended with, also of one that is gone.
+    /// Returns a container's last exit code, even if the container no longer exists.
     func lastExitCode(of id: ContainerID) async -> Int32?
 
     // MARK: Processes
 
-    /// The lines that a container writes until its process ends.
+    /// Streams a container's output lines until its process exits.
     ///
     /// - Parameters:
-    ///   - id: which one; one that never ran is waited for.
-    ///   - showsOld: whether lines that were written before come first.
-    ///   - follows: whether new ones come.
-    ///   - awaitsStart: whether one that has ended is waited for as well.
+    ///   - id: the container's ID. If it has never run, the stream waits for it to start.
+    ///   - showsOld: whether to start with the existing lines.
+    ///   - follows: whether to stream new lines.
+    ///   - awaitsStart: whether to also wait for an exited container to start.
     /// - Returns: the lines.
     func output(
         of id: ContainerID,
@@ -74,16 +79,20 @@ package protocol EngineAtWork: Sendable {
         awaitsStart: Bool
     ) async -> AsyncStream<OutputLog.Line>
 
-    /// Gives a process something to read; `nil` = there is no more.
+    /// Sends input to a process.
+    ///
+    /// `nil` closes its stdin.
     ///
     /// - Parameters:
-    ///   - input: bytes as they were typed.
-    ///   - process: a container's id, or that of a command in one.
+    ///   - input: the bytes as typed.
+    ///   - process: the ID of a container or an exec.
     func type(_ input: [UInt8]?, to process: String) async
 
     func prepare(_ exec: EngineExec) async
     func exec(_ id: String) async -> EngineExec?
-    /// Runs a command in a container; what it prints ends when it does.
+    /// Runs a command in a container.
+    ///
+    /// The output stream ends when the command exits.
     func run(exec id: String) async throws(EngineError) -> AsyncStream<ShellOutput>
 
     // MARK: Images
@@ -92,16 +101,16 @@ package protocol EngineAtWork: Sendable {
     func build(_ order: BuildOrder) async -> AsyncStream<BuildNews>
 }
 
-/// Whoever has the engines of a simulated cluster's machines.
+/// Provides the engines of a simulated cluster's machines.
 package protocol EngineSource: Sendable {
-    /// The engine of the machine with that host name, whether or not it is in the swarm.
+    /// Returns the engine of the machine with this hostname, whether or not it is in the swarm.
     func engine(of machine: String) async -> any EngineAtWork
 
-    /// What happens on all machines, from now on.
+    /// Streams future events from all machines.
     func machineEvents() async -> AsyncStream<(machine: String, event: MachineEvent)>
 }
 
-/// A command that is to be run in a container, runs, or has run.
+/// An exec that is pending, running or finished.
 package struct EngineExec: Hashable, Sendable {
     package let id: String
     package let container: ContainerID
@@ -111,7 +120,7 @@ package struct EngineExec: Hashable, Sendable {
     package var environment: [String] = []
     package var user = ""
     package var directory = ""
-    /// What a terminal leaves it with, as it was asked for.
+    /// The detach keys as the client specified them.
     package var detachKeys = ""
     package var hasStarted = false
     package var isRunning = false
@@ -124,7 +133,7 @@ package struct EngineExec: Hashable, Sendable {
     }
 }
 
-/// What `docker build` asks for.
+/// A `docker build` request.
 package struct BuildOrder: Sendable {
     package var context: BuildContext
     package var lines: [DockerfileLine]
@@ -134,15 +143,15 @@ package struct BuildOrder: Sendable {
     package var labels: [String: String] = [:]
     package var usesCache = true
     package var cacheSources: [String] = []
-    /// The stage that is wanted; empty = the last one.
+    /// The target stage, or an empty string for the last stage.
     package var target = ""
     package var networkMode = ""
     package var extraHosts: [String] = []
-    /// Whether containers that were needed on the way are removed.
+    /// Whether intermediate containers are removed.
     package var removesContainers = true
     package var isQuiet = false
 
-    /// - Throws: 400 for a Dockerfile that is none.
+    /// - Throws: 400 for an invalid Dockerfile.
     package init(_ context: BuildContext) throws(EngineError) {
         self.context = context
         let reader = try DockerfileReader(context.dockerfile)
@@ -163,11 +172,11 @@ package struct BuildOrder: Sendable {
     }
 }
 
-/// A line of what a build tells.
+/// One line of build output.
 package enum BuildNews: Hashable, Sendable {
     case text(String)
-    /// The id of the image.
+    /// The ID of the built image.
     case image(String)
-    /// What ended the build; with the exit code of a command, if one did.
+    /// The error that ended the build, with the exit code if a command failed.
     case failure(String, code: Int32?)
 }

@@ -2,11 +2,11 @@ package import Basics
 import ContainerShell
 package import SwarmModel
 
-/// What one machine's engine has by itself: containers that no swarm started, images, networks of
-/// the machine, volumes.
+/// The local state of one machine's engine: standalone containers, images, local networks and
+/// volumes.
 ///
-/// A value without clock and processes: whoever runs it says what time it is and what became of a
-/// process. It outlives the machine's part in a swarm.
+/// This is a value type without a clock or processes. Its owner supplies the time and reports
+/// process exits. The state outlives the machine's swarm membership.
 package struct MachineEngine: Codable, Sendable {
     package let machine: String
     package internal(set) var containers: [ContainerID: SingleContainer] = [:]
@@ -14,41 +14,42 @@ package struct MachineEngine: Codable, Sendable {
     package internal(set) var networks: [MachineNetwork] = []
     package internal(set) var volumes: [String: MachineVolume] = [:]
     package internal(set) var plugins: [String: MachinePlugin] = [:]
-    /// The machine's own disk as far as containers get to see it: volumes and bound folders.
+    /// The part of the machine's disk that containers can see: volumes and bind-mounted
+    /// directories.
     var disk = FileTree.empty
     var random: SeededGenerator
-    /// What happened and was not told yet.
+    /// The events that have not been published yet.
     private var events: [MachineEvent] = []
 
-    /// Containers are kept each by itself, and events not at all.
+    /// Containers are saved separately, and events are not saved.
     private enum CodingKeys: CodingKey {
         case machine, images, networks, volumes, plugins, disk, random
     }
 
     /// - Parameters:
-    ///   - machine: its host name.
-    ///   - seed: where ids and names come from.
-    ///   - now: when the engine comes up for the first time.
+    ///   - machine: the machine's hostname.
+    ///   - seed: the seed for IDs and names.
+    ///   - now: the time at which the engine first starts.
     package init(machine: String, seed: UInt64, now: WallTime) {
         self.machine = machine
         random = SeededGenerator(seed: seed)
         networks = MachineNetwork.predefined(on: machine, at: now)
     }
 
-    /// The same without its containers.
+    /// A copy without the containers.
     package var stock: MachineEngine {
         var stock = self
         stock.containers = [:]
         return stock
     }
 
-    /// Whether all but the containers is the same.
+    /// Whether everything except the containers is equal.
     package func hasSameStock(as other: MachineEngine) -> Bool {
         images.edition == other.images.edition && networks == other.networks
             && volumes == other.volumes && plugins == other.plugins && disk == other.disk
     }
 
-    /// What happened since the last time somebody asked.
+    /// Returns and clears the pending events.
     package mutating func takeEvents() -> [MachineEvent] {
         defer { events = [] }
         return events
@@ -75,7 +76,7 @@ package struct MachineEngine: Codable, Sendable {
         )
     }
 
-    /// Tells something of a container that only who runs it knows, such as a command in it.
+    /// Emits a container event that only the engine's owner knows about, such as an exec.
     package mutating func note(
         _ action: String,
         of id: ContainerID,
@@ -86,7 +87,7 @@ package struct MachineEngine: Codable, Sendable {
         tell(action, of: container, more, at: now)
     }
 
-    // MARK: - Looking
+    // MARK: - Lookup
 
     /// All containers, newest first.
     package var listed: [SingleContainer] {
@@ -95,9 +96,11 @@ package struct MachineEngine: Codable, Sendable {
         }
     }
 
-    /// The container of that id, name, or beginning of an id; `nil` if there is none.
+    /// Finds a container by ID, name or ID prefix.
     ///
-    /// - Throws: 400 for a beginning that several ids have.
+    /// Returns `nil` if there is no match.
+    ///
+    /// - Throws: 400 for an ambiguous prefix.
     package func find(_ reference: String) throws(EngineError) -> SingleContainer? {
         let name = reference.hasPrefix("/") ? String(reference.dropFirst()) : reference
         if let id = ContainerID(name), let container = containers[id] { return container }
@@ -112,16 +115,16 @@ package struct MachineEngine: Codable, Sendable {
         return found.first
     }
 
-    /// - Throws: 404 in the engine's words if there is none.
+    /// - Throws: 404 with Docker's message if the container does not exist.
     package func container(_ reference: String) throws(EngineError) -> SingleContainer {
         if let container = try find(reference) { return container }
         throw .noContainer(reference)
     }
 
-    /// Goes on with other ids than those that were given after the engine was last kept.
+    /// Reseeds the generator so that IDs issued since the last save are not reused.
     package mutating func reseed(_ seed: UInt64) { random = SeededGenerator(seed: seed) }
 
-    /// Takes a container over that was kept.
+    /// Restores a saved container.
     package mutating func restore(_ container: SingleContainer) {
         containers[container.id] = container
     }

@@ -1,6 +1,6 @@
 package import Basics
 
-/// Something that happened on one machine, as `docker events` tells it there.
+/// An event on one machine, as `docker events` reports it there.
 package struct MachineEvent: Hashable, Sendable {
     package var type: String
     package var action: String

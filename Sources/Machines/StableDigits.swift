@@ -1,7 +1,7 @@
 import Basics
 package import SwarmModel
 
-/// Sixty-four hexadecimal digits that depend on a text only: ids of what nobody has to look up.
+/// Derives 64 hexadecimal digits from a string, for IDs that do not need to be stored.
 package enum StableDigits {
     package static func text(of seed: String) -> String { id(of: seed).description }
 
@@ -10,7 +10,7 @@ package enum StableDigits {
         return ContainerID(using: &generator)
     }
 
-    /// A sum of bytes that tells contents apart, though not against somebody who wants two alike.
+    /// Returns a non-cryptographic checksum.
     package static func sum(of bytes: [UInt8]) -> UInt64 {
         var sum: UInt64 = 0xcbf2_9ce4_8422_2325
         for byte in bytes { sum = (sum ^ UInt64(byte)) &* 0x100_0000_01b3 }

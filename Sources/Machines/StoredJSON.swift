@@ -1,7 +1,7 @@
 import Basics
 package import SwarmModel
 
-/// JSON as a client sent it, in a form that can be kept: as text.
+/// JSON as a client sent it, which is saved as a string.
 @dynamicMemberLookup
 package struct StoredJSON: Hashable, Sendable {
     package var value: JSONValue
@@ -17,17 +17,17 @@ package struct StoredJSON: Hashable, Sendable {
         set { value[key] = newValue }
     }
 
-    /// A member that is a text; empty for any other.
+    /// Returns a string member, or an empty string if the member is not a string.
     package func text(_ key: String) -> String { value[key]?.text ?? "" }
 
     package func flag(_ key: String) -> Bool { value[key]?.flag ?? false }
 
     package func number(_ key: String) -> Int64 { value[key]?.integer ?? 0 }
 
-    /// A member that is a list of texts.
+    /// Returns a member that is a list of strings.
     package func texts(_ key: String) -> [String] { value[key]?.words ?? [] }
 
-    /// A member that is an object of texts, as labels are.
+    /// Returns a member that is an object of strings, such as labels.
     package func map(_ key: String) -> [String: String] { value[key]?.texts ?? [:] }
 }
 
@@ -44,18 +44,20 @@ extension StoredJSON: Codable {
 }
 
 extension JSONValue {
-    /// A list of texts, or one text as a list of its own: the engine reads both.
+    /// The value as a list of strings.
+    ///
+    /// Like Docker, this accepts a single string too.
     var words: [String] {
         if let text { return [text] }
         return elements.compactMap(\.text)
     }
 
-    /// An object of texts.
+    /// The value as a dictionary of strings.
     var texts: [String: String] {
         Dictionary(members.map { ($0.key, $0.value.text ?? "") }) { $1 }
     }
 
-    /// Whether there is nothing in it.
+    /// Whether the value is null or empty.
     var isVoid: Bool {
         switch self {
         case .null: true
@@ -66,8 +68,9 @@ extension JSONValue {
         }
     }
 
-    /// The members of a form in its order, each with this object's value where it has one; what the
-    /// form does not know comes last.
+    /// Returns the template's members in order, overridden by this object's values.
+    ///
+    /// Members that are not in the template come last.
     func filling(_ form: JSONValue) -> JSONValue {
         let own = members.filter { $0.value != .null }
         var members = form.members.map { member in

@@ -1,19 +1,23 @@
 package import Basics
 
-/// Small images whose files are known well enough to be made.
+/// The small images whose file systems the simulator can generate.
 package enum BaseImage: String, Codable, Hashable, Sendable {
     case alpine, busybox
-    /// Any other: the same small programs, and nothing that says what it is.
+    /// Any other image.
+    ///
+    /// It has the same small programs and no distribution-specific files.
     case plain
-    /// No files at all, as in a new volume.
+    /// An empty file system, as in a new volume.
     case empty
 }
 
 extension FileTree {
-    /// Whether all programs of an image are known, so that one that is not known is missing.
+    /// Whether the simulator knows every program of an image, so that an unknown program is
+    /// missing.
     package static func isKnown(_ image: String) -> Bool { base(of: image).base != .plain }
 
-    /// The files of a small image such as alpine or busybox; of another one what all have.
+    /// Returns the files of a small image such as alpine or busybox, or a generic set for other
+    /// images.
     package static func base(of image: String) -> FileTree {
         let path = image.split(separator: "@")[...].first ?? ""
         let name = path.split(separator: "/").last?.split(separator: ":").first ?? ""
@@ -29,7 +33,7 @@ extension FileTree {
         }
     }
 
-    /// A tree with nothing in it.
+    /// An empty tree.
     package static let none = FileTree(
         root: FileNode(Entry(.directory, modified: made)),
         base: .empty
@@ -39,7 +43,7 @@ extension FileTree {
     private static let busybox = tree(of: .busybox)
     private static let plain = tree(of: .plain)
 
-    /// When the images' files were made.
+    /// The modification time of the images' files.
     package static let made = WallTime(nanoseconds: 1_736_294_400_000_000_000)
 
     private static let directories = [
@@ -82,7 +86,9 @@ extension FileTree {
         Entry(.file(Array(text.utf8)), mode: mode, modified: made)
     }
 
-    /// What cannot fail in a tree that is being made: each directory comes before what is in it.
+    /// Adds an entry while a tree is built.
+    ///
+    /// This cannot fail because each directory is added before its contents.
     private mutating func place(_ entry: Entry, _ path: String) { try? put(entry, at: path) }
 
     private static func files(_ image: BaseImage) -> [(String, String)] {

@@ -1,7 +1,8 @@
 package import Basics
 
-/// A cluster that has the files of containers whose commands it carries out.
+/// A cluster that stores the files of the containers whose commands it runs.
 package protocol ContainerFiles: Sendable {
-    /// The files of a task's container as they are; `nil` where its image decides what it does.
+    /// Returns the current files of a task's container, or `nil` if its image determines its
+    /// behavior.
     func files(of task: TaskID) async -> FileTree?
 }

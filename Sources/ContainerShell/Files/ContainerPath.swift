@@ -1,24 +1,26 @@
-/// Paths as texts.
+/// String operations on paths.
 package enum ContainerPath {
-    /// The path as seen from a directory; `..` is left to the tree, which knows the links.
+    /// Resolves a path against a directory.
+    ///
+    /// The tree resolves `..` because that depends on links.
     package static func absolute(_ path: String, from directory: String) -> String {
         if path.hasPrefix("/") { return path }
         return directory.hasSuffix("/") ? directory + path : directory + "/" + path
     }
 
-    /// The last part; `/` for the root.
+    /// Returns the last component, or `/` for the root.
     package static func name(of path: String) -> String {
         path.split(separator: "/").last.map(String.init) ?? "/"
     }
 
-    /// What is before the last part.
+    /// Returns the path without its last component.
     package static func parent(of path: String) -> String {
         let parts = path.split(separator: "/").dropLast()
         return (path.hasPrefix("/") ? "/" : parts.isEmpty ? "." : "")
             + parts.joined(separator: "/")
     }
 
-    /// The path without `.`, `..` and doubled slashes, as `pwd` shows it.
+    /// Returns the path without `.`, `..` and repeated slashes, as `pwd` prints it.
     package static func plain(_ path: String) -> String {
         var parts: [Substring] = []
         for part in path.split(separator: "/") where part != "." {

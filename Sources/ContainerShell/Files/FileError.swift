@@ -1,8 +1,8 @@
-/// Why something could not be done with a file, in the words that small images have for it.
+/// A failed file operation, with the error message that small images print.
 package enum FileError: Error, Hashable, Sendable {
     case notFound, exists, notDirectory, isDirectory, notEmpty, readOnly, noSpace, tooManyLinks
     case permissionDenied, notPermitted, invalid, busy, nameTooLong
-    /// An archive that cannot be read, and why.
+    /// An unreadable archive, with the reason.
     case archive(String)
 
     package var words: String {

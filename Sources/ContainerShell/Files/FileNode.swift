@@ -1,24 +1,26 @@
 import Basics
 
-/// An entry with what is in it; trees share the nodes that they have in common.
+/// An entry and its children.
+///
+/// Trees share the nodes that they have in common.
 struct FileNode: Hashable, Sendable {
     var entry: FileTree.Entry
-    /// In order, each with its node in ``children``.
+    /// The sorted names of the nodes in ``children``.
     private(set) var names: [String] = []
     private(set) var children: [FileNode] = []
 
-    /// What a name costs, so that a tree of empty files has an end, too.
+    /// The number of bytes charged per name, so that a tree of empty files is also limited.
     private static let nameWeight = 64
 
     init(_ entry: FileTree.Entry) { self.entry = entry }
 
-    /// All bytes in it.
+    /// The total size in bytes, including all children.
     var weight: Int {
         let own = if case .file(let bytes) = entry.kind { bytes.count } else { 0 }
         return own + Self.nameWeight + children.reduce(0) { $0 + $1.weight }
     }
 
-    /// The place of a name, or where it would be.
+    /// Returns the index of a name, or the index at which to insert it.
     private func index(of name: String) -> (index: Int, isThere: Bool) {
         var (low, high) = (0, names.count)
         while low < high {
@@ -50,7 +52,7 @@ struct FileNode: Hashable, Sendable {
         children.remove(at: index)
     }
 
-    /// Changes a node below this one; copies only what is on the way.
+    /// Modifies a descendant, copying only the nodes on the path to it.
     mutating func change(
         _ path: ArraySlice<String>,
         _ change: (inout FileNode) throws(FileError) -> Void
@@ -69,7 +71,7 @@ struct FileNode: Hashable, Sendable {
         entry.kind = .file(old)
     }
 
-    /// Makes it and all in it somebody's.
+    /// Sets the owner of this node and all its descendants.
     mutating func belong(to actor: FileTree.Actor, at now: WallTime) {
         entry.user = actor.user
         entry.group = actor.group

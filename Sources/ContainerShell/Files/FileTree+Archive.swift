@@ -1,14 +1,15 @@
 extension FileTree {
-    /// What is at a path as a tar archive, its names beginning with the last part of the path; of
-    /// the root, all files as `docker export` has them.
+    /// Returns a tar archive of a path, with names that start with the path's last component.
     ///
-    /// A secret has no content in it. Nothing for a path where there is nothing.
+    /// For the root, the archive contains all files, as with `docker export`.
+    ///
+    /// Secrets are archived without their content. The archive is empty if the path does not exist.
     package func archive(of path: String) -> [UInt8] {
         var writer = TarWriter()
         guard let place = try? place(path, followsLast: path.hasSuffix("/")), let node = place.node
         else { return writer.finished() }
         if let last = place.names.last {
-            // Who asks for `FOLDER/.` means what is in it.
+            // `DIRECTORY/.` refers to the contents of the directory.
             let name = path.hasSuffix("/.") ? "." : last
             Self.add(node, name, &writer)
         } else {
@@ -24,12 +25,12 @@ extension FileTree {
         }
     }
 
-    /// Unpacks a tar archive into a directory.
+    /// Extracts a tar archive into a directory.
     ///
-    /// Names never lead out of the directory; parents that are missing are made.
+    /// Names cannot escape the directory. Missing parent directories are created.
     ///
-    /// - Throws: for a path that is no directory, and an archive that cannot be read; what came
-    ///   before the fault is unpacked.
+    /// - Throws: if the path is not a directory or the archive is unreadable. Entries before the
+    ///   error remain extracted.
     package mutating func extract(_ archive: [UInt8], into path: String) throws(FileError) {
         guard let folder = try place(path).node else { throw .notFound }
         guard folder.entry.isDirectory else { throw .notDirectory }
@@ -52,7 +53,7 @@ extension FileTree {
                 guard let shared = entry(at: source) else { throw .notFound }
                 new.kind = shared.kind
             }
-            // A file takes the place of a directory's entry, and the other way round.
+            // A file replaces a directory of the same name, and vice versa.
             if let old = entry(at: target, followingLinks: false),
                 old.isDirectory != new.isDirectory
             {

@@ -1,25 +1,25 @@
 package import Basics
 
 extension FileTree {
-    /// A file or a directory with all that is in it, taken out of its tree.
+    /// A file, or a directory with its contents, detached from its tree.
     package struct Branch: Hashable, Sendable {
         fileprivate let node: FileNode
 
         fileprivate init(node: FileNode) { self.node = node }
 
-        /// A file by itself.
+        /// Creates a branch from a single file.
         package init(_ entry: Entry) { node = FileNode(entry) }
 
         package var isDirectory: Bool { node.entry.isDirectory }
-        /// Whether it is a directory without anything in it.
+        /// Whether the branch is an empty directory.
         package var isBare: Bool { isDirectory && node.names.isEmpty }
-        /// The bytes of all files in it.
+        /// The total size of the branch's files in bytes.
         package var size: Int {
             let own = if case .file(let bytes) = node.entry.kind { bytes.count } else { 0 }
             return node.children.reduce(own) { $0 + Branch(node: $1).size }
         }
 
-        /// The same with another owner, also of all that is in it.
+        /// Returns a copy with the owner changed recursively.
         package func owned(by actor: Actor, at now: WallTime) -> Branch {
             var node = node
             node.belong(to: actor, at: now)
@@ -27,26 +27,26 @@ extension FileTree {
         }
     }
 
-    /// A tree with nothing in it.
+    /// An empty tree.
     package static let empty = FileTree(
         root: FileNode(Entry(.directory, modified: made)),
         base: .plain
     )
 
-    /// The bytes of all files.
+    /// The total size of all files in bytes.
     package var contentSize: Int { Branch(node: root).size }
 
-    /// What is at a path, links followed; `nil` for nothing.
+    /// Returns the branch at a path, following links, or `nil` if the path does not exist.
     package func branch(at path: String) -> Branch? {
         (try? place(path))?.node.map { Branch(node: $0) }
     }
 
-    /// The same, but a link is itself.
+    /// Returns the branch at a path without following a final link.
     package func branchItself(at path: String) -> Branch? {
         (try? place(path, followsLast: false))?.node.map { Branch(node: $0) }
     }
 
-    /// What is at a path as bytes that hang on names and contents alone.
+    /// Returns an archive of a path that does not depend on owners or modification times.
     package func archiveWithoutTimes(of path: String) -> [UInt8] {
         guard var branch = branch(at: path) else { return [] }
         branch = branch.owned(by: Actor(), at: Self.made)
@@ -55,9 +55,9 @@ extension FileTree {
         return tree.archive(of: "/x")
     }
 
-    /// Puts a branch in the place of what is at a path, whatever is mounted there.
+    /// Replaces the entry at a path with a branch, regardless of mounts.
     ///
-    /// - Throws: for a path whose directory there is not.
+    /// - Throws: if the parent directory does not exist.
     package mutating func graft(_ branch: Branch, at path: String) throws(FileError) {
         let place = try place(path)
         if place.node == branch.node { return }
@@ -69,7 +69,7 @@ extension FileTree {
         restore(mounts: mounts)
     }
 
-    /// The same files with nothing mounted, all writable.
+    /// The same files without mounts, all writable.
     package var unmounted: FileTree {
         var tree = self
         tree.restore(mounts: [:])

@@ -1,7 +1,7 @@
 extension FileTree {
-    /// What is different at a path.
+    /// A change at one path.
     package struct Change: Hashable, Sendable {
-        /// With the numbers of the Engine API.
+        /// The raw values match the Engine API.
         package enum Kind: Int, Sendable {
             case modified = 0
             case added, deleted
@@ -11,9 +11,10 @@ extension FileTree {
         package let kind: Kind
     }
 
-    /// What was added, changed and deleted since another state, as `docker diff` tells it.
+    /// Returns the paths that were added, changed or deleted since `base`, as `docker diff` reports
+    /// them.
     ///
-    /// The root is never named, nor what was in a deleted directory.
+    /// The root and the contents of deleted directories are never listed.
     package func changes(since base: FileTree) -> [Change] {
         differences(from: base).compactMap { difference in
             if difference.path == "/" { return nil }
@@ -24,14 +25,16 @@ extension FileTree {
         }
     }
 
-    /// One entry that is different; `entry` = `nil` for one that is gone.
+    /// An entry that differs.
+    ///
+    /// `entry` is `nil` if it was deleted.
     struct Difference: Codable, Sendable {
         var path: String
         var entry: Entry?
         var isNew = false
     }
 
-    /// In the order of paths, directories before what is in them.
+    /// Returns the differences sorted by path, with directories before their contents.
     func differences(from base: FileTree) -> [Difference] {
         var found: [Difference] = []
         Self.compare(base.root, root, "", &found)
@@ -44,7 +47,7 @@ extension FileTree {
         _ path: String,
         _ found: inout [Difference]
     ) {
-        // Equal arrays that are shared are known to be equal at once.
+        // Arrays that share storage compare equal in constant time.
         if old == new { return }
         if old.entry != new.entry {
             found.append(Difference(path: path.isEmpty ? "/" : path, entry: new.entry))
@@ -87,7 +90,7 @@ extension FileTree {
 // MARK: - Edits
 
 extension FileTree {
-    /// What was done to files, to be done to another copy of them.
+    /// Changes to files that can be applied to another copy of the tree.
     package struct Edits: Codable, Sendable {
         let differences: [Difference]
 
@@ -98,7 +101,7 @@ extension FileTree {
         Edits(differences: differences(from: before))
     }
 
-    /// Does what was done to a copy; what has no place here any more is left out.
+    /// Applies the edits made to a copy, skipping any that no longer apply.
     package mutating func apply(_ edits: Edits) {
         for difference in edits.differences { try? take(difference) }
         restore(mounts: mounts)
@@ -121,7 +124,7 @@ extension FileTree {
 
 // MARK: - Saving
 
-/// Saved as what is different from the image's own files, which each process makes anew.
+/// A tree is saved as its differences from the image's files, which each process regenerates.
 extension FileTree: Codable {
     private enum CodingKeys: CodingKey {
         case base, mounts, differences

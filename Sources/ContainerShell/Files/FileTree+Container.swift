@@ -2,8 +2,8 @@ package import Basics
 package import SwarmModel
 
 extension FileTree {
-    /// The files that a service's container begins with: its image's, what an engine puts into every
-    /// container, and the configs and secrets that are mounted.
+    /// Returns the initial files of a service's container: the image's files, the files that the
+    /// engine adds to every container, and the mounted configs and secrets.
     package static func container(
         of image: String,
         _ spec: ContainerSpec,
@@ -38,7 +38,7 @@ extension FileTree {
         return tree
     }
 
-    /// Puts a file somewhere; if something else is in the way, that stays.
+    /// Adds a file, unless a conflicting entry blocks the path.
     private mutating func mount(
         _ kind: Entry.Kind,
         _ path: String,

@@ -1,7 +1,9 @@
 package import Basics
 
 extension FileTree {
-    /// Copies a directory; one that is there already keeps what it has beside it, as with `cp -r`.
+    /// Copies a directory.
+    ///
+    /// An existing target directory keeps its other entries, as with `cp -r`.
     package mutating func merge(
         _ path: String,
         into target: String,
@@ -21,13 +23,13 @@ extension FileTree {
         }
     }
 
-    /// A part of the tree, to be seen by others: the files of a volume.
+    /// Returns a subtree for sharing with other containers, such as the files of a volume.
     package func part(at path: String) -> FileTree? {
         guard let node = try? place(path).node, node.entry.isDirectory else { return nil }
         return FileTree(root: node, base: .empty)
     }
 
-    /// Puts a tree into another one, in the place of what is there: mounts a volume.
+    /// Mounts a volume by replacing the entry at a path with another tree.
     package mutating func mount(
         _ part: FileTree,
         at path: String,

@@ -1,14 +1,14 @@
 extension FileTree {
-    /// Somebody that the files know, or a bare number.
+    /// A user from `/etc/passwd`, or a numeric user ID.
     package struct Person: Codable, Hashable, Sendable {
         package var actor: Actor
         package var name: String
         package var home: String
     }
 
-    /// Finds who is meant by `NAME`, `NUMBER`, `NAME:GROUP` and so on, as the engine does.
+    /// Resolves `NAME`, `NUMBER`, `NAME:GROUP` and similar forms, as the engine does.
     ///
-    /// - Returns: `nil` when the files name no such user or group.
+    /// - Returns: `nil` if the user or group is not defined in the container's files.
     package func person(_ text: String) -> Person? {
         let parts = text.split(separator: ":", maxSplits: 1).map(String.init)
         let wanted = parts.first ?? "root"
@@ -25,7 +25,7 @@ extension FileTree {
         } else if let number = UInt32(wanted) {
             person = Person(actor: Actor(user: number), name: wanted, home: "/")
         } else if wanted == "root" {
-            // Whatever became of the file.
+            // Root exists even if `/etc/passwd` was changed or deleted.
             person = Person(actor: .root, name: "root", home: "/root")
         } else {
             return nil
@@ -36,13 +36,13 @@ extension FileTree {
         return person
     }
 
-    /// The number of a group by its name or number.
+    /// Returns the ID of a group, given its name or ID.
     func group(_ text: String) -> UInt32? {
         UInt32(text)
             ?? lines("/etc/group").first { $0.count > 2 && $0[0] == text }.flatMap { UInt32($0[2]) }
     }
 
-    /// The name of a user or group; its number where the files have none.
+    /// Returns the name of a user or group, or `nil` if the container's files do not define it.
     func name(ofUser number: UInt32) -> String? { name(number, in: "/etc/passwd") }
 
     func name(ofGroup number: UInt32) -> String? { name(number, in: "/etc/group") }

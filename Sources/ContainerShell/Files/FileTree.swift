@@ -1,6 +1,8 @@
 package import Basics
 
-/// The files that a container sees: a value that is cheap to copy, since copies share what is the same.
+/// A container's file system.
+///
+/// Copies are cheap because they share unchanged nodes.
 package struct FileTree: Hashable, Sendable {
     package struct Entry: Codable, Hashable, Sendable {
         package enum Kind: Codable, Hashable, Sendable {
@@ -8,14 +10,14 @@ package struct FileTree: Hashable, Sendable {
             case directory
             /// A symbolic link.
             case link(String)
-            /// A file whose content is sealed; whoever reads it asks the cluster.
+            /// A file with encrypted content, which readers request from the cluster.
             case secret(SecretID)
             /// A character device, such as `/dev/null`.
             case device(major: UInt8, minor: UInt8)
         }
 
         package var kind: Kind
-        /// Permissions, without the kind.
+        /// The permission bits, without the file type.
         package var mode: UInt16
         package var user: UInt32
         package var group: UInt32
@@ -57,7 +59,9 @@ package struct FileTree: Hashable, Sendable {
         }
     }
 
-    /// Who acts on the files; permissions are looked at for everybody but root.
+    /// The user that accesses the files.
+    ///
+    /// Permissions are checked for every user except root.
     package struct Actor: Codable, Hashable, Sendable {
         package var user: UInt32 = 0
         package var group: UInt32 = 0
@@ -76,18 +80,24 @@ package struct FileTree: Hashable, Sendable {
         }
     }
 
-    /// As many bytes as all files may have together.
+    /// The maximum total size of all files in bytes.
     package static let capacity = 64 * 1_048_576
     private static let linksMaximum = 40
-    /// As long as Linux takes a path: what is deeper would be walked for ever.
+    /// Linux's maximum path length.
+    ///
+    /// It also bounds the time needed to walk a tree.
     private static let pathMaximum = 4_096
 
     var root: FileNode
     let base: BaseImage
-    /// Where something is mounted, and whether it may be written to; the nearest one decides.
+    /// The mount points and whether each is writable.
+    ///
+    /// The closest mount point applies.
     private(set) var mounts: [String: Bool] = [:]
     private(set) var size: Int
-    /// Who acts next; whoever lends the tree to a process sets it back to root.
+    /// The user for subsequent operations.
+    ///
+    /// Code that lends the tree to a process resets this to root.
     package var actor = Actor.root
 
     init(root: FileNode, base: BaseImage) {
@@ -96,7 +106,7 @@ package struct FileTree: Hashable, Sendable {
         size = root.weight
     }
 
-    /// After it was read: its size is counted anew.
+    /// Sets the mounts and recomputes the size, for example after decoding.
     mutating func restore(mounts: [String: Bool]) {
         self.mounts = mounts
         size = root.weight
@@ -113,13 +123,13 @@ package struct FileTree: Hashable, Sendable {
     }
 }
 
-// MARK: - Looking
+// MARK: - Reading
 
 extension FileTree {
-    /// What a path leads to: names from the root without links among them, and what is there.
+    /// A resolved path: its components from the root, free of links, and the node at that path.
     struct Place {
         var names: [String]
-        /// `nil` = nothing yet, in a directory that there is.
+        /// `nil` if the entry does not exist but its parent directory does.
         var node: FileNode?
     }
 
@@ -158,30 +168,30 @@ extension FileTree {
                 trail.append(node)
             }
         }
-        // `file/` is a directory or nothing.
+        // A path with a trailing slash must be a directory.
         let last = trail[trail.count - 1]
         if path.hasSuffix("/"), !last.entry.isDirectory { throw .notDirectory }
         return Place(names: names, node: last)
     }
 
-    /// What is at a path; `nil` for nothing.
+    /// Returns the entry at a path, or `nil` if it does not exist.
     ///
     /// - Parameters:
-    ///   - path: where to look.
-    ///   - follows: whether a link is what it leads to.
+    ///   - path: the path to look up.
+    ///   - follows: whether to follow a final link.
     /// - Returns: the entry.
     package func entry(at path: String, followingLinks follows: Bool = true) -> Entry? {
         (try? place(path, followsLast: follows))?.node?.entry
     }
 
-    /// The names in a directory, in order; none for anything else.
+    /// Returns the sorted names in a directory, or an empty array if the path is not a directory.
     package func names(in directory: String) -> [String] {
         (try? place(directory))?.node?.names ?? []
     }
 
-    /// The bytes of a file.
+    /// Returns the contents of a file.
     ///
-    /// - Returns: `nil` for a secret, whose content the cluster has.
+    /// - Returns: `nil` for a secret, whose content is stored in the cluster.
     package func read(_ path: String) throws(FileError) -> [UInt8]? {
         guard let entry = try place(path).node?.entry else { throw .notFound }
         guard may(4, entry) else { throw .permissionDenied }
@@ -193,13 +203,13 @@ extension FileTree {
         }
     }
 
-    /// The path of an entry without links on the way to it.
+    /// Returns the path of an entry with all links resolved.
     package func realPath(_ path: String) -> String? {
         guard let place = try? place(path), place.node != nil else { return nil }
         return "/" + place.names.joined(separator: "/")
     }
 
-    /// Whether the actor has a right: 4 to read, 2 to write, 1 to run or pass.
+    /// Whether the current user has a permission: 4 to read, 2 to write, 1 to execute or traverse.
     package func may(_ right: UInt16, _ entry: Entry) -> Bool { actor.may(right, entry) }
 
     private func isWritable(_ names: [String]) -> Bool {
@@ -212,15 +222,17 @@ extension FileTree {
     }
 }
 
-// MARK: - Changing
+// MARK: - Writing
 
 extension FileTree {
-    /// Says that something is mounted at a path, or that the whole root may not be written to.
+    /// Records a mount point.
+    ///
+    /// Pass `/` to make the root file system read-only.
     package mutating func setMount(_ path: String, isWritable: Bool) {
         mounts[ContainerPath.plain(path)] = isWritable
     }
 
-    /// Writes a file, new or old.
+    /// Writes a file, creating it if necessary.
     package mutating func write(
         _ bytes: [UInt8],
         to path: String,
@@ -241,9 +253,11 @@ extension FileTree {
         }
     }
 
-    /// Looks at a file that is to be written, and holds on to nothing of it, so that it need not be copied.
+    /// Checks that a file can be written.
     ///
-    /// - Returns: `nil` where there is none yet.
+    /// It keeps no reference to the contents, to avoid a copy on write.
+    ///
+    /// - Returns: `nil` if the file does not exist yet.
     private func prepareWriting(
         _ count: Int,
         to path: String,
@@ -264,14 +278,14 @@ extension FileTree {
         }
     }
 
-    /// Makes a directory.
+    /// Creates a directory.
     ///
     /// - Parameters:
-    ///   - path: where.
-    ///   - withParents: make those before it, too, and mind none that is there.
-    ///   - mode: its permissions.
-    ///   - now: the time.
-    /// - Throws: what stands in the way.
+    ///   - path: the path of the new directory.
+    ///   - withParents: whether to create missing parents and accept an existing directory.
+    ///   - mode: the permission bits.
+    ///   - now: the modification time.
+    /// - Throws: if the directory cannot be created.
     package mutating func makeDirectory(
         _ path: String,
         withParents: Bool = false,
@@ -297,7 +311,7 @@ extension FileTree {
         try add(FileNode(made(.directory, mode: mode, now)), place.names, now)
     }
 
-    /// Makes a symbolic link.
+    /// Creates a symbolic link.
     package mutating func link(
         _ path: String,
         to target: String,
@@ -308,7 +322,9 @@ extension FileTree {
         try add(FileNode(made(.link(target), mode: nil, now)), place.names, now)
     }
 
-    /// Puts an entry at a path, in the place of what is there; directories keep what they have.
+    /// Adds or replaces the entry at a path.
+    ///
+    /// An existing directory keeps its contents.
     package mutating func put(_ entry: Entry, at path: String) throws(FileError) {
         let place = try place(path, followsLast: false)
         guard let old = place.node else {
@@ -326,10 +342,10 @@ extension FileTree {
     /// Removes a file, a link, or a directory.
     ///
     /// - Parameters:
-    ///   - path: what.
-    ///   - recursively: also a directory that has something in it.
-    ///   - now: the time.
-    /// - Throws: what stands in the way.
+    ///   - path: the path to remove.
+    ///   - recursively: whether to remove a directory that is not empty.
+    ///   - now: the new modification time of the parent directory.
+    /// - Throws: if the entry cannot be removed.
     package mutating func remove(
         _ path: String,
         recursively: Bool = false,
@@ -341,7 +357,7 @@ extension FileTree {
         try take(place.names, node, now)
     }
 
-    /// Moves what is at a path to another one, in the place of what is there.
+    /// Moves an entry to another path, replacing any existing entry.
     package mutating func move(
         _ path: String,
         to target: String,
@@ -352,7 +368,7 @@ extension FileTree {
         let into = try place(target, followsLast: false)
         if into.names == from.names { return }
         guard !into.names.starts(with: from.names) else { throw .invalid }
-        // All or nothing: what has no place there stays where it is.
+        // Work on a copy so that a failed move leaves the tree unchanged.
         var moved = self
         if let old = into.node {
             if old.entry.isDirectory, !node.entry.isDirectory { throw .isDirectory }
@@ -365,7 +381,9 @@ extension FileTree {
         self = moved
     }
 
-    /// Copies what is at a path, with all that is in it; links stay links.
+    /// Copies an entry recursively.
+    ///
+    /// Links are copied as links.
     package mutating func copy(
         _ path: String,
         to target: String,

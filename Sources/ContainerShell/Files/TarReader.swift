@@ -1,11 +1,11 @@
 import Basics
 
-/// Reads tar archives: ustar, GNU's long names, pax records.
+/// Reads tar archives in ustar format, with GNU long names and pax records.
 struct TarReader {
     struct Item {
         var name: String
         var entry: FileTree.Entry
-        /// The name of an earlier item whose content it shares.
+        /// For a hard link, the name of the earlier item whose content it shares.
         var hardLink: String?
     }
 
@@ -16,9 +16,9 @@ struct TarReader {
 
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-    /// The next file; `nil` at the end.
+    /// Returns the next file, or `nil` at the end of the archive.
     ///
-    /// - Throws: for an archive that is cut off or damaged, or none at all.
+    /// - Throws: if the data is truncated, corrupt or not a tar archive.
     mutating func next() throws(FileError) -> Item? {
         while place < bytes.count {
             guard bytes.count - place >= TarWriter.blockSize else {
@@ -60,7 +60,7 @@ struct TarReader {
         _ field: (Int, Int) -> ArraySlice<UInt8>,
         _ data: ArraySlice<UInt8>
     ) -> Item? {
-        // GNU's own magic has other things where ustar has a prefix.
+        // GNU headers store other data in ustar's prefix field.
         let hasPrefix = Array(field(257, 6)) == Array("ustar\0".utf8)
         let prefix = hasPrefix ? Self.text(field(345, 155)) : ""
         let short = (prefix.isEmpty ? "" : prefix + "/") + Self.text(field(0, 100))
@@ -93,7 +93,7 @@ struct TarReader {
         return Item(name: name, entry: entry, hardLink: type == UInt8(ascii: "1") ? target : nil)
     }
 
-    /// `LENGTH NAME=VALUE\n`, one after the other.
+    /// Parses a sequence of `LENGTH NAME=VALUE\n` records.
     private mutating func readRecords(_ data: ArraySlice<UInt8>) {
         var rest = data
         while let space = rest.firstIndex(of: 0x20),
@@ -112,7 +112,7 @@ struct TarReader {
         }
     }
 
-    /// Octal digits, or a number whose first bit says that it is binary.
+    /// Parses octal digits, or a binary number if the first bit is set.
     private static func number(_ field: ArraySlice<UInt8>) -> Int {
         if let first = field.first, first & 0x80 != 0 {
             return field.dropFirst().suffix(7).reduce(0) { $0 << 8 | Int($1) }
@@ -129,7 +129,9 @@ struct TarReader {
         String(decoding: field.prefix { $0 != 0 }, as: UTF8.self)
     }
 
-    /// Whether the sum of a header is right; its own field counts as blanks.
+    /// Whether a header's checksum is valid.
+    ///
+    /// The checksum field itself counts as spaces.
     private static func isSound(_ block: ArraySlice<UInt8>, _ sum: Int) -> Bool {
         var found = 0
         for (index, byte) in block.enumerated() {

@@ -1,6 +1,6 @@
 import Basics
 
-/// Writes a tar archive: ustar, with pax records for what does not fit.
+/// Writes a tar archive in ustar format, with pax records for values that are too long.
 struct TarWriter {
     private(set) var bytes: [UInt8] = []
 
@@ -56,7 +56,7 @@ struct TarWriter {
         var data: [UInt8] = []
         for (name, value) in records {
             let body = " \(name)=\(value)\n"
-            // The length counts its own digits.
+            // The length includes its own digits.
             var length = body.utf8.count + 1
             while "\(length)".utf8.count + body.utf8.count != length { length += 1 }
             data += Array("\(length)\(body)".utf8)
@@ -71,7 +71,7 @@ struct TarWriter {
     }
 }
 
-/// The block before each file of an archive.
+/// The header block that precedes each file in an archive.
 struct TarHeader {
     var name = ""
     var mode: UInt16 = 0o644

@@ -1,12 +1,12 @@
-/// `$((…))`: whole numbers, variables, and C's operators.
+/// Evaluates `$((…))` expressions with integers, variables and C operators.
 struct ShellArithmetic {
     private let characters: [UInt8]
     private var place = 0
     private var depth = 0
     private let value: (String) -> String
-    /// What was assigned, in order.
+    /// The assignments made so far, in order.
     private(set) var assigned: [(name: String, value: Int64)] = []
-    /// While it is not zero, nothing is assigned: what is read has no effect.
+    /// While this is nonzero, expressions are parsed without side effects.
     private var idle = 0
 
     private static let depthMaximum = 60
@@ -16,9 +16,9 @@ struct ShellArithmetic {
         self.value = value
     }
 
-    /// Works a text out.
+    /// Evaluates an expression.
     ///
-    /// - Returns: the number, and the variables that it changes.
+    /// - Returns: the result and the variables that the expression assigns.
     static func result(
         of text: String,
         variable: @escaping (String) -> String
@@ -121,7 +121,9 @@ struct ShellArithmetic {
         return condition != 0 ? first : second
     }
 
-    /// From the weakest to the strongest; longer signs before those they begin with.
+    /// The operators from lowest to highest precedence.
+    ///
+    /// Each operator comes before its own prefixes.
     private static let levels: [[String]] = [
         ["||"], ["&&"], ["|"], ["^"], ["&"], ["==", "!="], ["<=", ">=", "<", ">"], ["<<", ">>"],
         ["+", "-"], ["*", "/", "%"],
@@ -147,7 +149,7 @@ struct ShellArithmetic {
         guard level < Self.levels.count else { return try unary() }
         var left = try binary(level + 1)
         while let sign = sign(of: level) {
-            // What cannot matter any more is read, and nothing is done about it.
+            // A short-circuited operand is parsed without side effects.
             let isSettled = (sign == "&&" && left == 0) || (sign == "||" && left != 0)
             if isSettled { idle += 1 }
             let right = try binary(level + 1)

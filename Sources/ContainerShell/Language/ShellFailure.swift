@@ -1,7 +1,9 @@
-/// Why a command could not be begun; a shell says it and goes on, or ends.
+/// An error that prevents a command from starting.
+///
+/// The shell prints it, then continues or exits.
 struct ShellFailure: Error, Hashable, Sendable {
     var words: String
     var code: Int32 = 1
-    /// Whether a script ends with it.
+    /// Whether the error terminates a script.
     var endsScript = false
 }

@@ -1,6 +1,8 @@
-/// A word after its expansion: some of its characters may stand for others.
+/// An expanded word, which may contain wildcards.
 struct ShellPattern: Sendable {
-    /// A character, and whether it means more than itself: one that was quoted does not.
+    /// A pattern character.
+    ///
+    /// Quoted characters have no special meaning.
     struct Letter: Sendable {
         let character: Character
         var isQuoted = false
@@ -20,10 +22,10 @@ struct ShellPattern: Sendable {
 
     var text: String { String(letters.map(\.character)) }
 
-    /// Whether it means a text, as in `case`.
+    /// Whether the pattern matches a string, as in `case`.
     func matches(_ text: some StringProtocol) -> Bool { Self.fits(letters[...], text) }
 
-    /// How long a text may be that it means; `nil` = as long as it likes.
+    /// The length of any matching string, or `nil` if the pattern contains `*`.
     private var length: Int? {
         let places = Self.places(letters[...])
         let hasStar = places.contains { if case .star = $0 { true } else { false } }
@@ -35,9 +37,10 @@ struct ShellPattern: Sendable {
         return length <= most ? [length] : []
     }
 
-    /// Where in a text something it means begins or ends, for `${name#pattern}` and its like.
+    /// Matches the pattern against the start or end of a string, for `${name#pattern}` and similar
+    /// forms.
     ///
-    /// - Returns: how many characters to cut; `nil` = it is not there.
+    /// - Returns: the number of characters to remove, or `nil` if there is no match.
     func cut(_ text: String, fromEnd: Bool, longest: Bool) -> Int? {
         let characters = Array(text)
         let lengths = lengths(upTo: characters.count)
@@ -46,7 +49,7 @@ struct ShellPattern: Sendable {
         }
     }
 
-    /// A text in which what it means has been replaced.
+    /// Returns the string with the first match or all matches replaced.
     func replacing(in text: String, by new: String, all: Bool) -> String {
         let characters = Array(text)
         var result = ""
@@ -63,16 +66,18 @@ struct ShellPattern: Sendable {
             }
             result += new
             start += length
-            // What is too long is refused by whoever keeps it.
+            // Stop early because an overlong value is rejected when it is stored.
             if !all || result.utf8.count > ShellJob.lengthMaximum { break }
         }
         return result + String(characters[start...])
     }
 
-    /// The paths that it means, in order; itself where there are none, as in a shell.
+    /// Expands the pattern to sorted paths.
     ///
-    /// - Parameter entries: the names in a folder.
-    /// - Returns: one word for each, or one.
+    /// As in a shell, a pattern without matches expands to itself.
+    ///
+    /// - Parameter entries: returns the names in a directory.
+    /// - Returns: one word per match, or the pattern itself.
     func words(_ entries: (String) -> [String]) -> [String] {
         guard letters.contains(where: \.isActive) else { return [text] }
         var found = [""]
@@ -87,7 +92,7 @@ struct ShellPattern: Sendable {
                     entries(folder).filter { Self.matches(part, $0) }
                         .map { folder + $0 }
                 }
-                // Links that lead in circles have more paths than there is room for.
+                // Cyclic links can produce more paths than fit in memory.
                 if found.count > Self.wordsMaximum { return [text] }
             } else if isSure {
                 found = found.map { $0 + String(part.map(\.character)) }
@@ -103,7 +108,7 @@ struct ShellPattern: Sendable {
         return found.isEmpty ? [text] : found.sorted()
     }
 
-    /// What one place of a pattern allows.
+    /// One element of a pattern.
     private enum Place {
         /// Any number of characters.
         case star
@@ -128,7 +133,7 @@ struct ShellPattern: Sendable {
             case "*": places.append(.star)
             case "?": places.append(.any)
             case "[":
-                // One that is not closed is itself.
+                // An unclosed bracket is a literal.
                 guard let end = rest.dropFirst().firstIndex(where: { $0.character == "]" }) else {
                     places.append(.exactly("["))
                     continue
@@ -141,10 +146,12 @@ struct ShellPattern: Sendable {
         return places
     }
 
-    /// Whether letters mean a name; a dot in front has to be written.
+    /// Whether a pattern matches a file name.
     ///
-    /// What does not fit behind a star makes the last star longer, never an earlier one: the time
-    /// is bounded by both lengths.
+    /// A leading dot must be matched explicitly.
+    ///
+    /// A mismatch backtracks only to the last star, so the time is bounded by the product of both
+    /// lengths.
     private static func matches(_ letters: [Letter], _ name: String) -> Bool {
         if name.first == ".", letters.first?.isActive ?? true { return false }
         return fits(letters[...], name)
@@ -171,7 +178,7 @@ struct ShellPattern: Sendable {
         return places[place...].allSatisfy { if case .star = $0 { true } else { false } }
     }
 
-    /// Whether a character is one of a set such as `a-z_`, or `!0-9`.
+    /// Whether a character is in a set such as `a-z_` or `!0-9`.
     private static func holds(_ set: [Character], _ character: Character) -> Bool {
         let isInverted = set.first == "!" || set.first == "^"
         var rest = set[...].dropFirst(isInverted ? 1 : 0)

@@ -1,13 +1,15 @@
-// Words, what stands for other text in them, and redirections.
+// Parsing of words, expansions and redirections.
 extension ShellReader {
-    /// The next word of a command; `nil` when there is none.
+    /// Returns the next word of a command, or `nil` at the end of the command.
     mutating func word() throws(ShellSyntaxError) -> ScriptWord? {
         skipBlanks()
         guard let byte = current, !Self.isBreak(byte) else { return nil }
         return try wordFromHere()
     }
 
-    /// All up to the next blank or operator, which may be nothing; a `#` in front is itself.
+    /// Reads a possibly empty word up to the next blank or operator.
+    ///
+    /// A leading `#` is a literal.
     mutating func wordFromHere() throws(ShellSyntaxError) -> ScriptWord {
         var word = ScriptWord()
         while let byte = current, !Self.isBreak(byte) {
@@ -16,7 +18,7 @@ extension ShellReader {
         return word
     }
 
-    /// Takes one piece of a word that begins with `byte`.
+    /// Consumes the piece of a word that starts with `byte`.
     private mutating func piece(
         _ byte: UInt8,
         _ word: inout ScriptWord,
@@ -74,10 +76,10 @@ extension ShellReader {
         }
     }
 
-    /// Takes characters that mean themselves.
+    /// Consumes literal characters.
     private mutating func takeText(_ word: inout ScriptWord, isQuoted: Bool, atLeast least: Int) {
         let start = place
-        // A whole character at least.
+        // Consume at least one complete UTF-8 character.
         place += least
         while let byte = current, byte & 0xC0 == 0x80 { place += 1 }
         if !isQuoted || least == 0 {
@@ -126,7 +128,8 @@ extension ShellReader {
         return String(decoding: bytes[start..<place], as: UTF8.self)
     }
 
-    /// The text up to the bracket that closes what was opened; quotes and comments are respected.
+    /// Returns the text up to the matching closing parenthesis, taking quotes and escapes into
+    /// account.
     private mutating func enclosed(opened: Int) throws(ShellSyntaxError) -> [UInt8] {
         let start = place
         var open = opened
@@ -150,7 +153,7 @@ extension ShellReader {
         throw .unfinished("unexpected end of file (expecting \")\")")
     }
 
-    /// All that is left as one word, as between double quotes.
+    /// Parses the remaining input as one double-quoted word.
     mutating func whole() throws(ShellSyntaxError) -> ScriptWord {
         var word = ScriptWord([.text("", isQuoted: true)])
         while let byte = current { try piece(byte, &word, isQuoted: true) }
@@ -207,7 +210,7 @@ extension ShellReader {
         return .part(start, take(":") ? try inner("}") : nil)
     }
 
-    /// A word inside of braces, up to one of the characters that may end it.
+    /// Parses a word inside braces, up to one of the characters in `ends`.
     private mutating func inner(_ ends: StaticString) throws(ShellSyntaxError) -> ScriptWord {
         let ends = Array(ends.description.utf8)
         var word = ScriptWord()
@@ -260,12 +263,12 @@ extension ShellReader {
         if take(">>") { return .append }
         if take(">&") || take("<&") { return .copy }
         if take(">|") || take(">") { return .write }
-        // `<>` reads and writes; what is written would go to the end.
+        // `<>` opens a file for reading and writing. It is treated as `<`.
         _ = take("<>") || take("<")
         return .read
     }
 
-    /// Marks that errors go where the output goes.
+    /// The pseudo descriptor that redirects both stdout and stderr.
     static let both = -1
 
     private mutating func both() throws(ShellSyntaxError) -> Redirection {
@@ -278,7 +281,7 @@ extension ShellReader {
         )
     }
 
-    /// Reads the lines after this one, up to the word that ends them.
+    /// Reads the following lines up to the here-document's delimiter.
     private mutating func hereDocument(_ descriptor: Int) throws(ShellSyntaxError) -> Redirection {
         let dropsTabs = take("-")
         guard let mark = try word() else { throw .unexpected("redirection") }
@@ -324,7 +327,7 @@ extension ShellReader {
         return Redirection(descriptor: descriptor, kind: .text, word: word)
     }
 
-    /// As between double quotes, but that these are nothing special.
+    /// Parses the text as if it were double-quoted, except that double quotes are literals.
     private mutating func document() throws(ShellSyntaxError) -> ScriptWord {
         var word = ScriptWord([.text("", isQuoted: true)])
         while let byte = current {

@@ -1,7 +1,7 @@
-/// Why a text is no command.
+/// A syntax error in a command.
 enum ShellSyntaxError: Error, Hashable, Sendable {
     case unexpected(String)
-    /// More lines may complete it.
+    /// The input is incomplete, and more lines may complete it.
     case unfinished(String)
 
     var words: String {
@@ -12,15 +12,15 @@ enum ShellSyntaxError: Error, Hashable, Sendable {
     }
 }
 
-/// Reads commands from a text, one complete line after the other.
+/// Parses commands from a script, one complete line at a time.
 struct ShellReader {
     let bytes: [UInt8]
     var place: Int
-    /// Where the here-documents of the current line end.
+    /// The offset at which the current line's here-documents end.
     var textsEnd: Int?
     private(set) var depth: Int
 
-    /// As deep as commands and words may stand in each other.
+    /// The maximum nesting depth of commands and words.
     private static let depthMaximum = 150
 
     init(_ bytes: [UInt8], from place: Int = 0, depth: Int = 0) {
@@ -29,7 +29,9 @@ struct ShellReader {
         self.depth = depth
     }
 
-    /// Goes one level deeper; whoever calls it comes back by ``leave()``.
+    /// Enters a nesting level.
+    ///
+    /// The caller must balance this with ``leave()``.
     mutating func enter() throws(ShellSyntaxError) {
         depth += 1
         guard depth <= Self.depthMaximum else { throw .unexpected("nesting: too deep") }
@@ -41,9 +43,9 @@ struct ShellReader {
         "then", "else", "elif", "fi", "do", "done", "esac", "}",
     ]
 
-    /// The commands of the next line, and of further ones where the first does not end a command.
+    /// Parses the next line, and any following lines needed to complete its commands.
     ///
-    /// - Returns: `nil` at the end of the text.
+    /// - Returns: `nil` at the end of the script.
     mutating func nextLine() throws(ShellSyntaxError) -> ShellCommand? {
         while true {
             skipBlanks()
@@ -74,7 +76,7 @@ struct ShellReader {
         return true
     }
 
-    /// Skips blanks, comments and lines that go on.
+    /// Skips blanks, comments and line continuations.
     mutating func skipBlanks() {
         while let byte = current {
             if byte == 0x20 || byte == 0x09 || byte == 0x0D {
@@ -112,7 +114,7 @@ struct ShellReader {
         return .unexpected("\"\(pairs.contains(two) ? two : String(two.prefix(1)))\"")
     }
 
-    /// A word without anything special in it, which is taken.
+    /// Consumes and returns a word that has no special characters.
     private mutating func keyword() -> String? {
         skipBlanks()
         var end = place
@@ -203,7 +205,7 @@ struct ShellReader {
             skipBlanks()
             guard current == UInt8(ascii: "|"), next() != UInt8(ascii: "|") else { break }
             place += 1
-            // `|&` takes the errors along.
+            // `|&` also pipes stderr.
             if take("&") {
                 let errors = Redirection(descriptor: 2, kind: .copy, word: .init(quoted: "1"))
                 commands[commands.count - 1] = .redirected(commands[commands.count - 1], [errors])

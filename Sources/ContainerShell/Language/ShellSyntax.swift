@@ -1,17 +1,19 @@
-/// A command as the shell has read it.
+/// A parsed shell command.
 indirect enum ShellCommand: Codable, Hashable, Sendable {
     case simple(SimpleCommand)
     case sequence([ShellCommand])
-    /// Commands tied by `&&` and `||`.
+    /// Commands joined by `&&` and `||`.
     case chain(ShellCommand, [ChainLink])
     case pipeline([ShellCommand])
     /// `! command`.
     case negated(ShellCommand)
     case background(ShellCommand)
-    /// `if`, with all its `elif`s.
+    /// `if`, with its `elif` branches.
     case branches([Branch], otherwise: ShellCommand?)
     case loop(condition: ShellCommand, body: ShellCommand, isUntil: Bool)
-    /// `for`; without words it takes the arguments.
+    /// `for`.
+    ///
+    /// Without words, it iterates over the positional parameters.
     case each(name: String, words: [ScriptWord]?, body: ShellCommand)
     /// `case`.
     case choice(ScriptWord, [Choice])
@@ -46,7 +48,7 @@ struct SimpleCommand: Codable, Hashable, Sendable {
     var redirections: [Redirection] = []
 }
 
-/// `2>file`, `<<END` and the like.
+/// A redirection such as `2>file` or `<<END`.
 struct Redirection: Codable, Hashable, Sendable {
     enum Kind: Codable, Hashable, Sendable {
         case read, write, append
@@ -61,12 +63,12 @@ struct Redirection: Codable, Hashable, Sendable {
     var word: ScriptWord
 }
 
-/// A word before it is expanded.
+/// A word before expansion.
 struct ScriptWord: Codable, Hashable, Sendable {
     indirect enum Piece: Codable, Hashable, Sendable {
         case text(String, isQuoted: Bool)
         case parameter(Parameter, isQuoted: Bool)
-        /// `$(…)`: the text of the commands.
+        /// `$(…)`, with the source text of the commands.
         case output(String, isQuoted: Bool)
         case arithmetic(ScriptWord, isQuoted: Bool)
     }
@@ -82,9 +84,13 @@ struct ScriptWord: Codable, Hashable, Sendable {
         indirect enum Change: Codable, Hashable, Sendable {
             /// `${#name}`.
             case length
-            /// `${name-word}`, `=`, `+`, `?`; with a colon an empty value counts as none.
+            /// `${name-word}`, `=`, `+` or `?`.
+            ///
+            /// With a colon, an empty value counts as unset.
             case otherwise(Otherwise, countsEmpty: Bool, ScriptWord)
-            /// `${name#pattern}` and `%`; doubled takes the longest.
+            /// `${name#pattern}` or `%`.
+            ///
+            /// A doubled operator removes the longest match.
             case cut(fromEnd: Bool, longest: Bool, ScriptWord)
             /// `${name/pattern/word}`.
             case replace(ScriptWord, by: ScriptWord, all: Bool)
@@ -102,7 +108,7 @@ struct ScriptWord: Codable, Hashable, Sendable {
 
     init(quoted text: String) { pieces = [.text(text, isQuoted: true)] }
 
-    /// The word where it is nothing but plain text, as names and keywords are.
+    /// The word's text if it is only unquoted literal text, as names and keywords are.
     var plain: String? {
         guard pieces.count == 1, case .text(let text, isQuoted: false) = pieces[0] else {
             return nil

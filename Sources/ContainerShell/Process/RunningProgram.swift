@@ -1,28 +1,28 @@
 import Basics
 
-/// A program that takes its time.
+/// The state of a program that runs over several steps.
 indirect enum RunningProgram: Codable, Sendable {
     case sleep
     case text(TextRun)
-    /// Reads what a sealed file holds, for whoever reads the channel.
+    /// Loading a secret's content for the reader of the channel.
     case filling(ShellChannel)
     case reader(LineReading)
     case ping(PingRun)
-    /// A request on its way.
+    /// An HTTP request in progress.
     case fetch(FetchRun)
-    /// What the cluster answers is what it prints.
+    /// Waiting for the cluster's response, which becomes the program's output.
     case asked
-    /// It has its answer, which is shown in a moment.
+    /// The response has arrived and is printed after a short delay.
     case answered(ShellOutput)
-    /// The image is asked whether it has such a program.
+    /// Waiting to learn whether the image provides the program.
     case missing(String)
     case yes([UInt8])
     case top
-    /// `timeout`: a job, and until when it may run.
+    /// `timeout`, with its job and deadline.
     case timed(job: Int, until: WallTime, signal: Int)
     case forever
 
-    /// What it has open.
+    /// The channel that the program has open.
     var channel: ShellChannel? {
         switch self {
         case .text(let run): run.channel
@@ -32,13 +32,15 @@ indirect enum RunningProgram: Codable, Sendable {
     }
 }
 
-/// A program for text, with the files that it still has to read.
+/// A running text filter and the files that it has yet to read.
 struct TextRun: Codable, Sendable {
     var tool: TextTool
     var sources: [String]
     var channel: ShellChannel?
     var follows = false
-    /// The path of a file that is written anew, and what is to be in it.
+    /// The path of a file that is edited in place.
+    ///
+    /// `kept` collects its new content.
     var target: String?
     var kept: [UInt8] = []
 }
@@ -51,7 +53,7 @@ struct PingRun: Codable, Sendable {
     var most: Int?
     var pause = Duration.seconds(1)
     var isQuiet = false
-    /// `getent` wants the address only.
+    /// Set for `getent`, which only resolves the address.
     var isLookUp = false
 
     init(host: String) { self.host = host }
@@ -72,7 +74,7 @@ struct PingRun: Codable, Sendable {
 
 struct FetchRun: Codable, Sendable {
     var fetch: ShellFetch
-    /// Where the page goes; `nil` = to the output.
+    /// The file to save the response to, or `nil` for stdout.
     var path: String?
     var isQuiet = false
 }

@@ -1,6 +1,6 @@
 import Basics
 
-/// Commands that change the shell itself.
+/// The shell's built-in commands.
 enum ShellBuiltin: String, CaseIterable {
     case nothing = ":"
     case dot = "."
@@ -39,7 +39,7 @@ extension ShellProcess {
             push(.script(ScriptText(arguments.joined(separator: " "))), index)
         case .exec:
             guard let name = arguments.first else { return finish(index, 0) }
-            // Nothing comes after it.
+            // `exec` replaces the shell, so no later command runs.
             jobs[index].frames = []
             jobs[index].traps = [:]
             runProgram(name, Array(arguments.dropFirst()), [], index)
@@ -117,7 +117,7 @@ extension ShellProcess {
     ) throws(ShellFailure) {
         var left = try number(arguments.first, goesOn ? "continue" : "break", otherwise: 1)
         jobs[index].status = 0
-        // Outside of a loop it means nothing.
+        // The command has no effect outside a loop.
         let hasLoop = jobs[index].frames.contains {
             switch $0 {
             case .loop, .each: true
@@ -200,7 +200,7 @@ extension ShellProcess {
         finish(index, 0)
     }
 
-    /// Notes what a variable was before the function that runs.
+    /// Saves a variable's value so that it is restored when the current function returns.
     private mutating func keep(_ name: String, _ index: Int) {
         let place = jobs[index].frames.lastIndex { if case .call = $0 { true } else { false } }
         guard let place, case .call(let arguments, var locals) = jobs[index].frames[place],
@@ -250,7 +250,9 @@ extension ShellProcess {
         finish(index, 0)
     }
 
-    /// Sets an option by its letter or its name; `false` for one that there is not.
+    /// Sets an option by letter or name.
+    ///
+    /// Returns `false` for an unknown option.
     mutating func setOption(_ name: String, _ isOn: Bool, _ index: Int) -> Bool {
         switch name {
         case "e", "errexit": jobs[index].options.endsOnFailure = isOn
@@ -264,7 +266,7 @@ extension ShellProcess {
         return true
     }
 
-    // MARK: - What commands are
+    // MARK: - Command lookup
 
     private mutating func command(_ arguments: [String], _ index: Int) {
         guard let first = arguments.first else { return finish(index, 0) }
@@ -310,7 +312,7 @@ extension ShellProcess {
     private mutating func getOption(_ arguments: [String], _ index: Int) {
         guard arguments.count >= 2 else { return finish(index, 2) }
         let given = arguments.count > 2 ? Array(arguments.dropFirst(2)) : jobs[index].arguments
-        // `OPTIND` counts arguments; how far into one it is stands behind it.
+        // `OPTIND` is the index of the argument, and `OPTOFF` is the offset within that argument.
         let place = max(1, Int(jobs[index].value("OPTIND") ?? "1") ?? 1)
         let letter = min(max(1, Int(jobs[index].value("OPTOFF") ?? "1") ?? 1), 4_096)
         func set(_ name: String, _ value: String) { assign(name, value, index) }

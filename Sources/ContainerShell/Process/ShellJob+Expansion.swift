@@ -1,10 +1,10 @@
-// What words stand for.
+// Word expansion.
 extension ShellJob {
-    /// What an expansion needs from outside of the job.
+    /// The context that an expansion needs from outside the job.
     struct Ground {
-        /// The names in a directory.
+        /// Returns the names in a directory.
         var entries: (String) -> [String]
-        /// What `$(…)` printed, until it is used.
+        /// The outputs of `$(…)` that have not been used yet.
         var found: [FoundOutput]
         var random: UInt64
 
@@ -20,7 +20,7 @@ extension ShellJob {
 
     private var separators: String { value("IFS") ?? Self.blanks }
 
-    /// The words that words become: expanded, taken apart, and with the files that patterns mean.
+    /// Expands words, including field splitting and pathname expansion.
     mutating func expand(
         _ words: [ScriptWord],
         _ ground: inout Ground
@@ -28,7 +28,7 @@ extension ShellJob {
         var result: [String] = []
         var length = 0
         for word in words {
-            // Most are plain.
+            // Fast path for plain words.
             if let plain = word.plain, !plain.contains(where: { "*?[~".contains($0) }) {
                 result.append(plain)
                 continue
@@ -51,7 +51,7 @@ extension ShellJob {
         return result
     }
 
-    /// What a word stands for as one text.
+    /// Expands a word to a single string.
     mutating func text(
         of word: ScriptWord,
         _ ground: inout Ground
@@ -59,7 +59,7 @@ extension ShellJob {
         try pattern(of: word, &ground).text
     }
 
-    /// What a word stands for as a pattern.
+    /// Expands a word to a pattern.
     mutating func pattern(
         of word: ScriptWord,
         _ ground: inout Ground
@@ -93,7 +93,7 @@ extension ShellJob {
                     case .otherwise(.use, let countsEmpty, let other) = change,
                     !has(parameter.name, countsEmpty: countsEmpty), isApart
                 {
-                    // Its own quotes hold.
+                    // Quotes inside the default value still apply.
                     try expand(other, &fields, &ground, takesApart: true)
                 } else {
                     add(try value(of: parameter, &ground), &fields, isQuoted: isQuoted, isApart)
@@ -124,7 +124,7 @@ extension ShellJob {
         if isApart { fields.appendApart(text) } else { fields.append(text, isQuoted: isQuoted) }
     }
 
-    /// Each argument is a word of its own.
+    /// Adds each positional parameter as a separate word.
     private func addArguments(_ fields: inout WordFields, isQuoted: Bool) {
         for (index, argument) in arguments.enumerated() {
             if index > 0 { fields.close() }
@@ -142,7 +142,7 @@ extension ShellJob {
         return !countsEmpty || !value.isEmpty
     }
 
-    /// The value of a variable or one of the shell's own parameters; `nil` where there is none.
+    /// Returns the value of a variable or special parameter, or `nil` if it is unset.
     private func parameterValue(_ name: String, _ random: inout UInt64) -> String? {
         switch name {
         case "?": return "\(status)"
@@ -246,7 +246,7 @@ extension ShellJob {
 
     // MARK: - Substitutions
 
-    /// The commands in words whose output is needed before the words can be expanded, in order.
+    /// Returns, in order, the command substitutions that must run before the words can be expanded.
     func substitutions(in words: [ScriptWord]) -> [String] {
         words.flatMap { word in
             word.pieces.flatMap { piece -> [String] in
@@ -268,7 +268,7 @@ extension ShellJob {
         case .part(let start, let length):
             return substitutions(in: [start] + (length.map { [$0] } ?? []))
         case .otherwise(let way, let countsEmpty, let word):
-            // What is not needed is not run.
+            // Substitutions in an unused alternative do not run.
             let has = has(parameter.name, countsEmpty: countsEmpty)
             return has == (way == .instead) ? substitutions(in: [word]) : []
         }

@@ -1,8 +1,8 @@
 import Basics
 
-/// One of the processes that a shell has going: itself, a part of a pipeline, or in the background.
+/// One of a shell's processes: the shell itself, a pipeline stage or a background job.
 ///
-/// Each has a stack of what is still to be done.
+/// Each job has a stack of pending work.
 struct ShellJob: Codable, Sendable {
     struct Variable: Codable, Sendable {
         var value: String
@@ -26,13 +26,13 @@ struct ShellJob: Codable, Sendable {
     enum State: Codable, Sendable {
         case ready
         case sleeping(until: WallTime)
-        /// Until there is something to read.
+        /// Blocked until there is data to read.
         case reading(ShellChannel)
-        /// Until a pipe has room again.
+        /// Blocked until the pipe has free space.
         case writing(Int)
-        /// Until these have ended.
+        /// Blocked until these jobs exit.
         case waiting([Int])
-        /// Until a question is answered.
+        /// Blocked until the cluster responds.
         case asking
         case ended
     }
@@ -45,31 +45,33 @@ struct ShellJob: Codable, Sendable {
     var functions: [String: ShellCommand] = [:]
     /// `$0`.
     var name = "sh"
-    /// `$1` and on.
+    /// The positional parameters, starting with `$1`.
     var arguments: [String] = []
     var directory: String
     var person: FileTree.Person
     var channels: [Int: ShellChannel] = [0: .input, 1: .output, 2: .errors]
     var options = Options()
-    /// Commands for signals, by number; 0 is the end of the shell.
+    /// The trap commands by signal number.
+    ///
+    /// 0 is the `EXIT` trap.
     var traps: [Int: String] = [:]
-    /// Signals that wait for the command that runs.
+    /// Signals whose traps run after the current command.
     var pendingTraps: [Int] = []
     var lastInBackground: Int?
     var answer: ShellOutput?
-    /// What `ps` shows.
+    /// The command line that `ps` shows.
     var title: String
-    /// Whether its failure is looked at by whoever began it, so that `set -e` says nothing to it.
+    /// Whether the parent tests this job's exit code, in which case `set -e` does not apply.
     var isTested = false
     var isInBackground = false
-    /// It wrote to a pipe that nobody reads, and ends of it.
+    /// Whether the job wrote to a pipe without a reader, which terminates the job.
     var hasBrokenPipe = false
-    /// A file did not take what the command wrote.
+    /// Whether the command failed to write to a file.
     var hasFailedWriting = false
 
     var isOver: Bool { if case .ended = state { true } else { false } }
 
-    /// A part of it that goes its own way with all that it has.
+    /// Returns a child job that inherits a copy of this job's state.
     func child(_ number: Int, _ command: ShellCommand) -> ShellJob {
         var child = self
         child.number = number
@@ -84,7 +86,9 @@ struct ShellJob: Codable, Sendable {
 
     // MARK: - Variables
 
-    /// As long as a value may be, and all words of a command: what doubles itself has an end.
+    /// The maximum length of a value or a command line.
+    ///
+    /// It stops values that grow exponentially.
     static let lengthMaximum = 2_097_152
 
     func value(_ name: String) -> String? { variables[name]?.value }
@@ -99,7 +103,7 @@ struct ShellJob: Codable, Sendable {
         variables[name, default: Variable(value: "")].value = value
     }
 
-    /// What programs are given, in order.
+    /// The exported variables, sorted by name.
     var environment: [(name: String, value: String)] {
         variables.filter(\.value.isExported).sorted { $0.key < $1.key }
             .map { (name: $0.key, value: $0.value.value) }
@@ -107,12 +111,12 @@ struct ShellJob: Codable, Sendable {
 
     // MARK: - The stack
 
-    /// Whether it is a shell at a terminal.
+    /// Whether the job is an interactive shell.
     var isInteractive: Bool {
         frames.contains { if case .script(let script) = $0 { script.isInteractive } else { false } }
     }
 
-    /// Whether a failure now decides something, and so is none for `set -e`.
+    /// Whether the current command is a condition, so that `set -e` ignores its failure.
     var isBeingTested: Bool {
         isTested
             || frames.contains { frame in
@@ -126,26 +130,26 @@ struct ShellJob: Codable, Sendable {
     }
 }
 
-/// Where a descriptor leads.
+/// The target of a file descriptor.
 enum ShellChannel: Codable, Hashable, Sendable {
-    /// The process's own three.
+    /// The process's stdin, stdout and stderr.
     case input, output, errors
     case null
     /// The two ends of a pipe.
     case pipeOut(Int), pipeIn(Int)
-    /// An open file, or a text to read.
+    /// An open file or in-memory text.
     case open(Int)
 }
 
-/// Something that is open: a pipe, a file, or a text.
+/// An open pipe, file or in-memory text.
 enum ShellHandle: Codable, Sendable {
-    /// `isKept` = for the shell itself, which takes all at the end.
+    /// `isKept` marks a pipe that the shell itself reads in full after the writer exits.
     case pipe([UInt8], isKept: Bool)
     case file(path: String, offset: Int)
     case text([UInt8])
 }
 
-/// What is still to be done, as it lies on a job's stack.
+/// An item of pending work on a job's stack.
 indirect enum ShellFrame: Codable, Sendable {
     struct Loop: Codable, Sendable {
         var condition: ShellCommand
@@ -167,7 +171,7 @@ indirect enum ShellFrame: Codable, Sendable {
         var command: ShellCommand
         var wanted: [String]
         var found: [FoundOutput] = []
-        /// The one that runs, and its pipe.
+        /// The job that runs the current substitution, and its pipe.
         var job: Int?
         var pipe = 0
     }
@@ -175,7 +179,9 @@ indirect enum ShellFrame: Codable, Sendable {
     case command(ShellCommand)
     case script(ScriptText)
     case sequence([ShellCommand], next: Int)
-    /// The links of a chain from `next` on; the one before has run.
+    /// The links of a chain from `next` onward.
+    ///
+    /// The previous link has run.
     case chain([ShellCommand.ChainLink], next: Int)
     /// The condition at `next` has run.
     case branches([ShellCommand.Branch], otherwise: ShellCommand?, next: Int)
@@ -184,38 +190,38 @@ indirect enum ShellFrame: Codable, Sendable {
     case expansion(Expansion)
     case pipeline([Int])
     case negation
-    /// `wait`: until these have ended.
+    /// `wait`, which blocks until these jobs exit.
     case wait([Int])
-    /// Puts descriptors back.
+    /// Restores file descriptors.
     case restore([Int: ShellChannel])
-    /// The end of a function: what its caller had.
+    /// The end of a function, with the caller's state to restore.
     case call(arguments: [String], locals: [String: ShellJob.Variable?])
-    /// The end of a trap: the status before it.
+    /// The end of a trap, with the exit code to restore.
     case trap(Int32)
     case program(RunningProgram)
 }
 
-/// What `$(…)` printed.
+/// The output of a `$(…)` substitution.
 struct FoundOutput: Codable, Sendable {
     var commands: String
     var text: String
 }
 
-/// A text whose commands are read one after the other.
+/// A script whose commands are parsed one at a time.
 struct ScriptText: Codable, Sendable {
     var bytes: [UInt8]
     var place = 0
-    /// Whether more lines come from the input.
+    /// Whether further lines are read from stdin.
     var readsInput = false
-    /// Whether it is a shell at a terminal, with a prompt.
+    /// Whether the shell is interactive and shows a prompt.
     var isInteractive = false
-    /// Whether `return` ends it, as with `.`.
+    /// Whether `return` ends the script, as with `.`.
     var isSourced = false
-    /// More is needed to complete a command.
+    /// Whether the current command needs more lines.
     var isUnfinished = false
     var hasPrompted = false
 
-    /// How long a command of the input may be.
+    /// The maximum length of a command read from stdin.
     static let lengthMaximum = 262_144
 
     init(_ text: String) { bytes = Array(text.utf8) }

@@ -1,11 +1,11 @@
 import Basics
 
-// How it begins, and what signals do to it.
+// Process startup and signal handling.
 extension ShellProcess {
     private static let ignored: Set<UInt8> = [17, 18, 19, 20, 21, 22, 23, 28]
 
     mutating func begin() {
-        // Containers differ by their names, and so do the numbers that they draw.
+        // Seed with the hostname so that each container gets different random numbers.
         random = setting.hostname.utf8.reduce(random) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
         let person =
             files.person(setting.user)
@@ -58,7 +58,8 @@ extension ShellProcess {
             return
         }
         if jobs[0].isInteractive {
-            // A shell at a terminal gives up what runs, and minds nothing else.
+            // An interactive shell cancels its command on SIGINT, exits on SIGHUP and ignores the
+            // rest.
             if signal == 2 {
                 typed = []
                 interrupt(0, 130)
@@ -76,9 +77,10 @@ extension ShellProcess {
         end(128 + Int32(signal))
     }
 
-    /// Gives up what a shell at a terminal runs, and comes back to its prompt.
+    /// Cancels an interactive shell's current command and returns to the prompt.
     mutating func interrupt(_ index: Int, _ code: Int32) {
-        // What it runs has begun after it; a shell that waits for it has not, and keeps its place.
+        // Remove only jobs that started after this shell. A parent shell that waits for it
+        // survives.
         let number = jobs[index].number
         jobs.removeAll { $0.number > number && !$0.isInBackground }
         let frame = unwind(index) {
@@ -95,7 +97,7 @@ extension ShellProcess {
         closeUnused()
     }
 
-    /// Runs what was set for a signal, unless a program has to end first.
+    /// Runs the trap for a pending signal, unless a program must finish first.
     mutating func runTrap(_ index: Int) -> Bool {
         if case .program = jobs[index].frames.last { return false }
         let signal = jobs[index].pendingTraps.removeFirst()

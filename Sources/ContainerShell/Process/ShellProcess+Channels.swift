@@ -1,19 +1,19 @@
 import Basics
 import SwarmModel
 
-// What the jobs read and write.
+// Input and output for jobs.
 extension ShellProcess {
     enum Found {
         case bytes([UInt8])
         case end
-        /// Not yet.
+        /// No data is available yet.
         case nothing
-        /// The cluster has it.
+        /// The content is a secret that must be requested from the cluster.
         case secret(SecretID)
     }
 
     private static let pipeSize = 65_536
-    /// What a device without an end gives at a time.
+    /// The number of bytes that an endless device returns per read.
     private static let devicePiece = 65_536
 
     // MARK: - Reading
@@ -31,7 +31,7 @@ extension ShellProcess {
         return !bytes.isEmpty
     }
 
-    /// Takes what there is to read: all of it, or one line with its end.
+    /// Reads all available data, or one line including its newline.
     mutating func read(_ channel: ShellChannel, line: Bool = false) -> Found {
         switch channel {
         case .null, .pipeOut: return .end
@@ -85,7 +85,9 @@ extension ShellProcess {
         }
     }
 
-    /// What `/dev/urandom` gives: a container draws the same each time that its life is told.
+    /// Returns bytes for `/dev/urandom`.
+    ///
+    /// They are the same each time the simulation is replayed.
     private mutating func randomBytes() -> [UInt8] {
         var bytes = [UInt8](repeating: 0, count: Self.devicePiece)
         for index in bytes.indices {
@@ -95,7 +97,7 @@ extension ShellProcess {
         return bytes
     }
 
-    /// A secret's content has come: the file is read as that text.
+    /// Supplies a secret's content, which the channel then returns as the file's content.
     mutating func fill(_ channel: ShellChannel, with bytes: [UInt8]) {
         if case .open(let number) = channel { handles[number] = .text(bytes) }
     }
@@ -107,7 +109,7 @@ extension ShellProcess {
         return isKept || bytes.count < Self.pipeSize || !isUsed(.pipeIn(number))
     }
 
-    /// Writes what a command of a job has printed.
+    /// Writes a command's output to its job's stdout and stderr.
     mutating func write(_ output: ShellOutput, _ index: Int) {
         write(output.out, to: 1, index)
         write(output.error, to: 2, index)
@@ -123,7 +125,7 @@ extension ShellProcess {
         case .pipeOut(let number):
             guard case .pipe(var old, let isKept) = handles[number] else { return }
             guard isKept || isUsed(.pipeIn(number)) else {
-                // Nobody reads any more.
+                // The pipe has no reader left.
                 jobs[index].hasBrokenPipe = true
                 return
             }
@@ -151,7 +153,7 @@ extension ShellProcess {
         return count
     }
 
-    /// Whether a job could still use a channel.
+    /// Whether any job still references a channel.
     private func isUsed(_ channel: ShellChannel) -> Bool {
         jobs.contains { job in
             job.channels.values.contains(channel)
@@ -165,7 +167,7 @@ extension ShellProcess {
         }
     }
 
-    /// Lets go of what no job uses any more, but for what a job waits to take.
+    /// Closes the handles that no job uses, except pipes whose output a job has yet to collect.
     mutating func closeUnused() {
         for number in handles.keys.sorted() {
             if case .pipe(_, isKept: true) = handles[number] { continue }

@@ -1,6 +1,6 @@
 import Basics
 
-// Words, redirections, and what a simple command runs.
+// Word expansion, redirections and the execution of simple commands.
 extension ShellProcess {
     private func ground(_ index: Int, _ found: [FoundOutput]) -> ShellJob.Ground {
         ShellJob.Ground(
@@ -12,7 +12,7 @@ extension ShellProcess {
         )
     }
 
-    /// Carries out a command whose substitutions are there.
+    /// Runs a command whose substitutions have completed.
     mutating func perform(_ command: ShellCommand, _ found: [FoundOutput], _ index: Int) {
         do throws(ShellFailure) {
             var ground = ground(index, found)
@@ -64,7 +64,7 @@ extension ShellProcess {
         for assignment in command.assignments {
             let value = try jobs[index].text(of: assignment.value, &ground)
             noteEffort(bytes: value.utf8.count)
-            // Later ones may use earlier ones.
+            // Later assignments may refer to earlier ones.
             if words.isEmpty { try jobs[index].set(assignment.name, value) }
             assignments.append((assignment.name, value))
         }
@@ -74,7 +74,7 @@ extension ShellProcess {
         }
         let channels = jobs[index].channels
         try redirect(command.redirections, &ground, index)
-        // What looks into directories holds the files, and would make each change a copy.
+        // The closure retains the file tree, which would force a copy on every change.
         ground.entries = { _ in [] }
         let isKept = words == ["exec"]
         if !command.redirections.isEmpty, !isKept { push(.restore(channels), index) }
@@ -84,7 +84,9 @@ extension ShellProcess {
         run(name, Array(words.dropFirst()), assignments, index)
     }
 
-    /// Sets a variable; `false` when it may not be set, which is said.
+    /// Sets a variable.
+    ///
+    /// On failure, prints the error and returns `false`.
     @discardableResult
     mutating func assign(_ name: String, _ value: String, _ index: Int) -> Bool {
         do throws(ShellFailure) {
@@ -143,7 +145,9 @@ extension ShellProcess {
         "/proc/self/fd/1": 1, "/proc/self/fd/2": 2, "/dev/fd/0": 0, "/dev/fd/1": 1, "/dev/fd/2": 2,
     ]
 
-    /// Opens a file to read or write; names that stand for descriptors are these.
+    /// Opens a file for reading or writing.
+    ///
+    /// Names such as `/dev/stdout` map to their descriptors.
     private mutating func openFile(
         _ name: String,
         _ kind: Redirection.Kind,
@@ -151,7 +155,7 @@ extension ShellProcess {
     ) throws(ShellFailure) -> ShellChannel? {
         if let number = Self.ownChannels[name] { return jobs[index].channels[number] }
         if name == "/dev/null" { return .null }
-        // What is written there is in the container's log.
+        // Output written to these paths goes to the container's log.
         if name == "/dev/tty" || (name.hasPrefix("/proc/1/fd/") && setting.isFirst) {
             return kind == .read ? .input : name.hasSuffix("2") ? .errors : .output
         }
@@ -165,7 +169,7 @@ extension ShellProcess {
             }
         } catch {
             let verb = kind == .read ? "open" : "create"
-            // As the shell has it: a directory that is missing is a file that cannot be made.
+            // BusyBox's shell has its own messages for a missing file and a missing directory.
             let words = error == .notFound && kind != .read ? "nonexistent directory" : error.words
             let reason = kind == .read && error == .notFound ? "no such file" : words
             throw ShellFailure(words: "can't \(verb) \(name): \(reason)", code: 1)
@@ -175,7 +179,7 @@ extension ShellProcess {
 
     // MARK: - Running
 
-    /// Runs a function, a command of the shell's own, or a program.
+    /// Runs a function, a built-in command or a program.
     mutating func run(
         _ name: String,
         _ arguments: [String],
@@ -205,7 +209,7 @@ extension ShellProcess {
         runProgram(name, arguments, assignments, index)
     }
 
-    /// Runs a program: one of the small ones, a script, or none.
+    /// Runs a built-in program or a script, or reports that the program is missing.
     mutating func runProgram(
         _ name: String,
         _ arguments: [String],
@@ -234,7 +238,7 @@ extension ShellProcess {
         }
     }
 
-    /// Another shell: a job of its own, with nothing but the environment.
+    /// Starts a child shell as a separate job that inherits only the environment.
     private mutating func runShell(
         _ name: String,
         _ arguments: [String],
@@ -254,7 +258,7 @@ extension ShellProcess {
         waitFor([child], index)
     }
 
-    /// Makes a job a shell: with commands, a script, or what is typed.
+    /// Turns a job into a shell that runs a `-c` command, a script file or stdin.
     mutating func beginShell(_ name: String, _ arguments: [String], _ index: Int) {
         jobs[index].name = ContainerPath.name(of: name)
         jobs[index].frames = []

@@ -1,8 +1,10 @@
 import Basics
 
-// Programs that wait, ask the cluster, or run other programs.
+// Programs that wait, query the cluster or run other programs.
 extension ShellProcess {
-    /// Begins a program that takes its time; `false` for another one.
+    /// Starts a long-running program.
+    ///
+    /// Returns `false` for other programs.
     mutating func startSlow(
         _ program: ShellProgram,
         _ arguments: [String],
@@ -68,10 +70,14 @@ extension ShellProcess {
         finish(index, 0)
     }
 
-    /// A hundred years: what comes after them has no moment.
+    /// A hundred years.
+    ///
+    /// Longer sleeps could overflow the clock.
     private static let longestSleep = Duration.seconds(3_153_600_000)
 
-    /// `5`, `0.5`, `2m`, `infinity`; `nil` for anything else.
+    /// Parses `5`, `0.5`, `2m` or `infinity`.
+    ///
+    /// Returns `nil` for anything else.
     static func duration(_ text: String) -> Duration? {
         if text == "infinity" || text == "inf" { return longestSleep }
         let units: [Character: Double] = ["s": 1, "m": 60, "h": 3_600, "d": 86_400]
@@ -82,9 +88,11 @@ extension ShellProcess {
         return .milliseconds(Int64(min(number * (unit ?? 1), 3_153_600_000) * 1_000))
     }
 
-    // MARK: - Other programs
+    // MARK: - Wrapper programs
 
-    /// Begins a program whose arguments are another one; `false` for one that has none.
+    /// Starts a program that runs another program.
+    ///
+    /// Returns `false` for other programs.
     mutating func startOther(
         _ program: ShellProgram,
         _ arguments: [String],
@@ -141,7 +149,7 @@ extension ShellProcess {
             finish(index, 0)
             return true
         }
-        // What it leaves out must not come back from the shell that runs it.
+        // Keep the removed variables from being inherited from the shell.
         for (name, _) in jobs[index].environment
         where !environment.contains(where: { $0.name == name }) {
             environment.append((name, ""))
@@ -164,14 +172,14 @@ extension ShellProcess {
         return true
     }
 
-    // MARK: - The network
+    // MARK: - Networking
 
     private static func isAddress(_ text: String) -> Bool {
         let parts = text.split(separator: ".", omittingEmptySubsequences: false)
         return parts.count == 4 && parts.allSatisfy { UInt8($0) != nil }
     }
 
-    /// What the container's own files say of a name.
+    /// Resolves a name using the container's `/etc/hosts`.
     func address(in host: String) -> String? {
         if Self.isAddress(host) { return host }
         guard case .file(let bytes) = files.entry(at: "/etc/hosts")?.kind else { return nil }
@@ -222,7 +230,7 @@ extension ShellProcess {
     mutating func goOn(_ ping: PingRun, _ index: Int) {
         var ping = ping
         guard let answer = jobs[index].answer else {
-            // The pause is over.
+            // The interval has elapsed.
             push(.program(.ping(ping)), index)
             return reach(ping.address, index)
         }
@@ -308,7 +316,7 @@ extension ShellProcess {
 }
 
 extension PingRun {
-    /// Only the address of a name is wanted.
+    /// Creates a run that only resolves a name.
     init(finding host: String) {
         self.init(host: host)
         isLookUp = true

@@ -1,8 +1,8 @@
 import Basics
 
-// Programs: those that are done at once, and those that take their time.
+// Execution of both immediate and long-running programs.
 extension ShellProcess {
-    /// How long the cluster takes for an answer.
+    /// The simulated latency of a response from the cluster.
     private static let answerTime = Duration.milliseconds(20)
 
     mutating func start(
@@ -50,7 +50,7 @@ extension ShellProcess {
         return [Toolbox.Process(number: 1, user: "root", title: first)] + own
     }
 
-    // MARK: - Programs for text
+    // MARK: - Text filters
 
     private mutating func start(_ call: TextTool.Call, _ index: Int) throws(ShellFailure) {
         var run = TextRun(tool: call.tool, sources: call.sources, follows: call.follows)
@@ -74,7 +74,7 @@ extension ShellProcess {
         push(.program(.text(run)), index)
     }
 
-    /// The files in a directory, or the file itself.
+    /// Returns the files under a directory, or the name itself if it is not a directory.
     private func inner(_ name: String, _ index: Int) -> [String] {
         let path = ContainerPath.absolute(name, from: jobs[index].directory)
         guard files.entry(at: path, followingLinks: false)?.isDirectory ?? false else {
@@ -112,7 +112,7 @@ extension ShellProcess {
             ask(.secret(id), index)
         case .end:
             guard run.follows, case .open = channel else { return endSource(run, index) }
-            // The last lines are shown, then those that come.
+            // Print the last lines, then follow new ones.
             let out = run.tool.endSource()
             run.tool.work = .copy(numbers: false, line: 0)
             push(.program(.text(run)), index)
@@ -121,7 +121,7 @@ extension ShellProcess {
         }
     }
 
-    /// Prints, or keeps it for the file that is written anew.
+    /// Prints output, or buffers it for a file that is edited in place.
     private mutating func give(_ bytes: [UInt8], _ index: Int) {
         guard case .program(.text(var run)) = jobs[index].frames.last, run.target != nil else {
             return write(bytes, to: 1, index)
@@ -193,7 +193,7 @@ extension ShellProcess {
         push(.sequence(arguments.commands, next: 0), index)
     }
 
-    // MARK: - Going on
+    // MARK: - Resuming
 
     mutating func goOn(_ program: RunningProgram, _ index: Int) {
         switch program {
@@ -246,7 +246,7 @@ extension ShellProcess {
         return jobs[index].answer ?? ShellOutput(code: 1)
     }
 
-    /// Shows an answer after the time that it takes on its way.
+    /// Prints a response after the simulated latency.
     mutating func answer(_ output: ShellOutput, _ index: Int) {
         push(.program(.answered(output)), index)
         jobs[index].state = .sleeping(until: now + Self.answerTime)
@@ -281,7 +281,7 @@ extension ShellProcess {
 }
 
 extension TextTool.Arguments {
-    /// The commands that `xargs` runs for what it has read.
+    /// The commands that `xargs` runs for its input.
     fileprivate var commands: [ShellCommand] {
         let separators: Set<UInt8> =
             isNullSeparated ? [0] : place != nil ? [0x0A] : [0x20, 0x09, 0x0A]

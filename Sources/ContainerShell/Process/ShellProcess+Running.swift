@@ -1,11 +1,11 @@
 import Basics
 
-// How commands are carried out: each step takes what is on top of a job's stack.
+// Command execution. Each step processes the top frame of a job's stack.
 extension ShellProcess {
     private static let framesMaximum = 4_000
     private static let jobsMaximum = 64
 
-    /// What a broken pipe ends a command with.
+    /// The exit code after a broken pipe.
     private static let brokenPipe: Int32 = 141
 
     mutating func advance(_ index: Int) {
@@ -78,7 +78,7 @@ extension ShellProcess {
 
     mutating func push(_ frame: ShellFrame, _ index: Int) { jobs[index].frames.append(frame) }
 
-    /// A command has ended: notes how, and ends the shell if it is to end on failures.
+    /// Records a command's exit code, and exits the shell on failure if `set -e` applies.
     mutating func finish(_ index: Int, _ status: Int32) {
         jobs[index].status = status & 255
         if jobs[index].hasBrokenPipe {
@@ -93,7 +93,7 @@ extension ShellProcess {
         jobs[index].frames = []
     }
 
-    /// Says why a command could not be begun.
+    /// Prints the error that prevented a command from starting.
     mutating func fail(_ index: Int, _ failure: ShellFailure) {
         write(Array("\(jobs[index].name): \(failure.words)\n".utf8), to: 2, index)
         if failure.endsScript, !jobs[index].isInteractive {
@@ -106,7 +106,7 @@ extension ShellProcess {
         }
     }
 
-    /// A job has nothing left to do.
+    /// Ends a job that has no work left.
     private mutating func end(_ index: Int) {
         if let trap = jobs[index].traps.removeValue(forKey: 0), !trap.isEmpty {
             push(.trap(jobs[index].status), index)
@@ -121,7 +121,7 @@ extension ShellProcess {
         closeUnused()
     }
 
-    // MARK: - Beginning commands
+    // MARK: - Starting commands
 
     private mutating func begin(_ command: ShellCommand, _ index: Int) {
         switch command {
@@ -160,9 +160,9 @@ extension ShellProcess {
         }
     }
 
-    /// Begins another job with all that this one has.
+    /// Starts a child job that inherits this job's state.
     ///
-    /// - Returns: its number; `nil` when there are too many, which is said.
+    /// - Returns: the child's number, or `nil` after printing an error if there are too many jobs.
     mutating func fork(_ index: Int, _ command: ShellCommand) -> Int? {
         guard jobs.count < Self.jobsMaximum else {
             let words = "can't fork: Resource temporarily unavailable"
@@ -253,7 +253,7 @@ extension ShellProcess {
         }
     }
 
-    /// A shell that reads its commands from the input, line by line.
+    /// Reads the shell's commands from stdin, line by line.
     private mutating func readInput(_ script: ScriptText, _ index: Int) {
         var script = script
         if script.isInteractive, !script.hasPrompted {
@@ -308,8 +308,8 @@ extension ShellProcess {
 
     // MARK: - Unwinding
 
-    /// Drops frames until one of a kind is found, which is dropped, too; descriptors, arguments and
-    /// variables are put back on the way.
+    /// Pops frames up to and including the first match, restoring descriptors, arguments and
+    /// variables.
     @discardableResult
     mutating func unwind(_ index: Int, to isWanted: (ShellFrame) -> Bool) -> ShellFrame? {
         while let frame = jobs[index].frames.popLast() {
@@ -334,7 +334,7 @@ extension ShellProcess {
 }
 
 extension ShellCommand {
-    /// The words that are expanded before it is carried out.
+    /// The words that are expanded before the command runs.
     fileprivate var words: [ScriptWord] {
         switch self {
         case .simple(let simple):

@@ -18,7 +18,7 @@ extension ShellProcess {
         goOn(reading, index)
     }
 
-    /// Waits for a line, and sets the variables.
+    /// Waits for a line and assigns it to the variables.
     mutating func goOn(_ reading: LineReading, _ index: Int) {
         var reading = reading
         let channel = jobs[index].channels[0] ?? .null
@@ -49,7 +49,7 @@ extension ShellProcess {
             for (name, value) in zip(reading.names, values) {
                 guard assign(name, value, index) else { return }
             }
-            // Without its end it is the last line, and the loop around it is over.
+            // A line without a newline is the last, so `read` fails and ends the enclosing loop.
             finish(index, hasEnd ? 0 : 1)
         }
     }
@@ -58,12 +58,14 @@ extension ShellProcess {
         let numbers = arguments.compactMap { jobNumber($0) }
         let all = arguments.isEmpty ? jobs.filter(\.isInBackground).map(\.number) : numbers
         push(.wait(numbers), index)
-        // What began before it may wait for it.
+        // Older jobs may be waiting for this job, so waiting for them could deadlock.
         let own = jobs[index].number
         jobs[index].state = .waiting(all.filter { $0 > own })
     }
 
-    /// The job that `12` or `%1` means: behind a percent sign those in the background are counted.
+    /// Resolves `12` or `%1` to a job number.
+    ///
+    /// `%N` is the Nth background job.
     private func jobNumber(_ text: String) -> Int? {
         guard text.hasPrefix("%") else { return Int(text) }
         let own = jobs.filter(\.isInBackground)
@@ -110,7 +112,7 @@ extension ShellProcess {
         for text in arguments {
             let number = jobNumber(text) ?? 0
             if number == 1 {
-                // From inside nobody can kill the first process, only ask it.
+                // Inside a container, PID 1 cannot be killed or stopped. It can only be signaled.
                 let isFutile = [0, 9, 19].contains(signal)
                 if isFutile { continue }
                 if !setting.isFirst {
@@ -124,7 +126,7 @@ extension ShellProcess {
                 if jobs[place].traps[signal] != nil {
                     jobs[place].pendingTraps.append(signal)
                 } else {
-                    // It ends when its turn comes.
+                    // The job exits when it is next scheduled.
                     jobs[place].frames = []
                     jobs[place].status = 128 + Int32(signal)
                     jobs[place].state = .ready
@@ -138,13 +140,15 @@ extension ShellProcess {
     }
 }
 
-/// A line that `read` waits for.
+/// The state of a `read` that is waiting for a line.
 struct LineReading: Codable, Sendable {
     var names: [String] = []
     var isRaw = false
     var line = ""
 
-    /// One value for each name; the last one has all that is left.
+    /// Splits the line into one value per name.
+    ///
+    /// The last name gets the rest of the line.
     func values(separators: String) -> [String] {
         var rest = line[...]
         var values: [String] = []

@@ -1,26 +1,28 @@
 package import Basics
 
-/// What a process is given when it begins.
+/// The settings that a process starts with.
 package struct ProcessSetting: Codable, Hashable, Sendable {
     package var hostname: String
-    /// `NAME=VALUE`, in order; `PATH`, `HOSTNAME` and `HOME` are added.
+    /// `NAME=VALUE` entries, in order.
+    ///
+    /// `PATH`, `HOSTNAME` and `HOME` are added.
     package var environment: [String]
     package var directory: String
-    /// A name or a number, with or without a group.
+    /// A user name or ID, optionally with a group.
     package var user: String
-    /// Names or numbers of groups that the user is in besides its own.
+    /// The names or IDs of the user's supplementary groups.
     package var groups: [String] = []
-    /// Addresses with the lengths of their prefixes.
+    /// Addresses with their prefix lengths.
     package var addresses: [String]
     package var isTerminal: Bool
-    /// Whether it is the first process of its container.
+    /// Whether the process is PID 1 of its container.
     ///
-    /// The kernel then keeps all signals from it that it does not handle. One that an init process
-    /// looks after is not the first.
+    /// The kernel does not deliver unhandled signals to PID 1. A process that runs under an init
+    /// process is not PID 1.
     package var isFirst: Bool
-    /// The command of the first process, for `ps`, where this is another one.
+    /// The command of PID 1, which `ps` shows when this process is not PID 1.
     package var firstCommand: String
-    /// How many steps it may take without ever waiting before it is stopped.
+    /// The maximum number of steps without blocking, after which the process is stopped.
     package var patience = 400_000
 
     package init(
@@ -44,16 +46,17 @@ package struct ProcessSetting: Codable, Hashable, Sendable {
     }
 }
 
-/// One process of a container, carried out step by step.
+/// A process in a container, executed step by step.
 ///
-/// A value: whoever has it lends it the container's files and tells it the time, answers what it asks, and
-/// lets time go by when it sleeps. All that it begins by itself, such as the parts of a pipeline, is in it.
+/// This is a value type. Its owner supplies the container's files and the time, responds to its
+/// requests, and advances time while it sleeps. It contains all its child jobs, such as pipeline
+/// stages.
 package struct ShellProcess: Codable, Sendable {
     package enum Event: Hashable, Sendable {
         case begin
-        /// What a question was answered with.
+        /// The response to a request.
         case answered(ShellOutput)
-        /// The time it wanted to sleep is over, or what it wrote is written.
+        /// A sleep has ended, or the output has been written.
         case woke
         case input([UInt8])
         case inputEnded
@@ -61,25 +64,27 @@ package struct ShellProcess: Codable, Sendable {
     }
 
     package enum Step: Hashable, Sendable {
-        /// It goes on with ``Event/woke``.
+        /// The process resumes on ``Event/woke``.
         case wrote(ShellOutput)
         case asks(ShellQuestion)
-        /// Input and signals may come all the same.
+        /// Input and signals can still arrive during the sleep.
         case sleeps(Duration)
-        /// It waits for input, and for nothing else.
+        /// The process is waiting only for input.
         case reads
         case ended(Int32)
-        /// There is no such program here. Whoever knows better takes over; with ``Event/woke`` the shell
-        /// says that it was not found.
+        /// The shell does not have the program.
+        ///
+        /// The caller can run the program itself, or send ``Event/woke`` to make the shell print
+        /// "not found".
         case notFound(String)
     }
 
     package let words: [String]
     package let setting: ProcessSetting
 
-    /// The process itself, then those that it has begun.
+    /// The main process, followed by its child jobs.
     var jobs: [ShellJob] = []
-    /// Exit codes that nobody has asked for yet.
+    /// Exit codes that have not been collected yet.
     var ended: [Int: Int32] = [:]
     var handles: [Int: ShellHandle] = [:]
     var count = 1
@@ -93,13 +98,15 @@ package struct ShellProcess: Codable, Sendable {
     private var missing: String?
     private var ending: Int32?
 
-    /// Steps since it last waited for something; many bytes count as several.
+    /// The number of steps since the process last blocked.
+    ///
+    /// Large transfers count as several steps.
     private var effort = 0
-    /// Until when it was told it could sleep.
+    /// The time at which the requested sleep ends.
     private var alarm: WallTime?
     var random: UInt64 = 0x5DEE_CE66
 
-    // Lent for a step.
+    // The container's files, borrowed for the duration of a step.
     var files = FileTree.none
     var now = WallTime(nanoseconds: 0)
 
@@ -116,18 +123,20 @@ package struct ShellProcess: Codable, Sendable {
         self.setting = setting
     }
 
-    /// Whether a shell could begin with such a word; another program is for the image to know.
+    /// Whether the shell can run a command with this name.
+    ///
+    /// Other programs are left to the image.
     package static func knows(_ word: String, _ files: FileTree) -> Bool {
         ShellProgram.find(word, files, directory: "/", path: ShellProgram.path) != .missing
     }
 
-    /// Goes on until something has to be done by somebody else.
+    /// Runs the process until it needs the caller to act.
     ///
     /// - Parameters:
-    ///   - event: what has happened.
+    ///   - event: the event that resumes the process.
     ///   - files: the files of the container.
-    ///   - now: the time there.
-    /// - Returns: what it needs.
+    ///   - now: the current time in the container.
+    /// - Returns: the action that the process needs from the caller.
     package mutating func step(_ event: Event, _ files: inout FileTree, now: WallTime) -> Step {
         swap(&self.files, &files)
         self.now = now
@@ -138,12 +147,12 @@ package struct ShellProcess: Codable, Sendable {
         return step
     }
 
-    /// Whether something in it takes connections.
+    /// Whether any job is listening for connections.
     package var listens: Bool {
         jobs.contains { if case .program(.forever) = $0.frames.last { true } else { false } }
     }
 
-    /// What a shell at a terminal shows before a line that is typed; `nil` while a command runs.
+    /// The prompt of an interactive shell, or `nil` while a command runs.
     package var prompt: String? {
         guard let first = jobs.first, case .script(let script) = first.frames.last,
             script.isInteractive
@@ -176,13 +185,13 @@ package struct ShellProcess: Codable, Sendable {
         }
     }
 
-    /// At a terminal the end of input is for one reader only.
+    /// On a terminal, end of input applies to one reader only.
     mutating func takeInputEnd() -> Bool {
         defer { if setting.isTerminal { hasInputEnded = false } }
         return hasInputEnded
     }
 
-    // MARK: - Taking turns
+    // MARK: - Scheduling
 
     private mutating func goOn() -> Step {
         while true {
@@ -205,14 +214,16 @@ package struct ShellProcess: Codable, Sendable {
         }
     }
 
-    /// Everything ends, with all that was begun.
+    /// Terminates the process and all its jobs.
     mutating func end(_ code: Int32) {
         ending = code & 255
         jobs = []
         handles = [:]
     }
 
-    /// The next job that can go on; each has its turn for a while.
+    /// Returns the next runnable job.
+    ///
+    /// Jobs are scheduled round-robin in time slices.
     private mutating func nextReady() -> Int? {
         if effort % 256 == 255 { turn += 1 }
         for offset in jobs.indices {
@@ -238,7 +249,7 @@ package struct ShellProcess: Codable, Sendable {
         }
     }
 
-    /// Whether what it waits for has ended before the time was up.
+    /// Whether the job that `timeout` waits for has exited before the deadline.
     private func isOver(_ job: ShellJob) -> Bool {
         guard case .program(.timed(let number, _, _)) = job.frames.last else { return false }
         return !jobs.contains { $0.number == number }
@@ -256,17 +267,18 @@ package struct ShellProcess: Codable, Sendable {
             }
         }
         guard let due else {
-            // Without a reader nothing can ever happen but a signal.
+            // If no job is reading, only a signal can wake the process.
             return reads ? .reads : .sleeps(.seconds(86_400))
         }
         alarm = due
         return .sleeps(due - now)
     }
 
-    /// Counts bytes that are read, written or expanded: few steps cannot move endlessly many.
+    /// Charges for bytes that are read, written or expanded, so that a few steps cannot process
+    /// unlimited data.
     mutating func noteEffort(bytes: Int) { effort += bytes / Self.bytesPerStep }
 
-    // MARK: - What it wants
+    // MARK: - Requests to the caller
 
     mutating func emit(_ output: ShellOutput) { written.append(output) }
 
@@ -280,6 +292,6 @@ package struct ShellProcess: Codable, Sendable {
 }
 
 extension ShellJob {
-    /// Whether it is in `wait`, which a signal ends.
+    /// Whether the job is in `wait`, which a signal interrupts.
     var isInWait: Bool { if case .wait = frames.last { true } else { false } }
 }

@@ -1,22 +1,26 @@
 package import Basics
 
-/// What a process cannot know by itself.
+/// A request from a process to the cluster.
 package enum ShellQuestion: Codable, Hashable, Sendable {
-    /// What `nslookup` prints for a name.
+    /// Requests the output of `nslookup` for a name.
     case lookUp(String)
-    /// The address that a name stands for: on the output, or why there is none as an error.
+    /// Resolves a name.
+    ///
+    /// The response has the address on stdout or the reason for failure on stderr.
     case address(of: String)
-    /// Whether an echo comes back from an address; the code says it.
+    /// Pings an address.
+    ///
+    /// The exit code indicates whether it replied.
     case echo(from: String)
-    /// What `wget` or `curl` gets.
+    /// An HTTP request from `wget` or `curl`.
     case fetch(ShellFetch)
-    /// What a secret holds.
+    /// Requests the content of a secret.
     case secret(SecretID)
-    /// Send the container's first process a signal.
+    /// Sends a signal to the container's PID 1.
     case signalFirst(UInt8)
 }
 
-/// What a command printed, and how it ended.
+/// The output and exit code of a command.
 package struct ShellOutput: Codable, Hashable, Sendable {
     package var out: [UInt8] = []
     package var error: [UInt8] = []
@@ -37,19 +41,21 @@ package struct ShellOutput: Codable, Hashable, Sendable {
     }
 }
 
-/// A page that `wget` or `curl` asks for.
+/// An HTTP request from `wget` or `curl`.
 package struct ShellFetch: Codable, Hashable, Sendable {
     package let tool: String
     package let host: String
-    /// `nil` = the usual one.
+    /// `nil` for the default port.
     package let port: UInt32?
     package let path: String
-    /// Whether the head of the answer is wanted, too.
+    /// Whether to print the response headers too.
     package let showsHead: Bool
     /// Whether a status of 400 or more is a failure.
     package let failsOnStatus: Bool
 
-    /// Reads `[http://]HOST[:PORT][/PATH]`; `nil` for anything else.
+    /// Parses `[http://]HOST[:PORT][/PATH]`.
+    ///
+    /// Returns `nil` for anything else.
     init?(tool: String, address: String, showsHead: Bool = false, failsOnStatus: Bool) {
         var rest = address[...]
         if rest.hasPrefix("http://") { rest = rest.dropFirst(7) }
@@ -70,7 +76,7 @@ package struct ShellFetch: Codable, Hashable, Sendable {
         self.failsOnStatus = failsOnStatus
     }
 
-    /// The same page of an address.
+    /// Copies a request with a different host.
     init(_ other: ShellFetch, host: String) {
         tool = other.tool
         self.host = host

@@ -1,4 +1,6 @@
-/// The words that one word becomes: what stood for text without quotes is taken apart at blanks.
+/// The fields that one word expands to.
+///
+/// Unquoted expansions are split at separators.
 struct WordFields {
     private(set) var done: [ShellPattern] = []
     private var open: ShellPattern?
@@ -6,16 +8,16 @@ struct WordFields {
 
     init(separators: String) { self.separators = Set(separators) }
 
-    /// Text that was written, or stands between quotes.
+    /// Appends literal or quoted text, which is not split.
     mutating func append(_ text: some StringProtocol, isQuoted: Bool) {
         var pattern = open ?? ShellPattern()
         pattern.append(text, isQuoted: isQuoted)
         open = pattern
     }
 
-    /// Text that came of a variable or a command without quotes.
+    /// Appends and splits the result of an unquoted variable or command substitution.
     ///
-    /// A separator that is no blank ends a word, also an empty one.
+    /// A separator other than whitespace ends a field even if the field is empty.
     mutating func appendApart(_ text: String) {
         var rest = text[...]
         var isAfterWord = false
@@ -39,7 +41,7 @@ struct WordFields {
         }
     }
 
-    /// Begins another word.
+    /// Ends the current field.
     mutating func close() {
         if let open { done.append(open) }
         open = nil

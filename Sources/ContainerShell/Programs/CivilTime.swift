@@ -1,6 +1,6 @@
 import Basics
 
-/// A moment as a calendar and a clock have it, in UTC.
+/// A point in time as a calendar date and time of day, in UTC.
 struct CivilTime {
     let year: Int
     let month: Int
@@ -46,7 +46,8 @@ struct CivilTime {
         String(repeating: "0", count: max(0, 3 - "\(number)".count)) + "\(number)"
     }
 
-    /// As `ls -l` has it: the clock for what is younger than half a year, else the year.
+    /// Formats the date as `ls -l` does: with the time if it is within six months, otherwise with
+    /// the year.
     func brief(at now: WallTime) -> String {
         let age = now.nanoseconds / 1_000_000_000 - epoch
         let isNear = age < 15_768_000 && age > -3_600
@@ -54,7 +55,7 @@ struct CivilTime {
         return date + (isNear ? "\(Self.two(hour)):\(Self.two(minute))" : " \(year)")
     }
 
-    /// What `date +FORMAT` prints.
+    /// Formats the time as `date +FORMAT` does.
     func formatted(_ format: String) -> String {
         var text = ""
         var rest = format[...]

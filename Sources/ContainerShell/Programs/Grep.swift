@@ -49,7 +49,7 @@ struct Grep: Codable, Sendable {
         return nil
     }
 
-    /// What it prints when a line has come.
+    /// Processes a line and returns the output for it.
     mutating func take(_ line: [UInt8], _ name: String?) -> [UInt8] {
         number += 1
         let name = hidesNames ? nil : name

@@ -5,7 +5,7 @@ struct Sort: Codable, Sendable {
     var isReversed = false
     var isUnique = false
     var ignoresCase = false
-    /// Fields from 1 on.
+    /// The field to sort by, starting at 1.
     var field: Int?
     var separator: UInt8?
     var lines: [[UInt8]] = []
@@ -98,7 +98,9 @@ struct Cut: Codable, Sendable {
     var separator: UInt8
     var onlyWithSeparator = false
 
-    /// `1,3-5,7-`; `nil` for anything else.
+    /// Parses a list such as `1,3-5,7-`.
+    ///
+    /// Returns `nil` if it is invalid.
     static func ranges(_ text: String) -> [ClosedRange<Int>]? {
         var ranges: [ClosedRange<Int>] = []
         for part in text.split(separator: ",", omittingEmptySubsequences: false) {
@@ -146,7 +148,7 @@ struct Translation: Codable, Sendable {
         "[:lower:]": 0x61...0x7A, "[:upper:]": 0x41...0x5A, "[:digit:]": 0x30...0x39,
     ]
 
-    /// `a-z`, `\n` and classes, spelt out.
+    /// Expands ranges such as `a-z`, escapes such as `\n`, and character classes.
     private static func set(_ text: String) -> [UInt8] {
         if text == "[:space:]" { return [0x09, 0x0A, 0x0B, 0x0C, 0x0D, 0x20] }
         if text == "[:alnum:]" {

@@ -1,14 +1,17 @@
 import SwarmModel
 
-/// What lies beyond the simulated cluster: names that look like the internet's have an address there, from a
-/// range that is kept for examples, and it answers.
+/// The simulated internet.
+///
+/// Public-looking names resolve to addresses in a range reserved for documentation, and those
+/// addresses always respond.
 package enum OutsideWorld {
     private static let range = "198.51.100."
     private static let own: Set<String> = [
         "local", "internal", "invalid", "test", "example", "localhost", "lan", "arpa",
     ]
 
-    /// The address of a name such as `docker.com`; `nil` for one that could only be the cluster's own.
+    /// Returns the address of a name such as `docker.com`, or `nil` for a name that can only be
+    /// internal to the cluster.
     package static func address(of host: String) -> String? {
         let parts = host.lowercased().split(separator: ".", omittingEmptySubsequences: false)
         guard parts.count > 1, let last = parts.last, last.count > 1, last.allSatisfy(\.isLetter),
@@ -20,7 +23,7 @@ package enum OutsideWorld {
 
     package static func has(_ address: String) -> Bool { address.hasPrefix(range) }
 
-    /// The page that stands for what would be there.
+    /// Returns a placeholder page for an external host.
     package static func page(_ fetch: ShellFetch) -> ShellOutput? {
         guard address(of: fetch.host) != nil || has(fetch.host) else { return nil }
         return .out("(simulated) \(fetch.host)\(fetch.path) is outside of the simulated cluster\n")

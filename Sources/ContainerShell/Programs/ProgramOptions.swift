@@ -1,19 +1,19 @@
-/// What was written behind a program's name, taken apart.
+/// A program's parsed command-line arguments.
 struct ProgramOptions {
     private(set) var letters: Set<Character> = []
     private(set) var values: [Character: String] = [:]
     private(set) var rest: [String] = []
 
-    /// Takes arguments apart.
+    /// Parses arguments.
     ///
     /// - Parameters:
-    ///   - name: the program, for errors.
-    ///   - arguments: what was written.
-    ///   - flags: letters that may stand alone.
-    ///   - valued: letters with a value behind them.
-    ///   - words: longer names, with the letters they stand for.
-    ///   - stopsEarly: whether everything behind the first other word belongs to that.
-    /// - Throws: for a letter that there is not, and a value that is missing.
+    ///   - name: the program name, used in errors.
+    ///   - arguments: the arguments to parse.
+    ///   - flags: the option letters that take no value.
+    ///   - valued: the option letters that take a value.
+    ///   - words: long option names, mapped to their letters.
+    ///   - stopsEarly: whether option parsing stops at the first positional argument.
+    /// - Throws: if an option is unknown or its value is missing.
     init(
         _ name: String,
         _ arguments: [String],

@@ -1,4 +1,4 @@
-/// `sed`: replacing, deleting, printing and quitting, for all lines or some.
+/// `sed`, with substitute, delete, print and quit commands for all lines or selected lines.
 struct Sed: Codable, Sendable {
     enum Address: Codable, Sendable {
         case line(Int)
@@ -25,7 +25,7 @@ struct Sed: Codable, Sendable {
     private var commands: [Command] = []
     private let isSilent: Bool
     private var number = 0
-    /// A line is held until it is known whether it is the last.
+    /// A line is buffered until it is known whether it is the last line.
     private var held: [UInt8]?
     private(set) var hasQuit = false
 
@@ -43,7 +43,7 @@ struct Sed: Codable, Sendable {
         if commands.isEmpty { return nil }
     }
 
-    // MARK: - Reading
+    // MARK: - Parsing
 
     private static func command(_ rest: inout ArraySlice<UInt8>, _ isExtended: Bool) -> Command? {
         var command = Command(action: .delete)
@@ -117,7 +117,9 @@ struct Sed: Codable, Sendable {
         return Int(String(decoding: digits, as: UTF8.self)).map { .line($0) }
     }
 
-    /// The bytes up to a mark; one with a backslash in front of it is itself.
+    /// Returns the bytes up to a delimiter.
+    ///
+    /// An escaped delimiter is a literal.
     private static func part(_ rest: inout ArraySlice<UInt8>, _ mark: UInt8) -> [UInt8]? {
         var result: [UInt8] = []
         while let byte = rest.popFirst() {
@@ -233,7 +235,7 @@ struct Sed: Codable, Sendable {
         return hasChanged ? result : nil
     }
 
-    /// `&` is what was found, `\1` what its first group held.
+    /// Expands a replacement, in which `&` is the match and `\1` is its first group.
     private static func filled(
         _ new: [UInt8],
         _ line: [UInt8],

@@ -1,9 +1,9 @@
 import Basics
 package import SwarmModel
 
-/// What `nslookup`, `wget` and `curl` print of the cluster's answers.
+/// Formats the cluster's responses as the output of `nslookup`, `wget` and `curl`.
 package enum ShellAnswers {
-    /// As busybox prints it, with the embedded DNS as the server.
+    /// Formats a lookup as BusyBox does, with Docker's embedded DNS server as the resolver.
     package static func lookUp(_ name: String, _ answer: NameAnswer) -> ShellOutput {
         let server = "Server:\t\t127.0.0.11\nAddress:\t127.0.0.11:53\n\n"
         if answer.records.isEmpty, let address = OutsideWorld.address(of: name) {
@@ -24,7 +24,7 @@ package enum ShellAnswers {
         return .out(server + "Non-authoritative answer:\n" + lines.joined())
     }
 
-    /// The address that a name stands for, or why there is none.
+    /// Returns the address that a name resolves to, or the reason why it does not resolve.
     package static func address(_ name: String, _ answer: NameAnswer) -> ShellOutput {
         if let address = answer.records.first?.address ?? OutsideWorld.address(of: name) {
             return .out(address + "\n")
@@ -32,13 +32,13 @@ package enum ShellAnswers {
         return .error(answer.note, code: 1)
     }
 
-    /// What a request got.
+    /// Formats the result of an HTTP request.
     ///
     /// - Parameters:
     ///   - fetch: the request.
-    ///   - report: which way it took, and the status it was answered with.
-    ///   - body: what the container answers for the path; `nil` = its image does not say.
-    /// - Returns: what is printed.
+    ///   - report: the request's route and response status.
+    ///   - body: the container's response body for the path, or `nil` if its image defines none.
+    /// - Returns: the program's output.
     package static func fetch(
         _ fetch: ShellFetch,
         _ report: RequestReport,

@@ -1,38 +1,38 @@
 /// The small programs that every simulated container has.
 enum ShellProgram: String, CaseIterable, Sendable {
-    // At once.
+    // Programs that finish immediately.
     case arch, basename, chgrp, chmod, chown, clear, cp, date, dd, df, dirname, du, echo, expr
     case `false`, find, free, groups, hostname, id, ifconfig, ip, ln, ls, mkdir, mktemp, mv, nproc
     case printenv, printf, ps, pwd, readlink, realpath, rm, rmdir, seq, stat, sync, test, touch
     case `true`, tty, uname, uptime, which, whoami
     case bracket = "["
     case doubleBracket = "[["
-    // What they are given, piece by piece.
+    // Text filters, which process their input incrementally.
     case base64, cat, cut, egrep, fgrep, grep, head, nl, rev, sed, sort, tac, tail, tee, tr, uniq,
         wc
     case xargs
-    // With time, or with the cluster.
+    // Programs that wait or query the cluster.
     case curl, getent, nc, nslookup, ping, sleep, top, usleep, wget, yes
-    // Other programs.
+    // Programs that run other programs.
     case busybox, env, nice, nohup, time, timeout
 
     static let path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
     private static let shells: Set<String> = ["sh", "ash", "bash", "dash"]
     private static let folders = ["/bin", "/usr/bin", "/sbin", "/usr/sbin", "/usr/local/bin"]
 
-    /// What lies in `/bin`.
+    /// The file names in `/bin`.
     static let files = (allCases.map(\.rawValue) + ["sh", "ash", "kill"]).filter { $0 != "busybox" }
 
     enum Found: Equatable {
         case program(ShellProgram)
         case shell
-        /// A file with commands in it.
+        /// A shell script.
         case script(String)
         case denied
         case missing
     }
 
-    /// What a shell runs for a word.
+    /// Resolves a command name as the shell does.
     static func find(
         _ word: String,
         _ files: FileTree,
@@ -65,7 +65,7 @@ enum ShellProgram: String, CaseIterable, Sendable {
         guard let entry = files.entry(at: path) else { return .missing }
         guard case .file(let bytes) = entry.kind, files.may(1, entry) else { return .denied }
         guard bytes.starts(with: "#!".utf8) else {
-            // A program of machine code is for nobody here.
+            // The simulator cannot run machine code.
             return bytes.prefix(512).contains(0) ? .missing : .script(path)
         }
         let line = String(decoding: bytes.prefix { $0 != 0x0A }.dropFirst(2), as: UTF8.self)

@@ -1,6 +1,8 @@
-/// `\n`, `\033` and the like, as `echo -e` and `printf` read them.
+/// Escapes such as `\n` and `\033`, as `echo -e` and `printf` interpret them.
 enum TextEscapes {
-    /// The bytes that a text stands for; `\c` ends it.
+    /// Returns the bytes of a string with its escapes expanded.
+    ///
+    /// `\c` ends the output.
     static func bytes(of text: String) -> (bytes: [UInt8], isStopped: Bool) {
         var result: [UInt8] = []
         var rest = Array(text.utf8)[...]
@@ -15,7 +17,7 @@ enum TextEscapes {
         return (result, false)
     }
 
-    /// Takes what stands behind a backslash.
+    /// Consumes the escape sequence after a backslash.
     static func take(_ rest: inout ArraySlice<UInt8>) -> [UInt8] {
         guard let mark = rest.popFirst() else { return [UInt8(ascii: "\\")] }
         switch mark {

@@ -1,10 +1,10 @@
 /// A regular expression, basic or extended, matched against bytes.
 ///
-/// Backtracks, but gives up after so many steps that nobody waits for one that is badly written.
+/// The matcher backtracks, but has a step limit so that a pathological pattern cannot hang it.
 struct TextPattern: Codable, Hashable, Sendable {
     struct Match {
         var range: Range<Int>
-        /// What `\(…\)` held, in order.
+        /// The ranges captured by `\(…\)`, in order.
         var groups: [Range<Int>?]
     }
 
@@ -25,7 +25,9 @@ struct TextPattern: Codable, Hashable, Sendable {
     private static let effortMaximum = 200_000
     private static let depthMaximum = 1_000
 
-    /// Reads an expression; `nil` for one that is none.
+    /// Parses an expression.
+    ///
+    /// Returns `nil` if it is invalid.
     init?(_ text: String, isExtended: Bool, ignoresCase: Bool = false, isFixed: Bool = false) {
         self.ignoresCase = ignoresCase
         branches = []
@@ -44,7 +46,7 @@ struct TextPattern: Codable, Hashable, Sendable {
         (0x41...0x5A).contains(byte) ? byte + 0x20 : byte
     }
 
-    // MARK: - Reading
+    // MARK: - Parsing
 
     private struct Reader {
         var rest: ArraySlice<UInt8>
@@ -58,7 +60,7 @@ struct TextPattern: Codable, Hashable, Sendable {
             self.ignoresCase = ignoresCase
         }
 
-        /// Takes a sign that is written with a backslash in basic expressions.
+        /// Consumes an operator that needs a backslash in basic expressions.
         private mutating func take(_ sign: Unicode.Scalar) -> Bool {
             let byte = UInt8(ascii: sign)
             if isExtended {
@@ -191,7 +193,7 @@ struct TextPattern: Codable, Hashable, Sendable {
                 } else {
                     return node
                 }
-                // One repetition of another costs more than it says.
+                // Stop at a nested repetition, because further nesting only adds cost.
                 if case .times(.times, _, _) = node { return node }
             }
         }
@@ -275,7 +277,7 @@ struct TextPattern: Codable, Hashable, Sendable {
                 if let longer { return longer }
                 return least <= 0 ? match(rest, place, then) : nil
             }
-            // One place after the other: as far as it goes, then back.
+            // Match greedily one position at a time, then backtrack.
             var places = [place]
             while places.count <= most, let next = step(node, places[places.count - 1]) {
                 places.append(next)
@@ -323,7 +325,7 @@ struct TextPattern: Codable, Hashable, Sendable {
         }
     }
 
-    /// The first place from `start` on that it means.
+    /// Returns the first match at or after `start`.
     func match(in text: [UInt8], from start: Int = 0) -> Match? {
         var run = Run(
             text: text,

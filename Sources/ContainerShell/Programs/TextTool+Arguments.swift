@@ -1,16 +1,20 @@
-// How the programs for text read their arguments.
+// Argument parsing for the text filters.
 extension TextTool {
     struct Call {
         var tool: TextTool
-        /// The files; none = the input.
+        /// The input files.
+        ///
+        /// If this is empty, the filter reads stdin.
         var sources: [String] = []
         /// `tail -f`.
         var follows = false
-        /// `tee` writes these first.
+        /// Whether `tee` appends to its files instead of truncating them.
         var appends = false
     }
 
-    /// What a call means; `nil` for a program that is no such tool.
+    /// Parses an invocation.
+    ///
+    /// Returns `nil` if the program is not a text filter.
     static func call(
         _ program: ShellProgram,
         _ arguments: [String]
@@ -87,7 +91,7 @@ extension TextTool {
         _ program: ShellProgram,
         _ arguments: [String]
     ) throws(ShellFailure) -> Call {
-        // Several patterns may be given, each behind its own -e.
+        // `-e` may be repeated to give several patterns.
         var texts: [String] = []
         var rest: [String] = []
         var left = arguments[...]
@@ -191,7 +195,7 @@ extension TextTool {
         return call
     }
 
-    /// `-5` is `-n 5`.
+    /// Rewrites `-5` as `-n 5`.
     private static func plainCounts(_ arguments: [String]) -> [String] {
         arguments.flatMap { word in
             let isCount =

@@ -1,17 +1,17 @@
 import Basics
 
-/// What a program does with the text that it is given: `grep`, `head`, `sort` and the like.
+/// A text filter such as `grep`, `head` or `sort`.
 ///
-/// It gets whole lines as they come, and says what it prints for them.
+/// The filter receives complete lines as they arrive and returns its output for them.
 struct TextTool: Codable, Sendable {
     enum Work: Codable, Sendable {
-        /// `cat`, with numbers or without.
+        /// `cat`, with or without line numbers.
         case copy(numbers: Bool, line: Int)
         case tee([String])
         case grep(Grep)
         case sed(Sed)
         case head(lines: Int?, bytes: Int?, left: Int)
-        /// Keeps the newest lines, or shows all from one on.
+        /// `tail`, which keeps the last lines or prints from a given line onward.
         case tail(Tail)
         case count(Count)
         case sort(Sort)
@@ -23,7 +23,7 @@ struct TextTool: Codable, Sendable {
         case arguments(Arguments)
     }
 
-    /// `xargs`: what it reads becomes words of a command.
+    /// `xargs`, which turns its input into the arguments of a command.
     struct Arguments: Codable, Sendable {
         var command: [String]
         var most: Int?
@@ -53,9 +53,9 @@ struct TextTool: Codable, Sendable {
     var work: Work
     var name: String
     var code: Int32 = 0
-    /// It wants no more, as `head` after its lines.
+    /// Whether the filter needs no more input, like `head` after its last line.
     var isDone = false
-    /// Whether there are several files, whose names are said.
+    /// Whether the output includes file names because there are several files.
     var hasNames = false
     /// `grep -r`, `grep -s`, `sed -i`.
     var isRecursive = false
@@ -69,7 +69,7 @@ struct TextTool: Codable, Sendable {
         self.work = work
     }
 
-    /// Whether it has to wait for whole lines.
+    /// Whether the filter needs complete lines.
     var takesLines: Bool {
         switch work {
         case .copy(let numbers, _): numbers
@@ -80,7 +80,7 @@ struct TextTool: Codable, Sendable {
         }
     }
 
-    /// Another file begins.
+    /// Starts the next input file.
     mutating func begin(_ source: String) -> [UInt8] {
         self.source = source == "-" ? "(standard input)" : source
         sourceCount += 1
@@ -93,7 +93,7 @@ struct TextTool: Codable, Sendable {
         }
     }
 
-    /// Takes lines with their ends, or whatever there is.
+    /// Processes complete lines, or arbitrary bytes if the filter does not need lines.
     mutating func take(_ bytes: [UInt8]) -> [UInt8] {
         switch work {
         case .copy(false, _), .tee: return bytes
@@ -187,7 +187,7 @@ struct TextTool: Codable, Sendable {
         }
     }
 
-    /// A file is over.
+    /// Ends the current input file.
     mutating func endSource() -> [UInt8] {
         switch work {
         case .head(let lines, let bytes, _):
@@ -212,7 +212,7 @@ struct TextTool: Codable, Sendable {
         return []
     }
 
-    /// Everything is read.
+    /// Returns the remaining output after all input has been read.
     mutating func finish() -> [UInt8] {
         switch work {
         case .grep(let grep):
@@ -262,7 +262,7 @@ extension TextTool.Count {
         return Array((text + (name.isEmpty ? "" : " " + name) + "\n").utf8)
     }
 
-    /// The counts of one file.
+    /// Returns the counts for one file and resets them.
     mutating func line(_ name: String) -> [UInt8] {
         let values = [lines, words, characters, bytes]
         for (index, value) in values.enumerated() { total[index] += value }

@@ -1,6 +1,6 @@
 import Basics
 
-// Programs that change files.
+// Programs that modify files.
 extension Toolbox {
     mutating func change(
         _ program: ShellProgram,
@@ -30,7 +30,7 @@ extension Toolbox {
         }
     }
 
-    /// Removes a directory once it was looked at.
+    /// Removes a directory if `check` succeeds.
     private mutating func attempt(
         _ name: String,
         _ shown: String,
@@ -115,7 +115,8 @@ extension Toolbox {
         }
     }
 
-    /// Where something goes: into a directory by its own name, or to the path itself.
+    /// Returns the destination: the source's name inside `path` if that is a directory, otherwise
+    /// `path`.
     private func target(_ path: String, for source: String) -> String {
         let whole = absolute(path)
         guard files.entry(at: whole)?.isDirectory ?? false else { return whole }
@@ -198,7 +199,9 @@ extension Toolbox {
         }
     }
 
-    /// A link that is not symbolic has the content of its target as it is now.
+    /// `ln`.
+    ///
+    /// A hard link is simulated as a copy of its target's current content.
     private mutating func ln(_ arguments: [String]) throws(ShellFailure) {
         let options = try ProgramOptions("ln", arguments, flags: "sfnvT")
         guard let source = options.rest.first else {
@@ -219,7 +222,7 @@ extension Toolbox {
 
     // MARK: - Permissions
 
-    /// The paths of a directory and all in it.
+    /// Returns a path and, for a directory, all paths below it.
     private func all(_ path: String) -> [String] {
         guard files.entry(at: path, followingLinks: false)?.isDirectory ?? false else {
             return [path]
@@ -362,9 +365,11 @@ extension Toolbox {
     }
 }
 
-/// Permissions as `chmod` reads them.
+/// File permissions in the notations of `chmod` and `ls`.
 enum FileMode {
-    /// `755`, `u+x`, `go-w`, `a=r` and lists of these; `nil` for anything else.
+    /// Applies a mode such as `755`, `u+x`, `go-w`, `a=r` or a list of these.
+    ///
+    /// Returns `nil` if it is invalid.
     static func changed(_ mode: UInt16, by text: String, isDirectory: Bool) -> UInt16? {
         if let number = UInt16(text, radix: 8) { return number <= 0o7777 ? number : nil }
         var mode = mode

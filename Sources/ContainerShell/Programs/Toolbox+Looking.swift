@@ -1,6 +1,6 @@
 import Basics
 
-// Programs that look at files.
+// Programs that inspect files.
 extension Toolbox {
     mutating func look(_ program: ShellProgram, _ arguments: [String]) throws(ShellFailure) {
         switch program {
@@ -69,7 +69,7 @@ extension Toolbox {
         var folders: [Item] = []
         for name in options.rest.isEmpty ? ["."] : options.rest {
             let path = absolute(name)
-            // A link that is named is what it leads to, unless it is to be described.
+            // A link given as an argument is followed, except with `-l`.
             let follows = !options.has("l") || name.hasSuffix("/")
             guard
                 let entry = files.entry(at: path, followingLinks: follows)
@@ -101,7 +101,7 @@ extension Toolbox {
             }
             show(items, options)
             guard options.has("R") else { continue }
-            // Links are shown as what they lead to, and not followed: they may lead in circles.
+            // Do not recurse into links, because they may form cycles.
             let inner = items.filter {
                 $0.name != "." && $0.name != ".."
                     && files.entry(at: $0.path, followingLinks: false)?.isDirectory ?? false
@@ -165,7 +165,7 @@ extension Toolbox {
 
     // MARK: - stat, find, du
 
-    /// The same for a path each time.
+    /// Returns a stable inode number for a path.
     private static func number(of path: String) -> UInt32 {
         path.utf8.reduce(2_166_136_261) { ($0 ^ UInt32($1)) &* 16_777_619 } & 0xFF_FFFF
     }
@@ -198,7 +198,7 @@ extension Toolbox {
         }
     }
 
-    /// Puts fields such as `%-10s` into a format.
+    /// Expands fields such as `%-10s` in a format string.
     private static func expand(_ format: String, _ field: (Character) -> String) -> String {
         var text = ""
         var rest = format[...]

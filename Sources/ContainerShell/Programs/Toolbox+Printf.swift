@@ -8,12 +8,14 @@ extension Toolbox {
         repeat {
             let before = values.count
             if !say(format, &values) { return }
-            // The format is used again as long as it takes something.
+            // The format is reused as long as it consumes arguments.
             if values.count == before { return }
         } while !values.isEmpty
     }
 
-    /// Prints the format once; `false` when `\c` ended it all.
+    /// Prints the format once.
+    ///
+    /// Returns `false` if `\c` ended the output.
     private mutating func say(_ format: String, _ values: inout ArraySlice<String>) -> Bool {
         var rest = Array(format.utf8)[...]
         while let byte = rest.popFirst() {
@@ -101,7 +103,7 @@ extension Toolbox {
         guard let text, !text.isEmpty else { return 0 }
         if let number = Int64(text) { return number }
         if text.hasPrefix("0x"), let number = Int64(text.dropFirst(2), radix: 16) { return number }
-        // A quote in front asks for the character's own number.
+        // A leading quote selects the code point of the next character.
         if let first = text.first, "'\"".contains(first) {
             return text.dropFirst().unicodeScalars.first.map { Int64($0.value) } ?? 0
         }
@@ -109,7 +111,7 @@ extension Toolbox {
         return 0
     }
 
-    /// A number with so many digits behind the point.
+    /// Formats a number with a fixed number of decimal places.
     static func fixed(_ number: Double, digits: Int) -> String {
         guard number.isFinite, abs(number) < 1e15 else { return "\(number)" }
         let digits = min(digits, 9)

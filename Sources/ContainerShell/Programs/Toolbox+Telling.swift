@@ -1,6 +1,6 @@
 import Basics
 
-// Programs that say what the container was given.
+// Programs that print information about the container.
 extension Toolbox {
     mutating func tell(_ program: ShellProgram, _ arguments: [String]) throws(ShellFailure) {
         switch program {

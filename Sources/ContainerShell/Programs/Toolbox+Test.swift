@@ -64,7 +64,8 @@ extension Toolbox {
         private mutating func one() throws(ShellFailure) -> Bool {
             guard let first = words.first else { return false }
             let rest = words.dropFirst()
-            // Three words are a comparison, whatever the first one looks like.
+            // Three arguments with a binary operator are a comparison, even if the first looks like
+            // an operator.
             if let sign = rest.first, Self.pairs.contains(sign), let second = rest.dropFirst().first
             {
                 words = words.dropFirst(3)

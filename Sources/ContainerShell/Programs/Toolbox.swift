@@ -1,6 +1,6 @@
 import Basics
 
-/// The programs that are done at once, with all that they look at.
+/// The programs that finish immediately, and the state that they operate on.
 struct Toolbox {
     struct Process {
         var number: Int
@@ -19,7 +19,7 @@ struct Toolbox {
 
     mutating func say(_ text: String) { output.out += Array(text.utf8) }
 
-    /// Says what went wrong; the program goes on.
+    /// Prints an error and sets the exit code to 1 without stopping the program.
     mutating func complain(_ text: String) {
         output.error += Array((text + "\n").utf8)
         output.code = 1
@@ -31,7 +31,7 @@ struct Toolbox {
 
     func absolute(_ path: String) -> String { ContainerPath.absolute(path, from: directory) }
 
-    /// Does something with files; what goes wrong is said as `NAME: PATH: REASON`.
+    /// Runs a file operation and prints any error as `NAME: PATH: REASON`.
     mutating func attempt(
         _ name: String,
         _ path: String,

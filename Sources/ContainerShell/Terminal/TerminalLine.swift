@@ -1,35 +1,37 @@
-/// The line that a user of a terminal types: echoed, and correctable until it is sent.
+/// A line editor that echoes terminal input and allows editing until the line is submitted.
 ///
-/// Arrows move in it and call earlier lines up; Ctrl-A, E, K, U and W work as in a shell. A
-/// character is taken to be one column wide.
+/// The arrow keys move the cursor and recall history. Ctrl-A, E, K, U and W work as in a shell.
+/// Every character is assumed to be one column wide.
 package struct TerminalLine: Sendable {
     package enum Event: Hashable, Sendable {
-        /// Bytes for the terminal.
+        /// Bytes to write to the terminal.
         case echo([UInt8])
         case line(String)
         /// Ctrl-C.
         case interrupt
         /// Ctrl-D on an empty line.
         case end
-        /// Ctrl-L: a clean screen, with the prompt and this line.
+        /// Ctrl-L, which clears the screen and redraws the prompt and this line.
         case redraw(String)
     }
 
     private static let lengthMaximum = 4_096
     private static let historyMaximum = 100
 
-    /// The bytes of each character, of which one may not be whole yet.
+    /// The bytes of each character.
+    ///
+    /// One character may still be incomplete.
     private var text: [[UInt8]] = []
     private var cursor = 0
     private var history: [String] = []
-    /// Which line of the history is shown; its count = the new one.
+    /// The index of the displayed history entry, or `history.count` for the new line.
     private var shown = 0
     private var escape: [UInt8]?
     private var wasReturn = false
 
     package init() {}
 
-    /// Takes typed bytes in.
+    /// Processes typed bytes.
     package mutating func feed(_ bytes: [UInt8]) -> [Event] { bytes.flatMap { feed($0) } }
 
     private var line: String { String(decoding: text.joined(), as: UTF8.self) }
@@ -65,7 +67,7 @@ package struct TerminalLine: Sendable {
         }
     }
 
-    // MARK: - Keys that send more than one byte
+    // MARK: - Escape sequences
 
     private mutating func takeEscape(_ bytes: [UInt8]) -> [Event] {
         let isOpen =
@@ -86,7 +88,7 @@ package struct TerminalLine: Sendable {
         }
     }
 
-    // MARK: - Changes
+    // MARK: - Editing
 
     private mutating func begin(with new: String) {
         text = new.unicodeScalars.map { Array(String($0).utf8) }
@@ -105,7 +107,7 @@ package struct TerminalLine: Sendable {
     }
 
     private mutating func typed(_ byte: UInt8) -> [Event] {
-        // The rest of a character that has begun.
+        // A UTF-8 continuation byte belongs to the previous character.
         if (0x80..<0xC0).contains(byte), cursor > 0, text[cursor - 1].count < 4 {
             text[cursor - 1].append(byte)
             return [.echo([byte])]
@@ -142,7 +144,7 @@ package struct TerminalLine: Sendable {
         return [.echo(Array(text[cursor..<place].joined()))]
     }
 
-    /// Shows another line of the history in the place of this one.
+    /// Replaces the current line with a history entry.
     private mutating func called(_ number: Int) -> [Event] {
         guard (0...history.count).contains(number), number != shown else { return [] }
         let old = text.count

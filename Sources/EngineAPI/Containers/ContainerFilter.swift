@@ -4,7 +4,7 @@ import Machines
 package import SwarmModel
 import SwarmStore
 
-/// Which containers a list shows.
+/// The filters of a container list.
 package struct ContainerFilter: Sendable {
     private let filters: EngineFilters
     private let showsAll: Bool
@@ -15,9 +15,9 @@ package struct ContainerFilter: Sendable {
         "is-task", "network", "volume", "publish", "expose", "isolation",
     ]
 
-    /// Reads a query.
+    /// Parses the query.
     ///
-    /// - Throws: 400 for a key or a state that there is not.
+    /// - Throws: 400 for an unknown key or state.
     package init(_ query: QueryItems) throws(EngineError) {
         filters = try query.filters()
         try filters.check(accepted: Self.known)
@@ -32,9 +32,11 @@ package struct ContainerFilter: Sendable {
             || !filters["exited"].isEmpty
     }
 
-    /// The containers to be shown, of those given newest first.
+    /// Returns the matching containers.
     ///
-    /// - Throws: 404 where a container is named that there is not.
+    /// The input must be sorted newest first.
+    ///
+    /// - Throws: 404 if a filter names a container that does not exist.
     package func kept(
         of containers: [ListedContainer]
     ) throws(EngineError) -> [ListedContainer] {

@@ -5,9 +5,9 @@ package import SwarmModel
 import SwarmStore
 
 extension ContainerView {
-    /// `GET /containers/ID/top`: the one process that a simulated container has.
+    /// `GET /containers/ID/top`, which lists a simulated container's only process.
     ///
-    /// - Throws: 409 for one that does not run.
+    /// - Throws: 409 if the container is not running.
     package func processes() throws(EngineError) -> JSONValue {
         guard isRunning else {
             throw EngineError(status: 409, message: "container \(id) is not running")
@@ -27,7 +27,7 @@ extension ContainerView {
         ]
     }
 
-    /// What a command in the container is given.
+    /// Returns the settings for a command that runs in the container.
     package func setting(
         image: ImageInfo?,
         environment: [String] = [],
@@ -47,7 +47,7 @@ extension ContainerView {
         )
     }
 
-    /// The files that the container began with.
+    /// The container's initial files.
     package var files: FileTree {
         FileTree.container(
             of: task.image,

@@ -4,7 +4,7 @@ import Machines
 package import SwarmModel
 
 extension ContainerView {
-    /// A line of `GET /containers/json`.
+    /// An entry of `GET /containers/json`.
     package func summary(image: ImageInfo?) -> JSONValue {
         [
             "Id": .string(id.description),
@@ -98,7 +98,9 @@ extension ContainerView {
         )
     }
 
-    /// What the check of a container said that was stopped for it; its state stays with a real one, too.
+    /// Returns the last health check result of a container that was stopped as unhealthy.
+    ///
+    /// Docker also keeps this result.
     private func lastHealth(_ image: ImageInfo?) -> JSONValue? {
         guard state == .exited, task.status.error.hasSuffix("unhealthy container") else {
             return nil
@@ -160,7 +162,9 @@ extension ContainerView {
         ]
     }
 
-    /// `KEY=value`: the image's, under the service's.
+    /// Returns the environment as `KEY=value` entries.
+    ///
+    /// The service's values override the image's.
     package func environment(_ image: ImageInfo?) -> [String] {
         let own = Set(spec.environment.map { $0.prefix { $0 != "=" } })
         return spec.environment.map { template.filled(in: $0) }
@@ -177,7 +181,7 @@ extension ContainerView {
             var value: JSONValue = [
                 "IPAMConfig": ["IPv4Address": .string(plain)],
                 "Links": nil,
-                // The short id is among the names below since 1.45.
+                // Since API 1.45, the short ID is in `DNSNames` instead.
                 "Aliases": view.form.keeps(until: 45) ? [.string(id.short)] : nil,
                 "NetworkID": .string(network.id.description),
                 "EndpointID": .string(StableDigits.text(of: "\(task.id)/\(network.id)")),
@@ -199,7 +203,7 @@ extension ContainerView {
         return .object(forms)
     }
 
-    /// A host's port is open to both of the internet's families.
+    /// A host port listens on both IPv4 and IPv6.
     private static let anyAddress = ["0.0.0.0", "::"]
 
     private func ports(_ image: ImageInfo?) -> JSONValue {

@@ -4,24 +4,24 @@ import Machines
 package import SwarmModel
 import SwarmStore
 
-/// A container whose figures `GET /containers/ID/stats` tells.
+/// A container for which `GET /containers/ID/stats` reports statistics.
 package protocol MeasuredContainer: Sendable {
     var isRunning: Bool { get }
     var use: SimulatedUse { get }
 }
 
-/// What a simulated container would consume.
+/// The simulated resource usage of a container.
 ///
-/// Nothing does: the figures follow from its image, its id, its age and the requests that it has
-/// answered, so that the same moment always has the same ones, and they say that they are simulated.
+/// The values are derived from the container's image, ID, age and request count, so the same moment
+/// always yields the same values. The response marks them as simulated.
 package struct SimulatedUse: Sendable {
-    /// Up to when the figures count, and what it had answered by then.
+    /// A sampling time and the number of requests served until then.
     package struct Instant: Hashable, Sendable {
         let moment: Moment
         let requests: Int
     }
 
-    /// What the processor's figures are compared with.
+    /// The earlier sample that CPU usage is compared with.
     package enum Earlier: Sendable {
         case nothing
         case aSecondAgo
@@ -36,12 +36,12 @@ package struct SimulatedUse: Sendable {
     let processorLimit: Int64
     let memoryLimit: Int64
     let load: SimulatedLoad
-    /// Requests it has answered.
+    /// The number of requests that the container has served.
     let requests: Int
 
     package var now: Instant { Instant(moment: view.snapshot.now, requests: requests) }
 
-    /// `GET /containers/ID/stats`, one line.
+    /// Returns one line of `GET /containers/ID/stats`.
     package func statistics(after earlier: Earlier) -> JSONValue {
         let before = instant(earlier)
         let age = age(at: now.moment)
@@ -69,7 +69,7 @@ package struct SimulatedUse: Sendable {
         case .aSecondAgo:
             let moment = now.moment - .seconds(1)
             let (age, before) = (age(at: now.moment), age(at: moment))
-            // Nobody knows when the requests came: as evenly as may be.
+            // Arrival times are not recorded, so assume that the requests were evenly spread.
             let share = age > 0 ? Double(before) / Double(age) : 0
             return Instant(moment: moment, requests: Int(Double(requests) * share))
         }
@@ -95,7 +95,7 @@ package struct SimulatedUse: Sendable {
             ]
         }
         let age = age(at: instant.moment)
-        // A limit may be any number; nobody gets more than there is.
+        // A limit can be any number, so cap it at the node's capacity.
         let all = processors * 1_000
         let permille = processorLimit > 0 ? min(processorLimit / 1_000_000, all) : all
         let most = age / 1_000 * permille

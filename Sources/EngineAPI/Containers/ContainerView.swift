@@ -4,7 +4,7 @@ import Machines
 package import SwarmModel
 import SwarmStore
 
-/// A task's container as its machine's engine has it.
+/// A task's container as its machine's engine reports it.
 package struct ContainerView: Sendable {
     package enum State: String, Hashable, Sendable {
         case created, running, exited
@@ -15,7 +15,7 @@ package struct ContainerView: Sendable {
     let reading: ContainerInfo?
     let view: EngineView
 
-    /// `nil` for a task without a container.
+    /// Returns `nil` if the task has no container.
     init?(_ task: SwarmTask, _ reading: ContainerInfo?, _ view: EngineView) {
         guard let status = task.status.container else { return nil }
         self.task = task
@@ -41,7 +41,7 @@ package struct ContainerView: Sendable {
     }
     var endedAt: Moment? { state == .exited ? task.milestones.ended ?? task.status.timestamp : nil }
 
-    /// What a list says: `Up 3 minutes (healthy)`.
+    /// The status shown in a container list, such as `Up 3 minutes (healthy)`.
     var statusText: String {
         let now = view.snapshot.now
         switch state {
@@ -57,21 +57,21 @@ package struct ContainerView: Sendable {
         }
     }
 
-    /// Host name inside the container: the service's, else the short id.
+    /// The hostname inside the container: the service's hostname if set, otherwise the short ID.
     package var hostname: String {
         spec.hostname.isEmpty ? id.short : template.filled(in: spec.hostname)
     }
 
     var template: ContextTemplate { ContextTemplate(task, on: view.node) }
 
-    /// The command that a list shows, in quotes where a word needs them.
+    /// The command shown in a container list, with arguments quoted where necessary.
     package var commandLine: String {
         (spec.command + spec.args).map { word in
             word.contains(" ") || word.isEmpty ? "'\(word)'" : word
         }.joined(separator: " ")
     }
 
-    /// Addresses by network, that of the ingress network included.
+    /// The container's address on each network, including the ingress network.
     var networks: [(network: Network, address: String)] {
         task.networks.compactMap { attachment in
             guard let network = view.store.network(attachment.network),
@@ -81,14 +81,14 @@ package struct ContainerView: Sendable {
         }
     }
 
-    /// Ports that the machine itself publishes for the container.
+    /// The ports that the machine publishes for the container in host mode.
     var hostPorts: [PortConfig] { isRunning ? task.status.hostPorts : [] }
 
     var imageID: String { ImageID.text(of: task.image) }
 
     var labels: [String: String] { ContainerLabels.all(of: task) }
 
-    /// Something that was done to it, as `GET /events` tells it.
+    /// Returns a container event as `GET /events` reports it.
     package func event(
         _ action: String,
         _ more: [String: String] = [:],
@@ -107,26 +107,26 @@ package struct ContainerView: Sendable {
 }
 
 extension EngineView {
-    /// The containers of this machine, newest first.
+    /// Returns this machine's task containers, newest first.
     ///
     /// - Parameters:
-    ///   - reading: what the machine's engine knows.
-    ///   - removed: containers that a user took away.
-    /// - Returns: the others.
+    ///   - reading: the state of the machine's engine.
+    ///   - removed: the containers that a user removed.
+    /// - Returns: the remaining containers.
     package func containers(
         _ reading: MachineInfo,
         removed: Set<ContainerID> = []
     ) -> [ContainerView] {
         guard let node, reading.isPoweredOn else { return [] }
         return store.tasks(on: node.id)
-            // Places on networks for containers that are the machine's own are no containers.
+            // Network attachment tasks for standalone containers have no container of their own.
             .filter { !$0.isServiceless }
             .compactMap { ContainerView($0, reading.containers[$0.id], self) }
             .filter { !removed.contains($0.id) }
             .sorted { ($0.createdAt, $0.task.id) > ($1.createdAt, $1.task.id) }
     }
 
-    /// The container of that id, name, or beginning of an id.
+    /// Finds a container by ID, name or ID prefix.
     package static func find(
         _ reference: String,
         among containers: [ContainerView]

@@ -1,7 +1,8 @@
 import Basics
 import SwarmModel
 
-/// Places in a service's host name and environment that are filled in for each task.
+/// The template placeholders in a service's hostname and environment, which are expanded for each
+/// task.
 ///
 /// - Source: LIF-51, the fields that Swarm documents for `service create`.
 struct ContextTemplate {
@@ -19,7 +20,9 @@ struct ContextTemplate {
         ]
     }
 
-    /// The text with its places filled in; what is no such place stays.
+    /// Returns the text with its placeholders expanded.
+    ///
+    /// Unknown placeholders are left unchanged.
     func filled(in text: String) -> String {
         guard text.contains("{{") else { return text }
         var filled = ""

@@ -1,13 +1,15 @@
 package import SwarmModel
 
-/// The keys by which a user leaves a terminal, and its process goes on: ctrl-p ctrl-q, if nobody says otherwise.
+/// The key sequence that detaches from a terminal and leaves its process running.
+///
+/// The default is ctrl-p ctrl-q.
 package struct DetachKeys: Hashable, Sendable {
     private let keys: [UInt8]
     private var matched = 0
 
-    /// Reads `ctrl-p,ctrl-q` and the like.
+    /// Parses a sequence such as `ctrl-p,ctrl-q`.
     ///
-    /// - Throws: 400 for what is no key.
+    /// - Throws: 400 for an invalid key.
     package init(_ text: String) throws(EngineError) {
         let words = (text.isEmpty ? "ctrl-p,ctrl-q" : text).split(separator: ",").map(String.init)
         var keys: [UInt8] = []
@@ -25,16 +27,16 @@ package struct DetachKeys: Hashable, Sendable {
                 )
             }
         }
-        // Nothing but commas names none.
+        // A value that consists only of commas has no keys.
         guard !keys.isEmpty else {
             throw EngineError(status: 400, message: "Invalid detach keys (\(text)) provided")
         }
         self.keys = keys
     }
 
-    /// Takes typed bytes in.
+    /// Processes typed bytes.
     ///
-    /// - Returns: those that are for the process, and whether the user has left.
+    /// - Returns: the bytes to forward to the process, and whether the user detached.
     package mutating func take(_ bytes: [UInt8]) -> (rest: [UInt8], hasLeft: Bool) {
         var rest: [UInt8] = []
         for byte in bytes {
@@ -43,7 +45,7 @@ package struct DetachKeys: Hashable, Sendable {
                 if matched == keys.count { return (rest, true) }
                 continue
             }
-            // What looked like them was typed for the process.
+            // Forward the partial match, because it turned out to be ordinary input.
             rest += keys[..<matched]
             matched = byte == keys[0] ? 1 : 0
             if matched == 0 { rest.append(byte) }

@@ -2,12 +2,12 @@ import Basics
 package import ContainerShell
 import SwarmModel
 
-/// What `docker cp` is told of a file before it gets it: a header with JSON in base 64.
+/// The file status that `docker cp` receives before a file, as base64-encoded JSON in a header.
 package enum FileStatus {
     package static let header = "X-Docker-Container-Path-Stat"
 
     package static func text(of entry: FileTree.Entry, at path: String) -> String {
-        // The kinds of files as Go numbers them.
+        // The file type bits follow Go's `os.FileMode`.
         var mode = UInt32(entry.mode & 0o777)
         var target = ""
         switch entry.kind {

@@ -2,24 +2,26 @@ package import ClusterSession
 import Machines
 package import SwarmModel
 
-/// How a client sees an image pulled: words and bars for layers that nobody has.
+/// The progress output of a simulated image pull.
+///
+/// The layers are fictitious.
 package struct ImagePull: Hashable, Sendable {
-    /// What is pulled, with its tag.
+    /// The image to pull, with its tag.
     package let reference: String
-    /// What it is pulled by instead of a tag; empty = a tag.
+    /// The digest to pull by, or an empty string for a pull by tag.
     package let digest: String
     private let repository: String
     private let tag: String
 
-    /// One line of the answer, and how long it is in coming.
+    /// One line of the response and the delay before it.
     package struct Step: Hashable, Sendable {
         package let after: Duration
         package let line: JSONValue
     }
 
-    /// Reads the query of `POST /images/create`.
+    /// Parses the query of `POST /images/create`.
     ///
-    /// - Throws: 400 for what is no name of an image.
+    /// - Throws: 400 for an invalid image reference.
     package init(_ query: QueryItems) throws(EngineError) {
         let name = query["fromImage"] ?? ""
         let tag = query["tag"] ?? ""
@@ -37,7 +39,7 @@ package struct ImagePull: Hashable, Sendable {
         self.tag = parsed.tag ?? "latest"
     }
 
-    /// The lines that a client gets, in order.
+    /// Returns the lines of the response, in order.
     package func steps(_ image: ImageInfo, isPresent: Bool) -> [Step] {
         let digest = ImageID.text(of: image.reference)
         var steps = [
@@ -50,7 +52,7 @@ package struct ImagePull: Hashable, Sendable {
         return steps
     }
 
-    /// Three layers, of a half, a third and a sixth of the image.
+    /// Returns the steps for three layers, sized a half, a third and a sixth of the image.
     private func layers(of image: ImageInfo, _ digest: String) -> [Step] {
         let ids = (0..<3).map { String(digest.dropFirst(7 + 12 * $0).prefix(12)) }
         var steps = ids.map { step(["status": "Pulling fs layer", "id": .string($0)]) }

@@ -4,7 +4,7 @@ package import Machines
 package import SwarmModel
 import SwarmStore
 
-// Images of a machine: those of the catalogue that it has, and those that were made there.
+// A machine's images, both pulled from the catalog and built locally.
 extension EngineView {
     /// `GET /images/json`.
     package func imageList(
@@ -24,11 +24,11 @@ extension EngineView {
             let mark = try own.images.find(name)
             images = images.filter { $0.createdAt > mark.createdAt }
         }
-        // Older clients name a repository so.
+        // Older clients pass the repository in `filter`.
         let wishes = filters["reference"] + [query["filter"] ?? ""].filter { !$0.isEmpty }
         let showsAll = query.flag("all")
         let kept = images.compactMap { image -> EngineImage? in
-            // Steps on the way to another image are shown to who asks for all.
+            // Intermediate images are listed only with `all`.
             if image.isDangling, image.digests.isEmpty, !showsAll, own.images.hasChildren(image.id)
             {
                 return nil
@@ -44,7 +44,7 @@ extension EngineView {
         return try .json(kept.map { summary(of: $0, usedBy: containers) })
     }
 
-    /// The image with those of its names that are wished for; `nil` if none is.
+    /// Returns the image with only its matching names, or `nil` if no name matches.
     private static func image(_ image: EngineImage, namedLike wishes: [String]) -> EngineImage? {
         let tags = image.tags.filter { tag in wishes.contains { isMeant(tag, by: $0) } }
         let digests = image.digests.filter { digest in
@@ -54,14 +54,16 @@ extension EngineView {
         return image.showing(tags, digests)
     }
 
-    /// Whether a name of an image is one that a user means, by a pattern or without the tag.
+    /// Whether an image name matches a pattern, with or without its tag.
     private static func isMeant(_ name: String, by wish: String) -> Bool {
         let wish = FamiliarName.text(of: wish)
         let repository = ImageReference(name)?.repository ?? name
         return Glob.matches(name, wish) || Glob.matches(repository, wish)
     }
 
-    /// A line of `GET /images/json`; how many containers use the image is told since 1.51.
+    /// An entry of `GET /images/json`.
+    ///
+    /// The container count is reported since API 1.51.
     func summary(of image: EngineImage, usedBy containers: [ListedContainer]) -> JSONValue {
         let users = containers.count { $0.imageID == image.id }
         let hasOldNames = form.keeps(until: 43)
@@ -83,7 +85,7 @@ extension EngineView {
         return form.keeps(until: 44) ? whole.adding("VirtualSize", JSONValue(image.size)) : whole
     }
 
-    /// `GET /images/NAME/history`: a row for each step, the newest first.
+    /// `GET /images/NAME/history`, with one row per build step, newest first.
     package func imageHistory(_ image: EngineImage) throws(EngineError) -> APIReply {
         let rows = image.layers.reversed().map { layer -> JSONValue in
             let own = own.images[layer.image]

@@ -3,7 +3,9 @@ import ClusterSession
 import Machines
 package import SwarmModel
 
-/// A container of a machine, whoever started it: one list shows both kinds.
+/// A task container or a standalone container.
+///
+/// The container list includes both kinds.
 package enum ListedContainer: Sendable {
     case task(ContainerView)
     case single(SingleContainerView)
@@ -22,7 +24,7 @@ package enum ListedContainer: Sendable {
         }
     }
 
-    /// In the engine's words.
+    /// The state as the Engine API names it.
     package var state: String {
         switch self {
         case .task(let container): container.state.rawValue
@@ -74,7 +76,7 @@ package enum ListedContainer: Sendable {
         }
     }
 
-    /// Names and ids of its networks.
+    /// The names and IDs of the container's networks.
     var networks: [(name: String, id: String)] {
         switch self {
         case .task(let container):
@@ -84,7 +86,7 @@ package enum ListedContainer: Sendable {
         }
     }
 
-    /// What its mounts are called, and where they are.
+    /// The names, sources and targets of the container's mounts.
     package var mounts: [String] {
         switch self {
         case .task(let container): container.spec.mounts.flatMap { [$0.source, $0.target] }
@@ -93,7 +95,7 @@ package enum ListedContainer: Sendable {
         }
     }
 
-    /// Ports of the machine, and ports in the container that it exposes, each `80/tcp`.
+    /// The published host ports and the exposed container ports, in the form `80/tcp`.
     var ports: (published: [String], exposed: [String]) {
         switch self {
         case .task(let container):
@@ -116,7 +118,7 @@ package enum ListedContainer: Sendable {
 }
 
 extension EngineView {
-    /// The machine's containers, newest first: those of the swarm's tasks, and its own.
+    /// Returns the machine's task containers and standalone containers, newest first.
     package func listed(_ tasks: [ContainerView]) -> [ListedContainer] {
         let own = (engine?.listed ?? []).map {
             ListedContainer.single(SingleContainerView($0, self))

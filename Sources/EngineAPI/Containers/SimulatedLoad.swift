@@ -1,27 +1,27 @@
 import Basics
 
-/// What a server process of some image costs, a little different for each container.
+/// The simulated resource usage of a server process, which varies slightly between containers.
 ///
-/// All figures are totals since its start, as a kernel counts them: they never go back.
+/// Like kernel counters, the values are totals since the start and never decrease.
 struct SimulatedLoad: Sendable {
-    /// Thousandths of one processor that it takes while nobody asks anything.
+    /// The idle CPU usage in thousandths of a CPU.
     private let idlePermille: Double
     private let memoryBytes: Int64
-    /// Where its own ups and downs are when it starts, from 0 to 1.
+    /// The initial phase of the load's oscillation, from 0 to 1.
     private let phase: Double
     private let chatter: Int64
     private let answerBytes: Int64
     let bytesRead: Int64
 
-    /// How long it takes to be as busy again as it was.
+    /// The period of the oscillation in seconds.
     private static let period = 90.0
-    /// How far it goes up and down while idle.
+    /// The relative amplitude of the idle load's oscillation.
     private static let swing = 0.6
     private static let nanosecondsPerRequest: Int64 = 40_000
 
     /// - Parameters:
-    ///   - seed: the container's id.
-    ///   - imageBytes: how large its image is; 0 where nobody knows it.
+    ///   - seed: the container's ID.
+    ///   - imageBytes: the size of its image, or 0 if unknown.
     init(seed: String, imageBytes: Int64) {
         var sum: UInt64 = 0xcbf2_9ce4_8422_2325
         for byte in seed.utf8 { sum = (sum ^ UInt64(byte)) &* 0x100_0000_01b3 }
@@ -30,7 +30,7 @@ struct SimulatedLoad: Sendable {
             low + (high - low) * Double(generator.next() % 1_000) / 1_000
         }
         let size = Double(imageBytes > 0 ? imageBytes : 80_000_000)
-        // A large image mostly brings a runtime that has something to do by itself.
+        // A large image usually contains a runtime that does background work.
         idlePermille = (1 + size / 25_000_000) * between(0.6, 1.4)
         memoryBytes = Int64((4_000_000 + size * 0.35) * between(0.85, 1.15))
         phase = between(0, 1)
@@ -39,7 +39,7 @@ struct SimulatedLoad: Sendable {
         bytesRead = Int64(size * between(0.05, 0.2)) / 4_096 * 4_096
     }
 
-    /// Nanoseconds of a processor.
+    /// Returns the CPU time in nanoseconds.
     func processorTime(_ age: Int64, _ requests: Int) -> Int64 {
         let seconds = Double(age) / 1_000_000_000
         let turns = seconds / Self.period + phase
@@ -48,13 +48,13 @@ struct SimulatedLoad: Sendable {
         return Int64(max(0, idle)) + Int64(requests) * Self.nanosecondsPerRequest
     }
 
-    /// The area under a wave of straight lines between 1 and -1 since its last whole turn.
+    /// Returns the integral of a triangle wave between 1 and -1 since its last full cycle.
     private static func area(_ turns: Double) -> Double {
         let part = turns - turns.rounded(.down)
         return part <= 0.5 ? part - 2 * part * part : 2 * part * part - 3 * part + 1
     }
 
-    /// It breathes a little, and keeps some of what it was asked for.
+    /// Returns the memory usage, which fluctuates slightly and grows with the number of requests.
     func memory(_ age: Int64, _ requests: Int) -> Int64 {
         let second = age / 1_000_000_000 % 60
         let kept = min(memoryBytes / 4, Int64(requests) * 2_048)
@@ -69,7 +69,7 @@ struct SimulatedLoad: Sendable {
         age / 1_000_000_000 * chatter + Int64(requests) * answerBytes
     }
 
-    /// Its log, as the disk gets it: whole pages.
+    /// Returns the log output written to disk, rounded down to whole pages.
     func bytesWritten(_ age: Int64, _ requests: Int) -> Int64 {
         (age / 1_000_000_000 * 40 + Int64(requests) * 120) / 4_096 * 4_096
     }

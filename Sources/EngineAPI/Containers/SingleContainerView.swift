@@ -5,7 +5,7 @@ package import Machines
 package import SwarmModel
 import SwarmStore
 
-/// A container that no swarm started, as its machine's engine tells of it.
+/// A standalone container as its machine's engine reports it.
 package struct SingleContainerView: Sendable {
     package let container: SingleContainer
     let view: EngineView
@@ -17,7 +17,7 @@ package struct SingleContainerView: Sendable {
 
     private var now: WallTime { view.snapshot.wallTime(of: view.snapshot.now) }
 
-    /// What a list says: `Up 3 minutes (healthy)`.
+    /// The status shown in a container list, such as `Up 3 minutes (healthy)`.
     var statusText: String {
         let run = container.run
         let ago = { (time: WallTime?) in
@@ -37,7 +37,7 @@ package struct SingleContainerView: Sendable {
         }
     }
 
-    /// The names that a list shows: its own, and those that others' links have given it.
+    /// The names shown in a container list: the container's own name and its link aliases.
     private var names: [String] {
         var names = ["/" + container.name]
         for other in view.own.listed {
@@ -58,14 +58,14 @@ package struct SingleContainerView: Sendable {
         }.joined(separator: " ")
     }
 
-    /// The image by its name, as long as that still means it.
+    /// The image's name, or its ID if the name now refers to another image.
     private var imageName: String {
         guard let now = view.own.images.lookUp(container.image), now.id != container.imageID
         else { return container.image }
         return container.imageID
     }
 
-    /// A line of `GET /containers/json`.
+    /// An entry of `GET /containers/json`.
     package func summary(withSize: Bool = false) -> JSONValue {
         let form: JSONValue = [
             "Id": .string(container.id.description),
@@ -156,7 +156,7 @@ package struct SingleContainerView: Sendable {
         }
     }
 
-    /// Links are shown by the paths that they have got.
+    /// The host configuration, with links shown as full paths.
     private var hostConfig: JSONValue {
         let links = container.host.texts("Links")
         guard !links.isEmpty else { return container.host.value }
@@ -214,7 +214,7 @@ package struct SingleContainerView: Sendable {
         let wishes = endpoint.wishes
         var aliases = endpoint.aliases
         let hasNames = !MachineNetwork.predefinedNames.contains(endpoint.network)
-        // The short id is among the names below since 1.45.
+        // Since API 1.45, the short ID is in `DNSNames` instead.
         if hasNames, view.form.keeps(until: 45) { aliases.append(container.id.short) }
         let value = { (key: String) in
             wishes[key].flatMap { $0 == .null ? nil : $0 } ?? JSONValue.null
@@ -231,7 +231,7 @@ package struct SingleContainerView: Sendable {
             "IPv6Gateway": .string(endpoint.gateway6),
             "GlobalIPv6Address": .string(endpoint.address6),
             "GlobalIPv6PrefixLen": JSONValue(endpoint.prefixLength6),
-            // One that is to come is known when the user chose it.
+            // Before an address is assigned, report the address that the user requested.
             "MacAddress": .string(
                 endpoint.hardwareAddress.isEmpty
                     ? endpoint.wishes.text("MacAddress") : endpoint.hardwareAddress
@@ -293,9 +293,9 @@ package struct SingleContainerView: Sendable {
             .adding("Propagation", .string(mount.propagation))
     }
 
-    /// `GET /containers/ID/top`: its process, with those that were started in it.
+    /// `GET /containers/ID/top`, which lists the main process and any exec processes.
     ///
-    /// - Throws: 409 for one that does not run.
+    /// - Throws: 409 if the container is not running.
     package func processes(_ others: [String] = []) throws(EngineError) -> JSONValue {
         guard container.isRunning else {
             throw EngineError(status: 409, message: "Container \(container.id) is not running")
@@ -316,7 +316,7 @@ package struct SingleContainerView: Sendable {
         ]
     }
 
-    /// `GET /containers/ID/changes`; nothing where nothing changed.
+    /// `GET /containers/ID/changes`, which is `null` if no file changed.
     package var changes: JSONValue {
         let changes = container.changes
         guard !changes.isEmpty else { return .null }

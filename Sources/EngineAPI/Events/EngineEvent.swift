@@ -1,13 +1,14 @@
 package import Basics
 package import SwarmModel
 
-/// Something that happened, as `GET /events` tells it.
+/// An event as `GET /events` reports it.
 package struct EngineEvent: Hashable, Sendable {
     package var type: String
     package var action: String
     package var id: String
     package var attributes: [String: String]
-    /// Whether only managers hear of it; else only the machine with that name.
+    /// The only machine that reports the event, or `nil` for a swarm event that all managers
+    /// report.
     package var machine: String?
     package var time: WallTime
 
@@ -27,7 +28,9 @@ package struct EngineEvent: Hashable, Sendable {
         self.time = time
     }
 
-    /// Its JSON; three fields are gone since 1.52.
+    /// Returns the event as JSON.
+    ///
+    /// Three fields were removed in API 1.52.
     package func wireForm(_ form: APIForm) -> JSONValue {
         var event: JSONValue = [:]
         if form.keeps(until: 52), type == "container" || type == "image" {

@@ -3,9 +3,9 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Tells what happened between two moments of a cluster.
+/// Derives events from two snapshots of a cluster.
 package enum EngineEventBuilder {
-    /// The events between two snapshots of one cluster, in the order of time.
+    /// Returns the events between two snapshots of one cluster, in chronological order.
     package static func events(
         from older: ClusterSnapshot,
         to newer: ClusterSnapshot
@@ -47,9 +47,10 @@ private struct Reading {
         )
     }
 
-    // MARK: - Objects of the swarm
+    // MARK: - Swarm objects
 
-    /// A new network is written twice: as it was asked for, and with its subnets.
+    /// A new network yields two events: one for its creation and one for the allocation of its
+    /// subnets.
     private func network(_ difference: Difference<Network>) -> [EngineEvent] {
         guard
             let event = named(
@@ -131,8 +132,8 @@ private struct Reading {
         }
     }
 
-    /// A new spec and the state of the update to it are written one after the other, though here
-    /// they may come at once.
+    /// A new spec and its update state yield separate events, even if both changed in the same
+    /// snapshot.
     private func service(_ difference: Difference<Service>) -> [EngineEvent] {
         guard let service = difference.after ?? difference.before else { return [] }
         let name = ["name": service.name]
@@ -163,7 +164,7 @@ private struct Reading {
         }
     }
 
-    /// What an attribute was and is; nothing where it stayed.
+    /// Returns an attribute's old and new values, or an empty dictionary if it did not change.
     private static func change(_ key: String, _ old: String, _ new: String) -> [String: String] {
         guard old != new else { return [:] }
         var pair: [String: String] = [:]
@@ -172,7 +173,7 @@ private struct Reading {
         return pair
     }
 
-    // MARK: - What is on one machine only
+    // MARK: - Local objects
 
     private func volumes(_ differ: Bool) -> [EngineEvent] {
         guard differ else { return [] }
@@ -192,7 +193,7 @@ private struct Reading {
         }
     }
 
-    /// What became of a task's container: created, started, killed, dead.
+    /// Returns the create, start, kill and die events of a task's container.
     private func container(_ difference: Difference<SwarmTask>) -> [EngineEvent] {
         guard let task = difference.after ?? difference.before,
             let container = task.status.container,
@@ -216,7 +217,7 @@ private struct Reading {
             if task.desiredState > .running { record("kill", at: ended, ["signal": "15"]) }
             record("die", at: ended, ["exitCode": "\(container.exitCode)"])
         } else if difference.after == nil, task.milestones.ended == nil {
-            // It has ended and was reaped between the two looks: with which code, nobody knows.
+            // The task ended and was reaped between the two snapshots, so its exit code is unknown.
             record("kill", at: newer.now, ["signal": "15"])
             record("die", at: newer.now)
         }
@@ -241,7 +242,7 @@ extension Service {
     fileprivate var replicasText: String { spec.mode.replicas.map { "\($0)" } ?? "" }
 }
 
-/// The labels that tie a container to its task.
+/// The labels that associate a container with its task.
 enum ContainerLabels {
     static func all(of task: SwarmTask) -> [String: String] {
         var labels = task.spec.value.container.labels

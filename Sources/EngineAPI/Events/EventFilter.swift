@@ -2,15 +2,17 @@ package import Basics
 package import SwarmModel
 import SwarmStore
 
-/// Which events a client wants to hear of.
+/// The filters of an event stream.
 package struct EventFilter: Hashable, Sendable {
     private let filters: EngineFilters
     package let since: WallTime?
     package let until: WallTime?
 
-    /// Reads a query; keys that there are not are passed over, as in the engine.
+    /// Parses the query.
     ///
-    /// - Throws: 400 for what is no filter, or no time.
+    /// Unknown keys are ignored, as in Docker.
+    ///
+    /// - Throws: 400 for an invalid filter or time.
     package init(_ query: QueryItems, epoch: WallTime) throws(EngineError) {
         filters = try query.filters()
         since = try query.moment("since", epoch: epoch).map { epoch + ($0 - .zero) }
@@ -39,7 +41,7 @@ package struct EventFilter: Hashable, Sendable {
             .allSatisfy { names(event, $0) }
     }
 
-    /// `health_status` stands for all states of health, and `exec_create` for all commands.
+    /// `health_status` matches every health state, and `exec_create` matches every command.
     private static func isAction(_ action: String, _ wish: String) -> Bool {
         action == wish || action.hasPrefix(wish + ":")
     }
@@ -54,7 +56,7 @@ package struct EventFilter: Hashable, Sendable {
             if event.type == kind {
                 return event.id.hasPrefix(wish) || event.attributes["name"] == wish
             }
-            // Containers of tasks count as their service's, too.
+            // Events of a task's container also match its service.
             let labels = ["com.docker.swarm.\(kind).id", "com.docker.swarm.\(kind).name"]
             if event.type == "container", labels.contains(where: { event.attributes[$0] == wish }) {
                 return true

@@ -1,6 +1,6 @@
 package import SwarmModel
 
-/// How a stream of events is written down: one object a line, in three ways.
+/// The encoding of an event stream: one object per line, in one of three content types.
 ///
 /// - Source: moby daemon/server/router/system, `getEvents`.
 package struct EventWriting: Hashable, Sendable {
@@ -10,20 +10,21 @@ package struct EventWriting: Hashable, Sendable {
     package let contentType: String
     private let form: APIForm
 
-    /// As a client wants it that takes these kinds of content, as its headers have them.
+    /// Selects the content type from the client's `Accept` headers.
     package init(_ form: APIForm, accepted: [String]) {
         self.form = form
         let wanted = accepted.flatMap { $0.split(separator: ",") }
             .map { $0.prefix { $0 != ";" }.filter { !$0.isWhitespace }.lowercased() }
         let known = Self.lineTypes + [Self.sequenceType]
-        // Called JSON before 1.52, which it was not.
+        // Before API 1.52, the stream was labeled as JSON although it is not a single JSON
+        // document.
         let usual = form.keeps(until: 52) ? APIReply.jsonType : Self.lineTypes[0]
         contentType = wanted.first { known.contains($0) } ?? usual
     }
 
     package func bytes(of event: EngineEvent) throws(EngineError) -> [UInt8] {
         let line = try APIReply.jsonBytes(event.wireForm(form))
-        // RFC 7464 has a record separator before each text.
+        // RFC 7464 requires a record separator before each JSON text.
         return contentType == Self.sequenceType ? [0x1E] + line : line
     }
 }

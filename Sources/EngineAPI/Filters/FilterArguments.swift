@@ -2,9 +2,9 @@ package import SwarmModel
 package import SwarmStore
 
 extension QueryItems {
-    /// The `filters` parameter, in either of its two forms: lists, or maps of what is true.
+    /// Parses the `filters` parameter, whose values are either lists or maps of booleans.
     ///
-    /// - Throws: 400 with the decoder's words.
+    /// - Throws: 400 with the decoder's message.
     package func filters() throws(EngineError) -> EngineFilters {
         let text = self["filters"] ?? ""
         guard !text.isEmpty else { return EngineFilters() }

@@ -2,17 +2,17 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// Which of the things that nobody uses a prune may take away.
+/// The filters that select which unused objects a prune removes.
 package struct PruneFilter: Sendable {
     private let labels: [String: String]
-    /// What has all of these stays.
+    /// Objects that have all of these labels are kept.
     private let kept: [String: String]
-    /// What is younger stays.
+    /// Objects created after this time are kept.
     private let until: WallTime?
 
-    /// Reads `label`, `label!` and `until`, which is a time or an age.
+    /// Parses `label`, `label!` and `until`, which is a timestamp or a duration.
     ///
-    /// - Throws: 400 for a time that is none.
+    /// - Throws: 400 for an invalid time.
     package init(_ filters: EngineFilters, at now: WallTime) throws(EngineError) {
         labels = FilterRules.labels(filters["label"])
         kept = FilterRules.labels(filters["label!"])

@@ -1,15 +1,16 @@
 import SwarmModel
 
-/// In which form answers are given: a version's fields appear from that version on, and those that it
-/// took away are there before it.
+/// The API version that a response is formatted for.
 ///
-/// A client that names no version gets the newest fields and those that were taken away since 1.44 as
-/// well, so that scripts without one go on as before.
+/// A field appears from the version that added it until the version that removed it.
 ///
-/// - Source: moby api/docs/CHANGELOG.md, and where they differ, daemon/server/router.
+/// A client that specifies no version gets the newest fields plus those removed since 1.44, so that
+/// unversioned scripts keep working.
+///
+/// - Source: moby api/docs/CHANGELOG.md, or daemon/server/router where the two differ.
 package struct APIForm: Hashable, Sendable {
     package let version: APIVersion
-    /// Whether the client named it.
+    /// Whether the client specified the version.
     package let isNamed: Bool
 
     package init(_ version: APIVersion, isNamed: Bool = true) {
@@ -19,21 +20,21 @@ package struct APIForm: Hashable, Sendable {
 
     package static let newest = APIForm(.newest, isNamed: false)
 
-    /// Whether there is what came with 1.`minor`.
+    /// Whether to include fields that were added in 1.`minor`.
     func has(_ minor: Int) -> Bool { version >= APIVersion(1, minor) }
 
-    /// Whether there still is what went with 1.`minor`.
+    /// Whether to include fields that were removed in 1.`minor`.
     func keeps(until minor: Int) -> Bool { !isNamed || !has(minor) }
 }
 
 extension JSONValue {
-    /// The object without some of its members.
+    /// Returns the object without the given members.
     func without(_ keys: String...) -> JSONValue {
         guard case .object(let members) = self else { return self }
         return .object(members.filter { !keys.contains($0.key) })
     }
 
-    /// The object without those of some members in which there is nothing.
+    /// Returns the object without the given members if they are empty.
     func withoutEmpty(_ keys: String...) -> JSONValue {
         guard case .object(let members) = self else { return self }
         return .object(

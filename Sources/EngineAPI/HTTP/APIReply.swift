@@ -1,13 +1,13 @@
 import Basics
 package import SwarmModel
 
-/// A whole answer: a status, a kind of content, and bytes.
+/// A complete response with a status, a content type and a body.
 package struct APIReply: Hashable, Sendable {
     package var status: Int
-    /// `nil` = no content, and none is named.
+    /// `nil` if the response has no content and no `Content-Type` header.
     package var contentType: String?
     package var body: [UInt8]
-    /// Headers besides those that every answer has.
+    /// Headers in addition to those that every response has.
     package var headers: [Header] = []
 
     package struct Header: Hashable, Sendable {
@@ -25,12 +25,12 @@ package struct APIReply: Hashable, Sendable {
         self.body = body
     }
 
-    /// Exactly this, without a character set: clients compare it (API-2).
+    /// The JSON content type, without a charset because clients compare it exactly (API-2).
     package static let jsonType = "application/json"
 
-    /// A value as JSON, ended by a line end as the engine does.
+    /// Returns a JSON response that ends with a newline, as Docker's do.
     ///
-    /// - Throws: 500 for a value that has no JSON.
+    /// - Throws: 500 if the value cannot be encoded.
     package static func json(
         _ value: some Encodable,
         status: Int = 200
@@ -38,17 +38,19 @@ package struct APIReply: Hashable, Sendable {
         APIReply(status: status, contentType: jsonType, body: try jsonBytes(value))
     }
 
-    /// The answer to the creation of an object; its id is letters and digits.
+    /// Returns the response for a created object.
+    ///
+    /// The ID must be alphanumeric.
     package static func created(_ id: String) -> APIReply {
         APIReply(status: 201, contentType: jsonType, body: Array("{\"ID\":\"\(id)\"}\n".utf8))
     }
 
-    /// JSON that ends with a line end already.
+    /// Returns a response for encoded JSON that already ends with a newline.
     static func json(encoded bytes: [UInt8]) -> APIReply {
         APIReply(status: 200, contentType: jsonType, body: bytes)
     }
 
-    /// A value as one line of JSON.
+    /// Encodes a value as one line of JSON.
     package static func jsonBytes(_ value: some Encodable) throws(EngineError) -> [UInt8] {
         do {
             return Array((try OrderedJSON.compact(value) + "\n").utf8)
@@ -57,7 +59,7 @@ package struct APIReply: Hashable, Sendable {
         }
     }
 
-    /// Each value as JSON.
+    /// Encodes each value as JSON.
     static func pieces(_ values: [some Encodable]) throws(EngineError) -> [[UInt8]] {
         do {
             return try OrderedJSON.pieces(values)
@@ -66,7 +68,7 @@ package struct APIReply: Hashable, Sendable {
         }
     }
 
-    /// A success without content.
+    /// Returns a successful response without content.
     package static func empty(_ status: Int = 200) -> APIReply { APIReply(status: status) }
 
     package static func text(_ text: String, status: Int = 200) -> APIReply {
@@ -77,9 +79,9 @@ package struct APIReply: Hashable, Sendable {
         )
     }
 
-    /// A refusal; clients print its message.
+    /// Returns an error response, whose message clients print.
     package static func failure(_ error: EngineError) -> APIReply {
-        // An empty message makes clients print something ugly.
+        // Clients print a confusing error if the message is empty.
         let message = error.message.isEmpty ? "unknown error" : error.message
         let body: JSONValue = ["message": .string(message)]
         let text = (try? OrderedJSON.compact(body)) ?? #"{"message":"unknown error"}"#

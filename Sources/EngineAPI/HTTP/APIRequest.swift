@@ -1,15 +1,17 @@
 package import SwarmModel
 
-/// A request of a client, whole, with what the Engine API looks at.
+/// A complete client request, reduced to the parts that the Engine API uses.
 package struct APIRequest: Hashable, Sendable {
     package var method: String
     package var target: APITarget
     package var body: [UInt8]
-    /// Whether the client wants the connection for itself after the answer's head.
+    /// Whether the client requested to hijack the connection after the response headers.
     package var wantsUpgrade: Bool
-    /// The kinds of content that the client takes, in its order; none named = any.
+    /// The content types that the client accepts, in order.
+    ///
+    /// An empty list accepts any type.
     package var accepted: [String]
-    /// The machine whose engine is to answer, instead of the one that the address is for.
+    /// The machine whose engine should respond, overriding the machine that the address belongs to.
     package var machine: String?
     /// The checksum of the `X-Registry-Auth` header, if the client sent one.
     package var registryAuthChecksum: UInt16?
@@ -32,9 +34,9 @@ package struct APIRequest: Hashable, Sendable {
         self.registryAuthChecksum = registryAuthChecksum
     }
 
-    /// The body as JSON.
+    /// Parses the body as JSON.
     ///
-    /// - Throws: 400 with the decoder's words.
+    /// - Throws: 400 with the decoder's message.
     package func json() throws(EngineError) -> JSONValue {
         do throws(JSONError) {
             return try JSONParser.parse(body)
@@ -43,17 +45,17 @@ package struct APIRequest: Hashable, Sendable {
         }
     }
 
-    /// The body as JSON; an object without members where there is none.
+    /// Parses the body as JSON, or returns an empty object if there is no body.
     package func jsonIfAny() throws(EngineError) -> JSONValue {
         body.isEmpty ? .object([]) : try json()
     }
 
-    /// The body as a value of a type.
+    /// Decodes the body.
     package func decode<Value: Decodable>(_ type: Value.Type) throws(EngineError) -> Value {
         try Self.decode(type, from: json())
     }
 
-    /// A JSON value as a value of a type.
+    /// Decodes a JSON value.
     package static func decode<Value: Decodable>(
         _ type: Value.Type,
         from value: JSONValue
@@ -66,19 +68,19 @@ package struct APIRequest: Hashable, Sendable {
     }
 }
 
-/// What a request is sent to: the API's version, the path's parts, and the query.
+/// The target of a request: the API version, the path components and the query.
 package struct APITarget: Hashable, Sendable {
-    /// The version named by the path; the newest where it names none.
+    /// The version in the path, or the newest version if the path has none.
     package var version: APIVersion { form.version }
     package let form: APIForm
-    /// The path's parts after the version, decoded.
+    /// The decoded path components after the version.
     package let parts: [String]
     package let query: QueryItems
 
-    /// Takes a target of a request line apart.
+    /// Parses the target of a request line.
     ///
-    /// - Throws: 400 for what is no target or names a version that is not served; 404 for a path
-    ///   that climbs.
+    /// - Throws: 400 for a malformed target or an unsupported version, or 404 for a path with `.`
+    ///   or `..`.
     package init(_ text: String) throws(EngineError) {
         guard text.utf8.first == UInt8(ascii: "/") else { throw .badRequest }
         let path = text.utf8.prefix { $0 != UInt8(ascii: "?") }
@@ -118,11 +120,13 @@ package struct APIVersion: Hashable, Comparable, Sendable, CustomStringConvertib
         self.minor = minor
     }
 
-    /// The newest version that is served, as it is advertised.
+    /// The newest supported version, which the server advertises.
     package static let newest = APIVersion(1, 55)
     package static let oldest = APIVersion(1, 24)
 
-    /// Reads a path's first part such as `v1.41`; `nil` for any other part.
+    /// Parses a first path component such as `v1.41`.
+    ///
+    /// Returns `nil` if it is not a version.
     init?(prefix text: String) {
         let numbers = text.dropFirst().split(separator: ".", omittingEmptySubsequences: false)
         guard text.first == "v", numbers.count == 2,

@@ -1,18 +1,20 @@
 package import SwarmModel
 
-/// The query of a request, decoded.
+/// The decoded query of a request.
 package struct QueryItems: Hashable, Sendable {
-    /// The most pieces a query may have.
+    /// The maximum number of parameters in a query.
     private static let countMaximum = 256
     private var items: [String: String] = [:]
-    /// What a key was given for again.
+    /// The additional values of repeated keys.
     private var more: [String: [String]] = [:]
 
     package init() {}
 
-    /// Takes the text after the question mark apart; the first value of a key counts.
+    /// Parses the text after the question mark.
     ///
-    /// - Throws: 400 for escapes that are none.
+    /// The first value of a key takes precedence.
+    ///
+    /// - Throws: 400 for invalid escapes.
     package init(_ text: Substring) throws(EngineError) {
         let pieces = text.split(separator: "&", omittingEmptySubsequences: true)
         guard pieces.count <= Self.countMaximum else { throw .badRequest }
@@ -34,25 +36,25 @@ package struct QueryItems: Hashable, Sendable {
 
     package subscript(key: String) -> String? { items[key] }
 
-    /// Everything that was given, in the order of the keys.
+    /// All parameters, sorted by key.
     package var pairs: [(name: String, value: String)] {
         items.keys.sorted().flatMap { key in all(key).map { (name: key, value: $0) } }
     }
 
-    /// All values of a key, in order.
+    /// Returns all values of a key, in order.
     package func all(_ key: String) -> [String] {
         [items[key]].compactMap(\.self) + (more[key] ?? [])
     }
 
-    /// A flag as the engine reads most of them: anything but a few words for no.
+    /// Parses a flag as Docker parses most flags: any value is true except a few that mean false.
     package func flag(_ key: String) -> Bool {
         guard let text = items[key] else { return false }
         return !["", "0", "no", "false", "none"].contains(text.lowercased())
     }
 
-    /// A flag that is read strictly.
+    /// Parses a flag strictly.
     ///
-    /// - Throws: 400 for a word that is neither yes nor no.
+    /// - Throws: 400 if the value is not a boolean.
     package func strictFlag(_ key: String) throws(EngineError) -> Bool {
         let text = items[key] ?? ""
         switch text {
@@ -68,12 +70,14 @@ package struct QueryItems: Hashable, Sendable {
         }
     }
 
-    /// A whole number; `nil` where there is none, or something else.
+    /// Parses an integer.
+    ///
+    /// Returns `nil` if the value is missing or invalid.
     package func number(_ key: String) -> Int? { items[key].flatMap { Int($0) } }
 
-    /// The version of an object that a client has read.
+    /// Parses the object version that the client last read.
     ///
-    /// - Throws: 400 with the engine's words.
+    /// - Throws: 400 with Docker's message.
     package func version(of kind: String) throws(EngineError) -> UInt64 {
         let text = items["version"] ?? ""
         if let version = UInt64(text), text.utf8.first != UInt8(ascii: "+") { return version }
@@ -85,9 +89,11 @@ package struct QueryItems: Hashable, Sendable {
     }
 }
 
-/// Text that was escaped for an address.
+/// Percent encoding for URLs.
 enum PercentCoding {
-    /// The text without its escapes; `nil` for broken ones, and for bytes that are not UTF-8.
+    /// Decodes the escapes in a string.
+    ///
+    /// Returns `nil` for invalid escapes or invalid UTF-8.
     static func decode(_ text: Substring, plusIsSpace: Bool) -> String? {
         guard plusIsSpace || text.utf8.contains(UInt8(ascii: "%")) else { return String(text) }
         var bytes: [UInt8] = []
@@ -109,7 +115,7 @@ enum PercentCoding {
         byte.flatMap { Character(Unicode.Scalar($0)).hexDigitValue }.map { UInt8($0) }
     }
 
-    /// The text as Go's query escaping has it.
+    /// Encodes a string as Go's `url.QueryEscape` does.
     static func encode(_ text: String) -> String {
         var encoded = ""
         for byte in text.utf8 {

@@ -3,16 +3,16 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// What is missing in the logs of a service or a task, and the words in which an engine ends them then.
+/// The gaps in the logs of a service or task, and the error with which Docker ends such logs.
 ///
-/// A manager asks the nodes of the tasks that it has when the logs are asked for. It gets nothing from
-/// nodes that have no session, nor of tasks that no node ever had. Who follows learns nothing of it, as
-/// such logs never end.
+/// A manager requests logs from the nodes of the tasks that exist at the time of the request. It
+/// gets no logs from nodes without a session or for tasks that were never assigned. Clients that
+/// follow the logs never see the error, because their stream does not end.
 ///
 /// - Source: swarmkit manager/logbroker: `match`, `registerSubscription`, `Err`; moby
 ///   daemon/server/httputils/logstream.
 package struct LogGaps: Hashable, Sendable {
-    /// Nodes of which nothing can be had.
+    /// The nodes whose logs are unavailable.
     package let nodes: Set<NodeID>
     private let reasons: [String]
 
@@ -21,7 +21,7 @@ package struct LogGaps: Hashable, Sendable {
         let tasks: [SwarmTask] =
             switch target {
             case .task(let id): store.task(id).map { [$0] } ?? []
-            // Of those that are not up yet nothing is expected.
+            // No logs are expected from tasks that have not started running.
             case .service(let id): store.tasks(of: id).filter { $0.state >= .running }
             }
         nodes = Set(tasks.compactMap(\.nodeID)).filter { store.node($0)?.status.state != .ready }
@@ -30,7 +30,7 @@ package struct LogGaps: Hashable, Sendable {
             + tasks.filter { $0.nodeID == nil }.map { "task \($0.id) has not been scheduled" }
     }
 
-    /// The last words of the logs; `nil` where nothing is missing.
+    /// The error that ends the logs, or `nil` if they are complete.
     package var error: String? {
         if reasons.isEmpty { return nil }
         return

@@ -2,21 +2,21 @@ package import Basics
 package import ClusterSession
 package import SwarmModel
 
-/// What a client wants of logs, and in which form.
+/// The options of a log request.
 package struct LogQuery: Hashable, Sendable {
     package var stdout: Bool
     package var stderr: Bool
     package var follows: Bool
-    /// `nil` = all.
+    /// `nil` for all lines.
     package var tail: Int?
     package var since: Moment?
     package var until: Moment?
     package var timestamps: Bool
     package var details: Bool
 
-    /// Reads a query.
+    /// Parses the query.
     ///
-    /// - Throws: 400 for one that asks for no stream, or for times that are none.
+    /// - Throws: 400 if no stream is selected or a time is invalid.
     package init(_ query: QueryItems, epoch: WallTime) throws(EngineError) {
         stdout = query.flag("stdout")
         stderr = query.flag("stderr")
@@ -27,7 +27,7 @@ package struct LogQuery: Hashable, Sendable {
             )
         }
         follows = query.flag("follow")
-        // What is no number means all, as in the engine.
+        // As in Docker, a value that is not a number means all lines.
         tail = query.number("tail").flatMap { $0 < 0 ? nil : $0 }
         since = try query.moment("since", epoch: epoch)
         until = try query.moment("until", epoch: epoch)
@@ -35,9 +35,9 @@ package struct LogQuery: Hashable, Sendable {
         details = query.flag("details")
     }
 
-    /// Checks what the swarm's logs are stricter about than a container's: the number of lines.
+    /// Validates `tail`, which is stricter for service and task logs than for container logs.
     ///
-    /// - Throws: 500 for anything but a count or `all`.
+    /// - Throws: 500 unless the value is a count or `all`.
     package static func checkSwarms(_ query: QueryItems) throws(EngineError) {
         let text = query["tail"] ?? ""
         if text.isEmpty || text == "all" { return }
@@ -52,7 +52,7 @@ package struct LogQuery: Hashable, Sendable {
         }
     }
 
-    /// What the session is asked for.
+    /// Returns the request to send to the session.
     package func request(for target: LogRequest.Target) -> LogRequest {
         LogRequest(target: target, follow: follows, tail: tail, since: since)
     }
@@ -62,14 +62,16 @@ package struct LogQuery: Hashable, Sendable {
         return line.stream == .stdout ? stdout : stderr
     }
 
-    /// Whether nothing that is wanted can come after a line.
+    /// Whether a line is past `until`, so that no later line can match.
     package func isPast(_ line: LogLine) -> Bool { until.map { line.moment > $0 } ?? false }
 }
 
 extension QueryItems {
-    /// A time in Unix seconds with up to nine digits after the point; `nil` for none, and for 0.
+    /// Parses a Unix time with up to nine decimal places.
     ///
-    /// - Throws: 400 for anything else.
+    /// Returns `nil` if the value is missing or 0.
+    ///
+    /// - Throws: 400 if the value is invalid.
     package func moment(_ key: String, epoch: WallTime) throws(EngineError) -> Moment? {
         guard let text = self[key], !text.isEmpty, text != "0" else { return nil }
         let parts = text.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
@@ -90,17 +92,17 @@ extension QueryItems {
     }
 }
 
-/// Where lines come from, which decides how they are told apart.
+/// The source of log lines, which determines their details.
 package enum LogSource: Hashable, Sendable {
     case container
     case service(ServiceID)
 }
 
-/// Writes log lines as an engine sends them.
+/// Encodes log lines as Docker sends them.
 package struct LogFraming: Sendable {
     package let query: LogQuery
     package let source: LogSource
-    /// A terminal's output has neither frames nor two streams.
+    /// Terminal output has no frames and does not separate stdout from stderr.
     package let isTerminal: Bool
     package let epoch: WallTime
 
@@ -111,7 +113,7 @@ package struct LogFraming: Sendable {
         self.epoch = epoch
     }
 
-    /// The lines that are wanted, each in a frame of its own.
+    /// Encodes the matching lines, one per frame.
     package func bytes(of lines: [LogLine]) -> [UInt8] {
         var bytes: [UInt8] = []
         for line in lines where query.wants(line) {
@@ -121,7 +123,7 @@ package struct LogFraming: Sendable {
         return bytes
     }
 
-    /// An error of the engine itself, which docker's client ends with.
+    /// Encodes a daemon error, which makes the Docker CLI exit.
     package func bytes(ofError text: String) -> [UInt8] {
         let payload = Array((text + "\n").utf8)
         return isTerminal ? payload : StreamFrame.bytes(3, payload)
@@ -136,7 +138,9 @@ package struct LogFraming: Sendable {
         return Array((text + line.text + "\n").utf8)
     }
 
-    /// What the line is of: the CLI reads all three from a service's lines.
+    /// Returns the line's node, service and task IDs.
+    ///
+    /// The CLI needs all three for service logs.
     private func details(of line: LogLine) -> String {
         guard case .service(let service) = source else { return "" }
         return "com.docker.swarm.node.id=\(line.node.map { "\($0)" } ?? "")"
@@ -144,10 +148,10 @@ package struct LogFraming: Sendable {
     }
 }
 
-/// A piece of output with its stream, as connections without a terminal carry it.
+/// A frame of multiplexed output, as sent on connections without a terminal.
 package enum StreamFrame {
     /// - Parameters:
-    ///   - stream: 0 is the input, 1 the output, 2 the errors, 3 an error of the engine itself.
+    ///   - stream: 0 for stdin, 1 for stdout, 2 for stderr or 3 for a daemon error.
     ///   - payload: at most 4 GiB.
     /// - Returns: the header and the payload.
     package static func bytes(_ stream: UInt8, _ payload: [UInt8]) -> [UInt8] {

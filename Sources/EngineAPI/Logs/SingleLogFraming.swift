@@ -2,7 +2,7 @@ package import Basics
 package import Machines
 import SwarmModel
 
-/// What a container that no swarm started has written, as a client wants it.
+/// Encodes the logs of a standalone container as the client requested.
 package struct SingleLogFraming: Sendable {
     private let query: LogQuery
     private let isTerminal: Bool
@@ -19,7 +19,7 @@ package struct SingleLogFraming: Sendable {
         details = pairs.sorted().joined(separator: ",")
     }
 
-    /// The lines that are wanted of those that were written before.
+    /// Returns the existing lines that match the query.
     package func old(_ lines: [OutputLog.Line]) -> ArraySlice<OutputLog.Line> {
         let wanted = lines.filter(wants)
         return query.tail.map { wanted.suffix($0) } ?? wanted[...]
@@ -42,7 +42,7 @@ package struct SingleLogFraming: Sendable {
         )
     }
 
-    /// Output as a connection carries it: a terminal's as it is, else in frames.
+    /// Encodes output for a connection: raw for a terminal, otherwise in frames.
     package static func framed(_ bytes: [UInt8], isError: Bool, isTerminal: Bool) -> [UInt8] {
         isTerminal ? bytes : StreamFrame.bytes(isError ? 2 : 1, bytes)
     }

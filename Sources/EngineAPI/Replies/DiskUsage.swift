@@ -4,10 +4,11 @@ import Machines
 package import SwarmModel
 import SwarmStore
 
-// `GET /system/df`: what a machine's engine stores.
+// `GET /system/df`, which reports an engine's disk usage.
 extension EngineView {
-    /// Since 1.52 there is a summary of each kind of thing, and the things themselves if all is asked
-    /// for; the older lists are there unless it is.
+    /// Since API 1.52, the response has a summary per object type.
+    ///
+    /// With `verbose`, the summaries list their objects and the legacy lists are omitted.
     package func usageReply(
         _ containers: [ListedContainer],
         _ query: QueryItems
@@ -56,7 +57,9 @@ extension EngineView {
         )
     }
 
-    /// A kind of thing in numbers; what is 0 is left out, as an engine does.
+    /// Returns the summary for one object type.
+    ///
+    /// Like Docker, it omits zero values.
     private static func usage(
         _ items: [JSONValue],
         active: Int,

@@ -2,10 +2,10 @@ package import Basics
 package import SwarmModel
 import Synchronization
 
-/// Which form of an object it is: its version, and what else is in the form.
+/// Identifies one encoding of an object by its version and the other inputs to the encoding.
 package struct ObjectStamp: Hashable, Sendable {
     package var version: UInt64
-    /// Versions of other objects in it, or numbers that are counted when somebody asks.
+    /// The versions of embedded objects, or counts that are computed per request.
     package var others: [UInt64] = []
 
     package init(version: UInt64, others: [UInt64] = []) {
@@ -14,7 +14,7 @@ package struct ObjectStamp: Hashable, Sendable {
     }
 }
 
-/// Within what the versions of objects say whether they have changed.
+/// The scope within which object versions can be compared to detect changes.
 package struct TimeLine: Hashable, Sendable {
     package var era: UInt64
     package var epoch: WallTime
@@ -25,34 +25,34 @@ package struct TimeLine: Hashable, Sendable {
     }
 }
 
-/// The JSON of objects that have been listed and have not changed since.
+/// A cache of the JSON of listed objects that have not changed since.
 ///
-/// A memo and no more: what it gives is what encoding anew would give. It holds so many bytes at
-/// most, and forgets first what has not been asked for lately.
+/// A cached result is always identical to a fresh encoding. The cache has a size limit and evicts
+/// the least recently used entries first.
 package final class EncodedObjects<ID: Hashable & Sendable>: Sendable {
     private struct Entry {
         let stamp: ObjectStamp
         let json: [UInt8]
-        /// What it takes besides its bytes, roughly.
+        /// The approximate memory overhead of an entry.
         static var overhead: Int { 128 }
     }
 
     private struct Memory {
         var timeLine: TimeLine?
-        /// What was asked for since the last clearance; a half of all at most.
+        /// The entries used since the last eviction, up to half of the capacity.
         var recent: [ID: Entry] = [:]
         var size = 0
-        /// What was asked for before.
+        /// The entries used before the last eviction.
         var older: [ID: Entry] = [:]
     }
 
-    /// The list that was told last.
+    /// The most recently returned list.
     private struct List {
         let timeLine: TimeLine
         let pieces: [[UInt8]]
         let json: [UInt8]
 
-        /// Whether it is put together from the very same pieces.
+        /// Whether the list was built from the identical buffers.
         func isMade(of others: [[UInt8]], in timeLine: TimeLine) -> Bool {
             guard self.timeLine == timeLine, pieces.count == others.count else { return false }
             return zip(pieces, others).allSatisfy { $0.isSame(as: $1) }
@@ -63,22 +63,22 @@ package final class EncodedObjects<ID: Hashable & Sendable>: Sendable {
     private let last = Mutex<List?>(nil)
     private let capacity: Int
 
-    /// - Parameter capacity: how many bytes it may hold, roughly.
+    /// - Parameter capacity: the approximate size limit in bytes.
     package init(capacity: Int = 64 << 20) { self.capacity = capacity }
 
-    /// The objects as an array in JSON, ended by a line end.
+    /// Encodes objects as a JSON array that ends with a newline.
     ///
-    /// Who asks for the same list again gets the same bytes, not a copy: they are there once,
-    /// however many are still reading them.
+    /// Repeated requests for the same list share one buffer, regardless of how many clients are
+    /// still reading it.
     ///
     /// - Parameters:
-    ///   - objects: what is listed.
-    ///   - timeLine: where the versions are from.
-    ///   - id: by what an object is known.
-    ///   - stamp: which form of it is wanted.
-    ///   - form: the form; only of those that are not held.
+    ///   - objects: the objects to list.
+    ///   - timeLine: the timeline that the versions belong to.
+    ///   - id: returns an object's cache key.
+    ///   - stamp: returns the stamp that a cached encoding must match.
+    ///   - form: returns the value to encode. It is called only on a cache miss.
     /// - Returns: UTF-8.
-    /// - Throws: 500 for a value that has no JSON.
+    /// - Throws: 500 if a value cannot be encoded.
     package func list<Object>(
         _ objects: [Object],
         in timeLine: TimeLine,
@@ -105,7 +105,7 @@ package final class EncodedObjects<ID: Hashable & Sendable>: Sendable {
                 missing.append((index, stamp))
             }
         }
-        // Else what is noted next would copy all that is held.
+        // Release the references, or recording new entries would copy the whole cache.
         (recent, older) = ([:], [:])
         if !missing.isEmpty {
             let encoded = try APIReply.pieces(missing.map { form(objects[$0.index]) })
@@ -123,7 +123,7 @@ package final class EncodedObjects<ID: Hashable & Sendable>: Sendable {
             return last.json
         }
         let json = Self.array(pieces)
-        // Few bytes are put together as quickly as they are found.
+        // A short list is as fast to build as to look up.
         if json.count >= Self.keptLength {
             last.withLock { $0 = List(timeLine: timeLine, pieces: pieces, json: json) }
         }
@@ -160,7 +160,8 @@ package final class EncodedObjects<ID: Hashable & Sendable>: Sendable {
         return bytes
     }
 
-    /// How many bytes are held, roughly; the last list, which is as long as its pieces, aside.
+    /// The approximate size of the cache in bytes, excluding the last list, which is as large as
+    /// its pieces.
     package var size: Int {
         memory.withLock { memory in
             memory.older.values.reduce(memory.size) { $0 + $1.json.count + Entry.overhead }
@@ -168,7 +169,7 @@ package final class EncodedObjects<ID: Hashable & Sendable>: Sendable {
     }
 }
 
-/// What an engine remembers of its lists.
+/// An engine's caches for list responses.
 package struct EncodedLists: Sendable {
     package let tasks: EncodedObjects<TaskID>
     package let services: EncodedObjects<ServiceID>
@@ -180,7 +181,7 @@ package struct EncodedLists: Sendable {
 }
 
 extension [UInt8] {
-    /// Whether both are one and the same memory.
+    /// Whether both arrays share the same storage.
     fileprivate func isSame(as other: [UInt8]) -> Bool {
         withUnsafeBufferPointer { one in
             other.withUnsafeBufferPointer { $0.baseAddress == one.baseAddress }

@@ -2,7 +2,7 @@ import Machines
 package import SwarmModel
 
 extension EngineView {
-    /// Answers a call that only reads the cluster's state.
+    /// Handles a call that only reads the cluster's state.
     package func reading(
         _ call: Route.Reading,
         _ request: APIRequest,
@@ -32,15 +32,15 @@ extension EngineView {
             return try .json(own.plugins.values.sorted { $0.name < $1.name }.map(\.wireForm))
         case .plugin(let name): return try .json(try own.plugin(name).wireForm)
         case .distribution:
-            // Quickly, so that nobody waits for a registry that is not asked (API-10).
+            // Fail immediately so that the client does not wait for a registry (API-10).
             throw EngineError(
                 status: 403,
-                message: "skep asks no registry: its images are simulated"
+                message: "skep does not contact registries because its images are simulated"
             )
         case .authenticate:
             throw EngineError(
                 status: 401,
-                message: "skep asks no registry: there is nowhere to log in"
+                message: "login is not supported because a simulated cluster has no registry"
             )
         }
     }

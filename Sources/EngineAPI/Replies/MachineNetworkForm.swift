@@ -3,7 +3,7 @@ import Machines
 import SwarmModel
 
 extension MachineNetwork {
-    /// Its JSON, with the containers that are on it.
+    /// Returns the network as JSON, including its attached containers.
     func wireForm(
         _ members: [(container: SingleContainer, endpoint: ContainerEndpoint)],
         _ form: APIForm
@@ -32,7 +32,7 @@ extension MachineNetwork {
         return all.withFamilies(form)
     }
 
-    /// A container on a network, by its id.
+    /// Returns the entry for an attached container, keyed by its ID.
     static func member(
         _ container: SingleContainer,
         _ endpoint: ContainerEndpoint
@@ -52,7 +52,8 @@ extension MachineNetwork {
         )
     }
 
-    /// How many addresses are in use: those of containers, the subnet's own, the gateway's and the highest.
+    /// Returns the number of addresses in use: the containers' plus the network, gateway and
+    /// broadcast addresses.
     func status(_ count: Int) -> JSONValue {
         guard let pool = pools.first, let subnet = InternetSubnet(pool.subnet) else {
             return ["IPAM": [:]]

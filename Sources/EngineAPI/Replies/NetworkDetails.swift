@@ -4,10 +4,10 @@ import Machines
 import SwarmModel
 import SwarmStore
 
-/// What an engine tells of a swarm's network beyond the swarm's own record of it.
+/// The details that an engine adds to the swarm's record of a network.
 ///
-/// Its own containers and load balancer there, the engines that take part, and, where all is asked
-/// for, the services with their tasks.
+/// These are the local containers and load balancer, the peer engines and, in verbose mode, the
+/// services and their tasks.
 struct NetworkDetails {
     let view: EngineView
     let network: Network
@@ -16,14 +16,14 @@ struct NetworkDetails {
     func added(to form: JSONValue, isVerbose: Bool) -> JSONValue {
         let endpoints = ownEndpoints
         if endpoints.isEmpty { return form }
-        // Where a network is in use, its labels are the engine's own copy, which is never absent.
+        // For a network in use, Docker reports its local copy of the labels, which is never null.
         let whole = form.replacing("Containers", .object(endpoints))
             .changing("Labels") { $0 == .null ? [:] : $0 }
             .adding("Peers", peers)
         return isVerbose ? whole.adding("Services", services) : whole
     }
 
-    /// This machine's containers on the network, then its load balancer there.
+    /// This machine's containers on the network, followed by its load balancer.
     private var ownEndpoints: [JSONValue.Member] {
         var members = view.store.tasks(on: node.id)
             .filter { $0.state == .running && !$0.isServiceless }
@@ -63,7 +63,7 @@ struct NetworkDetails {
         ]
     }
 
-    /// The engines that take part in the network.
+    /// The engines that participate in the network.
     private var peers: JSONValue {
         let nodes = view.store.nodes.filter {
             view.snapshot.loadBalancers[$0.id, network.id] != nil
@@ -78,7 +78,7 @@ struct NetworkDetails {
         )
     }
 
-    /// The services on the network by name, with the tasks that answer for each.
+    /// The services on the network by name, with their backend tasks.
     private var services: JSONValue {
         let members = view.store.services.sorted { $0.name < $1.name }
             .compactMap { service -> JSONValue.Member? in

@@ -3,7 +3,7 @@ import Machines
 package import SwarmModel
 import SwarmStore
 
-// Networks: those of the swarm, and those that each engine has by itself.
+// Responses for swarm networks and local networks.
 extension EngineView {
     package func networkList(_ query: QueryItems) throws(EngineError) -> APIReply {
         let filters = try query.filters()
@@ -18,7 +18,7 @@ extension EngineView {
         let locals = own.networks.filter { keeps($0, own, filters) }
         var list: [JSONValue] = []
         for network in swarms { list.append(try wireForm(of: network)) }
-        // Who is on them is told for each alone.
+        // Only the inspect call reports a network's containers.
         list += locals.map { $0.wireForm([], form) }
         return try .json(list)
     }
@@ -45,16 +45,17 @@ extension EngineView {
             throw .notFound("network", reference)
         }
         let reply = try wireForm(of: network, isVerbose: try query.strictFlag("verbose"))
-        // Only managers know.
+        // Only managers know the address usage.
         guard form.has(52), isManager else { return try .json(reply) }
         let status = NetworkStatus(network: network, snapshot: snapshot)
         return try .json(reply.adding("Status", status.form))
     }
 
-    /// When this engine came up, as far as anybody can tell.
+    /// The approximate start time of this engine.
     var engineStart: EngineTime { EngineTime(.zero, epoch: epoch) }
 
-    /// A manager sees all of the swarm's networks, a worker those that its tasks are on.
+    /// The swarm networks that this engine sees: all of them on a manager, and those that its tasks
+    /// use on a worker.
     private var visibleNetworks: [Network] {
         guard let node else { return [] }
         let all = store.networks.filter { !$0.isPredefined }
@@ -65,7 +66,9 @@ extension EngineView {
         return all.filter { here.contains($0.id) || $0.spec.ingress }
     }
 
-    /// Names of the swarm's networks must match whole, as they do in an engine.
+    /// Whether a swarm network matches the filters.
+    ///
+    /// As in Docker, names must match exactly.
     private func keeps(_ network: Network, _ filters: EngineFilters) -> Bool {
         let isUsed = store.services.contains {
             $0.spec.task.networks.contains { $0.target == network.id }
@@ -101,7 +104,7 @@ extension EngineView {
         wishes.isEmpty || wishes.contains(where: fits)
     }
 
-    /// A network of the swarm, with the containers of this machine that are on it.
+    /// Returns a swarm network as JSON, including this machine's containers on it.
     private func wireForm(
         of network: Network,
         isVerbose: Bool = false
@@ -116,7 +119,7 @@ extension EngineView {
 }
 
 extension JSONValue {
-    /// A network that says of IPv4, too, whether it is on (since 1.48).
+    /// Adds `EnableIPv4` to a network, which exists since API 1.48.
     func withFamilies(_ form: APIForm) -> JSONValue {
         guard form.has(48) else { return self }
         return .object(
@@ -128,7 +131,7 @@ extension JSONValue {
 }
 
 extension JSONValue {
-    /// A value as it would be sent.
+    /// Converts a value to the JSON that would be sent for it.
     init(encoding value: some Encodable) throws(EngineError) {
         do throws(JSONError) {
             self = try JSONParser.parse(try Self.bytes(of: value))
@@ -145,7 +148,7 @@ extension JSONValue {
         }
     }
 
-    /// The object with one member's value replaced, in its place.
+    /// Returns the object with one member's value replaced, keeping the member order.
     func replacing(_ key: String, _ value: JSONValue) -> JSONValue {
         changing(key) { _ in value }
     }

@@ -3,9 +3,9 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// How many addresses of a network's subnets are in use (since 1.52).
+/// The number of addresses in use in a network's subnets (since API 1.52).
 ///
-/// An engine counts the subnet's own address and the highest one as well.
+/// Docker also counts the network and broadcast addresses.
 ///
 /// - Source: moby daemon/libnetwork/ipams/defaultipam, `allocationStatus`.
 struct NetworkStatus {
@@ -28,7 +28,7 @@ struct NetworkStatus {
         return ["IPAM": subnets.isEmpty ? [:] : ["Subnets": .object(subnets)]]
     }
 
-    /// Of a network of one machine: of so many addresses, that many are in use.
+    /// Returns the status of a local network in which `inUse` of `count` addresses are used.
     static func form(of subnet: String, inUse: Int, of count: Int) -> JSONValue {
         [
             "IPAM": [
@@ -46,7 +46,7 @@ struct NetworkStatus {
     }
 
     private static func form(_ used: Set<InternetAddress>, in range: InternetSubnet) -> JSONValue {
-        // An engine says so many at most.
+        // Docker caps the count at this value.
         let room = range.hostBits < 63 ? 1 << range.hostBits : Int.max
         return [
             "IPsInUse": JSONValue(used.count),
@@ -54,7 +54,7 @@ struct NetworkStatus {
         ]
     }
 
-    /// Of services, tasks and nodes.
+    /// The addresses that services, tasks and nodes use.
     private var addresses: Set<InternetAddress> {
         let store = snapshot.store
         var texts = store.services.flatMap { $0.endpoint?.virtualIPs ?? [] }

@@ -2,7 +2,7 @@ import Machines
 import SwarmModel
 
 extension MachinePlugin {
-    /// A plugin as `GET /plugins` has it.
+    /// The plugin as `GET /plugins` reports it.
     var wireForm: JSONValue {
         [
             "Id": .string(id),
@@ -18,7 +18,7 @@ extension MachinePlugin {
         ]
     }
 
-    /// A plugin's own file may write its keys small; the engine does not.
+    /// Capitalizes keys as Docker does, because a plugin's config file may use lowercase keys.
     private static func shown(_ value: JSONValue) -> JSONValue {
         switch value {
         case .array(let elements): .array(elements.map(shown))

@@ -1,9 +1,9 @@
 import Basics
 package import SwarmModel
 
-/// What `insertDefaults=true` adds to a service (OBJ-42, API-7).
+/// The defaults that `insertDefaults=true` adds to a service (OBJ-42, API-7).
 enum ShownDefaults {
-    /// A service with its defaults; blocks that are empty are there, too.
+    /// Returns a service with its defaults filled in, including empty blocks.
     static func filled(in service: Service, epoch: WallTime) throws(EngineError) -> JSONValue {
         var shown = service
         shown.spec = service.spec.withDefaults
@@ -19,7 +19,7 @@ enum ShownDefaults {
 }
 
 extension JSONValue {
-    /// The object with one member changed; the same where it has no such member.
+    /// Returns the object with one member changed, or unchanged if it has no such member.
     package func changing(_ key: String, _ change: (JSONValue) -> JSONValue) -> JSONValue {
         guard case .object(let members) = self else { return self }
         return .object(
@@ -27,14 +27,14 @@ extension JSONValue {
         )
     }
 
-    /// The object with a member more, unless it has one of that key.
+    /// Returns the object with a member added, unless the key already exists.
     package func adding(_ key: String, _ value: @autoclosure () -> JSONValue) -> JSONValue {
         guard case .object(let members) = self, !members.contains(where: { $0.key == key })
         else { return self }
         return .object(members + [Member(key: key, value: value())])
     }
 
-    /// The object with a member set, whatever it was.
+    /// Returns the object with a member added or replaced.
     func setting(_ key: String, _ value: JSONValue) -> JSONValue {
         let folded = key.lowercased()
         return .object(

@@ -2,7 +2,7 @@ import Basics
 package import SwarmModel
 import SwarmStore
 
-// Lists and single objects of the swarm, as their calls answer.
+// The list and inspect responses for swarm objects.
 extension EngineView {
     // MARK: - Nodes
 
@@ -62,7 +62,7 @@ extension EngineView {
         var nodes: [NodeID] = []
         for name in filters["node"] { nodes.append(try node(name).id) }
         let wishes = try TaskFilters(engine: filters, services: services, nodes: nodes)
-        // Places of containers that no swarm started are none to clients.
+        // Network attachment tasks for standalone containers are hidden from clients.
         let tasks = store.tasks(keptBy: wishes).filter { !$0.isServiceless }
         let json = try lists.tasks.list(tasks, in: timeLine) {
             $0.id

@@ -2,7 +2,7 @@ import Basics
 package import SwarmModel
 import SwarmStore
 
-// The swarm itself.
+// Responses for the swarm itself.
 extension EngineView {
     func swarmReply() throws(EngineError) -> APIReply {
         try requireManager()
@@ -24,7 +24,7 @@ extension EngineView {
         return try .json(["UnlockKey": .string(store.cluster.unlockKey ?? "")] as JSONValue)
     }
 
-    /// `POST /swarm/update` without its rotations.
+    /// `POST /swarm/update`, excluding token and key rotation.
     package func updateCluster(_ request: APIRequest) throws(EngineError) -> ClusterCommand {
         let body = try request.json()
         let version = try request.target.query.version(of: "swarm")
@@ -35,8 +35,9 @@ extension EngineView {
         else {
             throw EngineError(
                 status: 501,
-                message: "skep's nodes are simulated and have no certificates: a swarm's authority "
-                    + "is its own, and can only be rotated"
+                message: "custom and external CAs are not supported because skep's nodes are "
+                    + "simulated and have no certificates. The swarm's own CA can only be "
+                    + "rotated"
             )
         }
         let wanted = try APIRequest.decode(EngineClusterSpec.self, from: body)

@@ -4,14 +4,15 @@ import Machines
 package import SwarmModel
 import SwarmStore
 
-/// What the program says of itself.
+/// The identity that the simulated engine reports.
 package struct EngineIdentity: Hashable, Sendable {
-    /// The program's version.
+    /// skep's version.
     package var version: String
 
     package init(version: String) { self.version = version }
 
-    /// Said wherever an engine tells its version, so that nobody takes this for a real one.
+    /// The engine version in every response, marked so that it cannot be mistaken for a real
+    /// engine's.
     package var engineVersion: String { "skep-\(version)-simulated" }
 }
 
@@ -100,7 +101,9 @@ extension EngineView {
         return try .json(fitted(info).adding("Swarm", swarm))
     }
 
-    /// The disk of a simulated machine, as its node's description has none.
+    /// The disk size of a simulated machine.
+    ///
+    /// Node descriptions do not include a disk size.
     package static let diskSize: Int64 = 64_000_000_000
 
     private var usedSpace: Int64 {
@@ -109,7 +112,7 @@ extension EngineView {
             + volumes.reduce(0) { $0 + Int64(own.size(ofVolume: $1.name)) }
     }
 
-    /// What an engine says of itself in the form of the client's version.
+    /// Adapts the engine's info to the client's API version.
     private func fitted(_ info: JSONValue) -> JSONValue {
         var info = info
         if form.has(45) { info = info.adding("CDISpecDirs", []) }
@@ -201,7 +204,7 @@ extension EngineView {
             .adding("Cluster", cluster)
     }
 
-    /// How many containers the machine has, and how many of them run or are paused.
+    /// The number of containers on the machine: total, running and paused.
     var containerCounts: (all: Int, running: Int, paused: Int) {
         let single = engine?.listed ?? []
         let tasks = (node.map { store.tasks(on: $0.id) } ?? [])
@@ -213,7 +216,7 @@ extension EngineView {
         )
     }
 
-    /// The words of the `Swarm` header of a ping.
+    /// The value of the `Swarm` header in a ping response.
     package var swarmStateWord: String {
         guard node != nil else { return "inactive" }
         if isLocked { return "locked" }

@@ -3,14 +3,15 @@ import Machines
 package import SwarmModel
 import SwarmStore
 
-// Named volumes; each node has its own.
+// Responses for named volumes, which are local to each node.
 extension EngineView {
-    /// A volume of the machine, whether the swarm's store knows of it or its engine alone.
+    /// A volume on the machine, recorded either in the swarm's store or only in the engine.
     struct ListedVolume {
         let name: String
         let driver: String
         let labels: [String: String]
-        /// Where the swarm's store has it; `nil` = the engine alone has it.
+        /// The node under which the swarm's store records the volume, or `nil` if only the engine
+        /// has it.
         let node: NodeID?
         let form: JSONValue
     }
@@ -41,7 +42,7 @@ extension EngineView {
             .sorted { $0.name < $1.name }
     }
 
-    /// The volumes that a container of this machine has mounted, running or not.
+    /// The volumes that this machine's containers mount, including stopped containers.
     private var mountedVolumes: Set<String> {
         var names = Set((engine?.listed ?? []).flatMap { $0.mounts.map(\.name) })
         guard let node else { return names }
@@ -79,9 +80,11 @@ extension EngineView {
         return try .json(volume.form)
     }
 
-    /// What a client wants a new volume to be; `name` is for one that it gave none.
+    /// Parses a request to create a volume.
     ///
-    /// - Throws: 400 for names that no folder may have, 404 for drivers that there are not.
+    /// `name` is used if the request has no name.
+    ///
+    /// - Throws: 400 for a name that is not a valid directory name, or 404 for an unknown driver.
     package func newVolume(
         _ request: APIRequest,
         name other: String
@@ -103,9 +106,10 @@ extension EngineView {
         return try APIRequest.decode([String: String].self, from: value)
     }
 
-    /// Where a volume is kept: in the swarm's store, or by the engine alone.
+    /// Returns the node under which the swarm's store records a volume, or `nil` if only the engine
+    /// has it.
     ///
-    /// - Throws: 404 for one that there is not.
+    /// - Throws: 404 if the volume does not exist.
     package func keeper(ofVolume name: String) throws(EngineError) -> NodeID? {
         guard let volume = volumes.first(where: { $0.name == name }) else {
             throw EngineError(status: 404, message: "get \(name): no such volume")
@@ -113,9 +117,9 @@ extension EngineView {
         return volume.node
     }
 
-    /// The volumes that a prune takes away.
+    /// Returns the volumes that a prune removes.
     ///
-    /// Since 1.42 those only that were given no name, unless all are asked for.
+    /// Since API 1.42, only anonymous volumes are removed unless the `all` filter is set.
     package func unusedVolumes(
         _ query: QueryItems,
         version: APIVersion

@@ -3,19 +3,22 @@ package import Machines
 package import SwarmModel
 
 extension BuildOrder {
-    /// Reads a `POST /build`.
+    /// Parses a `POST /build` request.
     ///
-    /// - Throws: 400 for what is no context, or a Dockerfile that is none.
+    /// - Throws: 400 for an invalid build context or Dockerfile.
     package init(_ request: APIRequest, at now: WallTime) throws(EngineError) {
         let query = request.target.query
         if query["version"] == "2" {
             throw EngineError(
                 status: 501,
-                message: "skep builds as the classic builder does: set DOCKER_BUILDKIT=0"
+                message: "skep supports only the classic builder. Set DOCKER_BUILDKIT=0"
             )
         }
         if let remote = query["remote"], !remote.isEmpty {
-            throw EngineError(status: 501, message: "skep fetches nothing from anywhere: \(remote)")
+            throw EngineError(
+                status: 501,
+                message: "skep cannot fetch the remote build context \(remote)"
+            )
         }
         if let platform = query["platform"], !platform.isEmpty {
             let parts = platform.split(separator: "/")
@@ -69,7 +72,7 @@ extension BuildOrder {
 }
 
 extension BuildNews {
-    /// A line of the answer.
+    /// One line of the response.
     package var wireForm: JSONValue {
         switch self {
         case .text(let text): ["stream": .string(text)]

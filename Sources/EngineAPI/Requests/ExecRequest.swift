@@ -1,7 +1,7 @@
 import Machines
 package import SwarmModel
 
-/// What a client wants to run in a container.
+/// A request to run a command in a container.
 package struct ExecRequest: Hashable, Sendable {
     package var words: [String]
     package var isTerminal: Bool
@@ -10,9 +10,9 @@ package struct ExecRequest: Hashable, Sendable {
     package var user: String
     package var directory: String
 
-    /// Reads the body of `POST /containers/ID/exec`.
+    /// Parses the body of `POST /containers/ID/exec`.
     ///
-    /// - Throws: 400 for a body that is none, or names no command.
+    /// - Throws: 400 if the body is invalid or has no command.
     package init(_ request: APIRequest) throws(EngineError) {
         let body = try request.json()
         words = body["Cmd"]?.elements.compactMap(\.text) ?? []
@@ -26,7 +26,7 @@ package struct ExecRequest: Hashable, Sendable {
         }
     }
 
-    /// Sixty-four digits for the so-many-th command, in that container.
+    /// Returns the 64-digit ID of the exec with this sequence number in a container.
     package static func id(_ container: ContainerID, _ number: UInt64) -> String {
         StableDigits.text(of: "exec \(container) \(number)")
     }

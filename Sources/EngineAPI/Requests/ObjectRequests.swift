@@ -4,7 +4,7 @@ import Machines
 package import SwarmModel
 import SwarmStore
 
-// What clients ask of nodes, secrets, configs and networks, as commands.
+// Converts requests for nodes, secrets, configs and networks into cluster commands.
 extension EngineView {
     // MARK: - Nodes
 
@@ -47,7 +47,9 @@ extension EngineView {
         return .createSecret(try APIRequest.decode(EngineSecretRequest.self, from: body).spec)
     }
 
-    /// Changes a secret's labels; its data, where it is not `held`, is compared by its size.
+    /// Updates a secret's labels.
+    ///
+    /// If `held` is `nil`, the data is compared only by size.
     package func updateSecret(
         _ reference: String,
         _ request: APIRequest,
@@ -66,8 +68,8 @@ extension EngineView {
             name: wanted.name,
             hasSameData: wanted.data.isEmpty ? nil : isSame
         )
-        // Managers look at the data first, and then at the version (swarmkit:
-        // manager/controlapi/secret.go, `UpdateSecret`).
+        // Managers check the data before the version (swarmkit: manager/controlapi/secret.go,
+        // `UpdateSecret`).
         if let refusal { throw refusal }
         return .updateSecret(secret.id, version: version, labels: wanted.labels)
     }
@@ -117,7 +119,7 @@ extension EngineView {
 
     // MARK: - Networks
 
-    /// Whether a network is to be the swarm's, and not one machine's.
+    /// Whether the requested network has swarm scope rather than local scope.
     package static func isSwarms(_ body: JSONValue) -> Bool {
         body["Driver"]?.text == "overlay" || body["Scope"]?.text == "swarm"
     }
@@ -137,7 +139,7 @@ extension EngineView {
                     + "the network from a manager node."
             )
         }
-        // Here the engine answers 500 outside of a swarm, not 503 (API-8).
+        // Outside a swarm, Docker returns 500 for this call instead of 503 (API-8).
         do throws(EngineError) {
             try requireManager()
         } catch {
@@ -147,7 +149,7 @@ extension EngineView {
             throw EngineError(status: 409, message: "network with name \(name) already exists")
         }
         let spec = try APIRequest.decode(NetworkSpec.self, from: body)
-        // The engine reads subnets before the managers do, and has words of its own.
+        // The engine validates subnets before the managers do, with its own message.
         for pool in spec.subnets where !pool.subnet.isEmpty && InternetSubnet(pool.subnet) == nil {
             throw EngineError(
                 status: 400,
@@ -163,7 +165,7 @@ extension EngineView {
         return .removeNetwork(try network(reference).id)
     }
 
-    /// The networks that a prune takes away: those of the user's own that nobody is on.
+    /// Returns the networks that a prune removes, which are the unused user-defined networks.
     package func unusedNetworks(_ query: QueryItems) throws(EngineError) -> [Network] {
         let filters = try query.filters()
         try filters.check(accepted: ["label", "label!", "until"])
@@ -183,6 +185,6 @@ extension EngineView {
 }
 
 extension Network {
-    /// Whether the swarm made it for networks that each node has by itself.
+    /// Whether the swarm created the network to represent a predefined local network.
     var isPredefined: Bool { spec.labels["com.docker.swarm.predefined"] == "true" }
 }

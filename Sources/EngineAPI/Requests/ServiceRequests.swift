@@ -2,13 +2,13 @@ import Basics
 package import SwarmModel
 import SwarmStore
 
-// What clients ask of services, as commands.
+// Converts service requests into cluster commands.
 extension EngineView {
     package func createService(_ request: APIRequest) throws(EngineError) -> ClusterCommand {
         let body = try request.json()
         try requireManager()
         var spec = try serviceSpec(body)
-        // The engine fills this in, and clients get to see it.
+        // Docker fills in this default, and clients can see it.
         if spec.task.container.isolation.isEmpty { spec.task.container.isolation = "default" }
         return .createService(spec)
     }
@@ -39,7 +39,7 @@ extension EngineView {
         return .removeService(try service(reference).id)
     }
 
-    /// The spec that a body holds, with ids in the place of networks' names.
+    /// Decodes the spec in a request body, replacing network names with IDs.
     private func serviceSpec(_ body: JSONValue) throws(EngineError) -> ServiceSpec {
         let template = body["TaskTemplate"]
         let hasOther = template?["PluginSpec"]?.isObject ?? false
@@ -58,7 +58,9 @@ extension EngineView {
         return spec
     }
 
-    /// Networks may be called by name, and older clients name them beside the template.
+    /// Resolves network names to IDs.
+    ///
+    /// Older clients list networks outside the task template.
     private func withNetworkIDs(_ body: JSONValue) throws(EngineError) -> JSONValue {
         guard let template = body["TaskTemplate"] else { return body }
         var networks = template["Networks"]?.elements ?? []
@@ -72,7 +74,9 @@ extension EngineView {
         return body.setting("TaskTemplate", template.setting("Networks", .array(resolved)))
     }
 
-    /// An engine says 500 here, not 404: the service is not what could not be found.
+    /// Resolves a network.
+    ///
+    /// Docker returns 500 instead of 404 here, because the missing object is not the service.
     private func networkID(of reference: String) throws(EngineError) -> String {
         do throws(EngineError) {
             return try network(reference).id.description
@@ -86,7 +90,7 @@ extension EngineView {
 }
 
 extension ServiceSpec {
-    /// Takes out what the client's version does not have, as an engine does.
+    /// Removes the fields that the client's API version does not have, as Docker does.
     ///
     /// - Source: moby daemon/server/router/swarm/helpers.go, `adjustForAPIVersion`.
     fileprivate mutating func drop(laterThan form: APIForm) {

@@ -1,8 +1,9 @@
 import SwarmModel
 
-/// Words in specs that an engine refuses by itself, before the managers see them, in its own words.
+/// Validates the enumerated values in specs that the engine rejects with its own messages before
+/// the managers see them.
 enum SpecWords {
-    /// - Throws: 400 for the first word that is none of those it may be.
+    /// - Throws: 400 for the first invalid value.
     static func check(service spec: JSONValue) throws(EngineError) {
         for key in ["UpdateConfig", "RollbackConfig"] {
             guard let update = spec[key] else { continue }
@@ -49,7 +50,7 @@ enum SpecWords {
         }
     }
 
-    /// - Throws: 400 for a role or an availability that there is not.
+    /// - Throws: 400 for an unknown role or availability.
     static func check(node spec: JSONValue) throws(EngineError) {
         try check(
             spec["Role"],

@@ -2,11 +2,11 @@ import Basics
 package import SwarmModel
 import SwarmStore
 
-// What clients ask of the swarm as a whole.
+// Converts swarm-level requests into cluster commands.
 extension EngineView {
-    /// A machine that begins a swarm.
+    /// Returns the first node of a new swarm.
     ///
-    /// - Throws: 400 for an address that is none; 503 for a machine that is in a swarm.
+    /// - Throws: 400 for an invalid address, or 503 if the machine is already in a swarm.
     package func firstNode(_ body: JSONValue) throws(EngineError) -> NewNode {
         try Self.checkAddress(body["AdvertiseAddr"]?.text ?? "")
         if isLocked { throw .swarmLocked }
@@ -19,7 +19,7 @@ extension EngineView {
         )
     }
 
-    /// - Throws: what an engine says of pools, sizes and ports that cannot be.
+    /// - Throws: Docker's error for an invalid address pool, subnet size or port.
     private static func checkNetworks(_ body: JSONValue) throws(EngineError) {
         let size = body["SubnetSize"]?.integer ?? 0
         for pool in body["DefaultAddrPool"]?.elements.compactMap(\.text) ?? [] {
@@ -51,7 +51,9 @@ extension EngineView {
         }
     }
 
-    /// The settings that a swarm begins with: what is zero or absent keeps its default.
+    /// Returns the initial settings of a swarm.
+    ///
+    /// Zero or missing values keep their defaults.
     package func firstSpec(_ body: JSONValue) -> ClusterSpec {
         var spec = store.cluster.spec
         let wanted = body["Spec"]
@@ -78,8 +80,8 @@ extension EngineView {
         if kept > 0 { spec.raft.keepOldSnapshots = UInt64(kept) }
         let slow = raft?["LogEntriesForSlowFollowers"]?.integer ?? 0
         if slow > 0 { spec.raft.slowFollowerEntries = UInt64(slow) }
-        // An empty pool is another thing than none: managers name their own only for the second,
-        // and mind a size only beside a pool.
+        // An empty pool differs from a missing pool. Managers report their default pool only if it
+        // is missing, and use the subnet size only if a pool is given.
         let pool = body["DefaultAddrPool"] ?? .null
         let subnets = pool.elements.compactMap(\.text)
         if !subnets.isEmpty { spec.defaultAddressPool = subnets }
@@ -95,7 +97,7 @@ extension EngineView {
         return spec
     }
 
-    /// A machine that joins the swarm that others are in.
+    /// Returns the command that joins this machine to the existing swarm.
     package func join(_ body: JSONValue) throws(EngineError) -> ClusterCommand {
         try Self.checkAddress(body["AdvertiseAddr"]?.text ?? "")
         if node != nil { throw .alreadyInSwarm }
@@ -111,7 +113,7 @@ extension EngineView {
             )
         }
         let hosts = remote.map { Self.host(of: $0) }
-        // Machines of one network know each other by name, too.
+        // Machines on the same network can also resolve each other by name.
         let manager = store.nodes.first {
             $0.manager != nil
                 && (hosts.contains($0.status.address) || hosts.contains($0.description.hostname))
@@ -146,7 +148,9 @@ extension EngineView {
         return parts.count == 2 ? String(parts[0]) : address
     }
 
-    /// Names of interfaces would be fine, too, but simulated machines do not tell theirs.
+    /// Validates an advertise address.
+    ///
+    /// Docker also accepts interface names, but simulated machines have only `eth0`.
     private static func checkAddress(_ address: String) throws(EngineError) {
         if address.isEmpty { return }
         let parts = host(of: address).split(separator: ".", omittingEmptySubsequences: false)

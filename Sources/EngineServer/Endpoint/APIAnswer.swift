@@ -1,32 +1,38 @@
 import EngineAPI
 
-/// What a request is answered with.
+/// The response to a request.
 enum APIAnswer: Sendable {
     case reply(APIReply)
     case stream(APIStream)
     case hijack(APIHijack)
 }
 
-/// An answer whose content comes piece by piece, as fast as the client takes it.
+/// A streamed response, produced as fast as the client reads it.
 struct APIStream: Sendable {
-    /// `nil` = none is named.
+    /// `nil` to omit the `Content-Type` header.
     var contentType: String?
-    /// Asked for the next piece only when the last one is on its way; ends the answer.
+    /// The chunks of the body.
+    ///
+    /// Each is requested after the previous one was sent, and the response ends with the stream.
     var pieces: AsyncStream<[UInt8]>
     var headers: [APIReply.Header] = []
 }
 
-/// A connection that becomes the client's own: raw bytes in both directions.
+/// A hijacked connection, which carries raw bytes in both directions.
 struct APIHijack: Sendable {
     var contentType: String
-    /// Runs until the connection is to be closed.
+    /// Serves the connection, which is closed when this returns.
     var run: @Sendable (RawConnection) async -> Void
 }
 
-/// Both directions of a connection without HTTP.
+/// A bidirectional connection without HTTP.
 struct RawConnection: Sendable {
-    /// What the client sends; ends when it sends no more, which does not mean that it is gone.
+    /// The bytes from the client.
+    ///
+    /// The stream ends on a half-close, when the client may still be reading.
     var input: AsyncStream<[UInt8]>
-    /// Sends bytes and waits until the system has them; `false` when the client is gone.
+    /// Sends bytes and waits until the OS accepts them.
+    ///
+    /// Returns `false` if the client has disconnected.
     var write: @Sendable ([UInt8]) async -> Bool
 }

@@ -3,13 +3,14 @@ package import SwarmModel
 package import SwarmStore
 
 extension ClusterSession {
-    /// What the image of the task that answered says for a path, as its catalogue has it.
+    /// Returns the page that the image catalog defines for a path, for the task that served a
+    /// request.
     ///
     /// - Parameters:
-    ///   - report: the request, which has one answer.
-    ///   - path: what was asked for.
-    ///   - store: the cluster when it was sent.
-    /// - Returns: the page; `nil` if the image has none there.
+    ///   - report: the report of a request with a single response.
+    ///   - path: the requested path.
+    ///   - store: the cluster's state when the request was sent.
+    /// - Returns: the page, or `nil` if the image has none at that path.
     package func page(
         of report: RequestReport,
         path: String,

@@ -1,12 +1,12 @@
 import EngineAPI
 
 extension EngineEndpoint {
-    /// The longest body of a command that is carried out at once.
+    /// The maximum body size of a command that is handled inline.
     private static let bodyMaximum = 65_536
 
-    /// Whether the answer takes so little time that nobody is held up who waits for it.
+    /// Whether the request is fast enough to handle inline without delaying other clients.
     ///
-    /// A command waits for the disk, but no longer than whoever reads the cluster waits for it.
+    /// A command waits for the disk, but readers of the cluster would wait for that write anyway.
     func isBrief(_ request: APIRequest) -> Bool {
         switch Route.find(request.method, request.target.parts)?.cost {
         case .brief: true

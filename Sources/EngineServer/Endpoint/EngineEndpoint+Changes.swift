@@ -5,13 +5,13 @@ import Machines
 import SwarmModel
 
 extension EngineEndpoint {
-    /// The plain data of a secret, to be compared with what a client sends.
+    /// Returns a secret's plaintext, for comparison with the data that a client sends.
     private func data(of secret: String, _ view: EngineView) async -> [UInt8]? {
         guard let id = try? view.secret(secret).id else { return nil }
         return await (session as? any MachineSession)?.plainData(of: id)
     }
 
-    /// Carries out what changes an object of the swarm.
+    /// Handles a call that changes a swarm object.
     func carriedOut(
         _ call: Route.Change,
         _ request: APIRequest,
@@ -73,7 +73,7 @@ extension EngineEndpoint {
         }
     }
 
-    /// Carries a command out as this machine's engine takes it in.
+    /// Performs a command through this machine's engine.
     func perform(
         _ command: ClusterCommand,
         _ view: EngineView

@@ -5,7 +5,7 @@ import Machines
 import SwarmModel
 import SwarmStore
 
-// What is done to containers behind the swarm's back: it learns of it, and replaces the task.
+// Direct actions on task containers. The swarm detects the change and replaces the task.
 extension EngineEndpoint {
     func removed(
         _ name: String,
@@ -42,13 +42,12 @@ extension EngineEndpoint {
             if container.isRunning { return .empty(304) }
             throw .notStartedAgain
         case .stop, .restart:
-            // Stopping what has stopped is fine with the engine.
+            // Docker does not treat stopping a stopped container as an error.
             guard container.isRunning else {
                 if act == .stop { return .empty(304) }
                 throw .notStartedAgain
             }
-            // A container that is stopped to be started anew is lost to the swarm all the same:
-            // its agent sees the process end, and the task with it.
+            // A restart also ends the task, because the agent sees the process exit.
             try await stop(container, query, view)
             return .empty(204)
         case .pause, .unpause:
@@ -58,16 +57,20 @@ extension EngineEndpoint {
                     message: "Container \(container.id) is not running"
                 )
             }
-            throw .cannot("pause a simulated container's process: docker container stop ends it")
+            throw .cannot(
+                "pause a simulated container's process. Use docker container stop to stop it"
+            )
         case .rename:
-            throw .cannot("rename a task's container: the swarm knows it by its name")
+            throw .cannot("rename a task's container because the swarm identifies it by name")
         case .update:
-            throw .cannot("change a task's container: docker service update changes its service")
+            throw .cannot(
+                "update a task's container. Use docker service update to change its service"
+            )
         case .kill: return .empty(204)
         }
     }
 
-    /// Asks the process to end and waits until it has.
+    /// Stops the container's process and waits for it to exit.
     private func stop(
         _ container: ContainerView,
         _ query: QueryItems,
@@ -81,7 +84,7 @@ extension EngineEndpoint {
                     message: "strconv.Atoi: parsing \"\(text)\": invalid syntax"
                 )
             }
-            // Less than nothing means for ever.
+            // A negative timeout waits indefinitely.
             grace = seconds < 0 ? .seconds(1_000_000_000) : .seconds(seconds)
         }
         await feed.publish(container.event("kill", ["signal": "15"], at: view.snapshot))
@@ -117,7 +120,7 @@ extension EngineEndpoint {
         return .empty(204)
     }
 
-    /// Returns when a container's process has ended, or the client waits no longer.
+    /// Waits until a container's process exits or the client disconnects.
     private func ended(_ container: ContainerView) async {
         guard let machines = session as? any MachineSession, let node = container.task.nodeID
         else { return }
@@ -127,7 +130,7 @@ extension EngineEndpoint {
         }
     }
 
-    /// Removes what does not run: the swarm's containers that have ended, and the machine's own.
+    /// Removes stopped containers, both task containers and standalone containers.
     func prunedContainers(
         _ query: QueryItems,
         _ view: EngineView
@@ -160,13 +163,15 @@ extension EngineEndpoint {
 }
 
 extension EngineError {
-    /// Says what skep does not do, and what does it instead.
+    /// Returns an error for an unsupported operation.
+    ///
+    /// `text` names the operation and any alternative.
     static func cannot(_ text: String) -> EngineError {
-        EngineError(status: 501, message: "skep does not \(text)")
+        EngineError(status: 501, message: "skep cannot \(text)")
     }
 
-    /// Said to who wants a container that has ended to run again.
+    /// The error for an attempt to start a task's container after it has exited.
     static let notStartedAgain = cannot(
-        "start a task's container again: the swarm has a new task in its place"
+        "restart a task's container because the swarm has replaced it with a new task"
     )
 }

@@ -4,9 +4,9 @@ import EngineAPI
 import SwarmModel
 import SwarmStore
 
-// Containers of this machine, as lists and inspections show them.
+// Listing and inspection of this machine's containers.
 extension EngineEndpoint {
-    /// What this machine's engine knows; an empty engine on a machine that is in no swarm.
+    /// Returns the state of this machine's engine, which is empty if the machine is not in a swarm.
     func machineReading(_ view: EngineView) async -> MachineInfo {
         guard let node = view.node, let machines = session as? any MachineSession else {
             return MachineInfo(isPoweredOn: true)
@@ -27,7 +27,7 @@ extension EngineEndpoint {
         return await machines.image(named: reference)
     }
 
-    /// Answers what is asked of containers.
+    /// Handles a container call.
     func containerReply(
         _ call: Route.Container,
         _ request: APIRequest,
@@ -62,12 +62,20 @@ extension EngineEndpoint {
         case .connect, .disconnect:
             let body = try request.json()
             _ = try await container(body["Container"]?.text ?? "", view)
-            throw .cannot("move a task's container: docker service update --network-add does it")
+            throw .cannot(
+                """
+                change the networks of a task's container. Use docker service update \
+                --network-add
+                """
+            )
         case .changes(let name), .export(let name), .files(let name), .fileStatus(let name),
             .putFiles(let name):
             _ = try await container(name, view)
             throw .cannot(
-                "copy files of a task's container: docker exec CONTAINER cat FILE shows one"
+                """
+                copy files to or from a task's container. Use docker exec CONTAINER cat FILE to \
+                print a file
+                """
             )
         }
     }

@@ -5,9 +5,9 @@ import Machines
 import SwarmModel
 import SwarmStore
 
-// Images: none is fetched from anywhere, but what is made here is kept.
+// Image calls. No image is downloaded, but locally created images are stored.
 extension EngineEndpoint {
-    /// Answers what is asked of images.
+    /// Handles an image call.
     func imageReply(
         _ call: Route.Image,
         _ request: APIRequest,
@@ -46,7 +46,7 @@ extension EngineEndpoint {
         _ view: EngineView
     ) async throws(EngineError) -> APIReply {
         let image = try view.own.images.find(name)
-        // The swarm's containers need their images as much as the machine's own.
+        // Task containers block the removal of an image, just like standalone containers.
         let user = await containers(view).first {
             $0.isRunning && ImageID.text(of: $0.task.image) == image.id
         }
@@ -100,7 +100,7 @@ extension EngineEndpoint {
         )
     }
 
-    // MARK: - Files of images
+    // MARK: - Image archives
 
     private func saved(_ names: [String], _ view: EngineView) async throws(EngineError) -> APIReply
     {
@@ -112,7 +112,9 @@ extension EngineEndpoint {
         )
     }
 
-    /// What is wrong with an archive is told within an answer that has begun.
+    /// Loads an image archive.
+    ///
+    /// Errors are reported in the body of a 200 response.
     private func loaded(
         _ request: APIRequest,
         _ view: EngineView
@@ -135,7 +137,7 @@ extension EngineEndpoint {
         return APIReply(status: 200, contentType: APIReply.jsonType, body: lines)
     }
 
-    /// `POST /images/create`: acts out how an image is pulled, or makes one of files.
+    /// `POST /images/create`, which simulates a pull or imports an archive.
     func pulled(_ request: APIRequest, _ view: EngineView) async throws(EngineError) -> APIAnswer {
         let query = request.target.query
         if query["fromImage"] ?? "" == "", query["fromSrc"] != nil {
@@ -152,8 +154,8 @@ extension EngineEndpoint {
         guard let image = await image(pull.reference) else {
             throw EngineError(
                 status: 404,
-                message: "manifest for \(pull.reference) not found: manifest unknown: skep's "
-                    + "catalogue has no such image"
+                message: "manifest for \(pull.reference) not found: manifest unknown: the image "
+                    + "is not in skep's catalog"
             )
         }
         let steps = pull.steps(image, isPresent: view.own.images.lookUp(pull.reference) != nil)
@@ -166,7 +168,8 @@ extension EngineEndpoint {
                 pieces: AsyncStream {
                     guard let step = await walk.next() else { return nil }
                     guard await pause.wait(step.after) else { return nil }
-                    // Clients look for the image as soon as they have read the last line.
+                    // Add the image first, because clients look it up as soon as they read the last
+                    // line.
                     if await walk.isAtEnd {
                         try? await engine.change { engine, now throws(EngineError) in
                             engine.adopt(image, digest: pull.digest, isPull: true, at: now)
@@ -178,14 +181,14 @@ extension EngineEndpoint {
         )
     }
 
-    /// `docker import`: the files come in the request.
+    /// `docker import`, with the archive in the request body.
     private func imported(
         _ request: APIRequest,
         _ view: EngineView
     ) async throws(EngineError) -> APIReply {
         let query = request.target.query
         guard query["fromSrc"] == "-" else {
-            throw .cannot("fetch anything: docker import FILE takes a file")
+            throw .cannot("import from a URL. Use docker import FILE")
         }
         var wish = MachineEngine.Commit()
         wish.changes = query.all("changes")
@@ -230,7 +233,7 @@ extension EngineEndpoint {
     }
 }
 
-/// Steps that are taken one by one.
+/// An iterator over the steps of a pull.
 private actor Walk {
     private var rest: ArraySlice<ImagePull.Step>
 
@@ -241,7 +244,7 @@ private actor Walk {
 }
 
 extension AsyncStream where Element == [UInt8] {
-    /// A stream of one piece.
+    /// Creates a stream with a single chunk.
     init(once piece: [UInt8]) {
         self.init { continuation in
             continuation.yield(piece)

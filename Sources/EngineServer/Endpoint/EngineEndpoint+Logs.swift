@@ -4,9 +4,9 @@ import EngineAPI
 import SwarmModel
 import SwarmStore
 
-// Logs, line by line as clients ask for them.
+// Log streaming.
 extension EngineEndpoint {
-    /// Logs that only a manager can collect.
+    /// Returns service or task logs, which only a manager can collect.
     func managedLogs(
         _ request: APIRequest,
         _ view: EngineView,
@@ -35,7 +35,7 @@ extension EngineEndpoint {
         let gaps = isFromNodes ? LogGaps(of: subject.target, in: view) : nil
         let reader = FrameReader(session: session, request: wanted, framing, gaps)
         return APIStream(
-            // Older clients get none, as from an engine of their time.
+            // Older API versions send no content type.
             contentType: request.target.version >= APIVersion(1, 42)
                 ? Self.rawType(isTerminal: subject.isTerminal) : nil,
             pieces: AsyncStream { await reader.next() }
@@ -43,7 +43,7 @@ extension EngineEndpoint {
     }
 }
 
-/// Whose lines are wanted: a service's, a task's, or those of a task's container.
+/// The source of requested logs: a service, a task or a task's container.
 struct LogSubject {
     let target: LogRequest.Target
     let source: LogSource
@@ -68,7 +68,7 @@ struct LogSubject {
     }
 }
 
-/// Turns a session's lines into pieces of an answer, one batch for each that is asked for.
+/// Converts a session's log lines into response chunks, one batch per request.
 private actor FrameReader {
     private let session: any ClusterSession
     private let request: LogRequest
@@ -105,7 +105,7 @@ private actor FrameReader {
         return nil
     }
 
-    /// Whether an engine would get the line.
+    /// Whether a real engine would receive the line.
     private func isHad(_ line: LogLine) -> Bool {
         line.node.map { gaps?.nodes.contains($0) != true } ?? true
     }

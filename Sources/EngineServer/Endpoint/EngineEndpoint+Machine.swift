@@ -5,19 +5,22 @@ import Machines
 import SwarmModel
 import SwarmStore
 
-// What a machine has by itself, in a swarm or not: its engine at work, networks, volumes, plugins.
+// A machine's local objects, whether or not it is in a swarm: its engine, networks, volumes and
+// plugins.
 extension EngineEndpoint {
-    /// The machine's engine at work.
+    /// Returns the machine's running engine.
     ///
-    /// - Throws: 501 where nobody runs machines.
+    /// - Throws: 501 if the session does not simulate machines.
     func engine(_ view: EngineView) async throws(EngineError) -> any EngineAtWork {
         guard let source = session as? any EngineSource else {
-            throw .cannot("run containers here: only a simulated cluster's machines can")
+            throw .cannot(
+                "run containers here because only the machines of a simulated cluster support them"
+            )
         }
         return await source.engine(of: view.machine)
     }
 
-    /// Reads what the machine has, with the images that its catalogue and its tasks bring along.
+    /// Loads the machine's state into the view, adding the images from its catalog and its tasks.
     func lookAtMachine(_ view: inout EngineView, _ route: Route) async {
         guard let engine = try? await engine(view) else { return }
         view.engine = await engine.reading()
@@ -27,7 +30,7 @@ extension EngineEndpoint {
         }
         guard let own = view.engine else { return }
         var names = Set(await machineReading(view).images.map { FamiliarName.tagged($0.reference) })
-        // A container runs of an image that is there, whoever removed it before.
+        // A running container's image is present even if a user removed it earlier.
         var needed: Set<String> = []
         for task in view.node.map({ view.store.tasks(on: $0.id) }) ?? [] where !task.isServiceless {
             let name = FamiliarName.tagged(task.image)
@@ -52,7 +55,9 @@ extension EngineEndpoint {
 
     // MARK: - Networks
 
-    /// Makes a network of the machine; `nil` for one that is to be the swarm's.
+    /// Creates a local network.
+    ///
+    /// Returns `nil` if the request is for a swarm network.
     func createdNetwork(
         _ request: APIRequest,
         _ view: EngineView
@@ -73,7 +78,7 @@ extension EngineEndpoint {
         _ view: EngineView
     ) async throws(EngineError) -> APIReply {
         var names: [String] = []
-        // First, as it refuses filters that there are not.
+        // This comes first because it rejects unknown filters.
         let unused = try view.unusedNetworks(query)
         let now = view.snapshot.wallTime(of: view.snapshot.now)
         let wish = try PruneFilter(try query.filters(), at: now)
@@ -85,7 +90,7 @@ extension EngineEndpoint {
                 }
                 names.append(network.name)
             } catch {
-                // Somebody uses it.
+                // The network is in use.
             }
         }
         for network in unused
@@ -99,7 +104,8 @@ extension EngineEndpoint {
 
     // MARK: - Volumes
 
-    /// A node's volumes are in the swarm's store; those of another machine are its engine's alone.
+    /// Creates a volume in the swarm's store for a node, or only in the engine for any other
+    /// machine.
     func createdVolume(
         _ request: APIRequest,
         _ view: EngineView
@@ -121,7 +127,7 @@ extension EngineEndpoint {
         return reply
     }
 
-    /// Has the swarm's store keep a volume of its node.
+    /// Records a volume of this node in the swarm's store.
     func keep(
         _ name: String,
         labels: [String: String] = [:],
@@ -149,7 +155,8 @@ extension EngineEndpoint {
         }
         let engine = try? await engine(view)
         let users = await engine?.reading().users(ofVolume: name) ?? []
-        // The swarm first: it may refuse, and then the files have to stay.
+        // Remove it from the swarm first, because the files must stay if the swarm rejects the
+        // removal.
         if let node, users.isEmpty {
             _ = try await session.perform(.removeVolume(name: name, node: node, force: isForced))
         }

@@ -2,13 +2,14 @@ import EngineAPI
 import Replicas
 import SwarmModel
 
-// A cluster whose replicas run for real: nothing made up may stand beside them.
+// Handling for clusters with real replicas, which must not be mixed with simulated data.
 extension EngineEndpoint {
     private static let fileStatusHeader = "X-Docker-Container-Path-Stat"
 
-    /// What the replicas' engine answers; `nil` for what the cluster knows itself.
+    /// Returns the response from the replicas' engine, or `nil` if the cluster can handle the call
+    /// itself.
     ///
-    /// - Throws: a refusal of what only simulated containers would answer.
+    /// - Throws: an error for calls that only simulated containers support.
     func realAnswer(
         _ route: Route,
         _ request: APIRequest,
@@ -16,16 +17,22 @@ extension EngineEndpoint {
     ) async throws(EngineError) -> APIAnswer? {
         switch route {
         case .container(.create), .container(.commit):
-            throw .cannot("simulate containers beside replicas that run for real: create a service")
+            throw .cannot(
+                "simulate containers in a cluster with real replicas. Create a service instead"
+            )
         case .stream(.build):
-            throw .cannot("build images for replicas that run for real: their own engine does it")
+            throw .cannot(
+                "build images for real replicas. Build the image on the engine that runs them"
+            )
         case .swarm(.info):
-            // Without the size of a disk that there is not.
+            // Omit the size of the simulated disk.
             guard let info = try? JSONValue(bytes: view.infoReply(identity).body) else {
                 return nil
             }
             return .reply(
-                try .json(info.changing("DriverStatus") { _ in [["Replicas", "run for real"]] })
+                try .json(
+                    info.changing("DriverStatus") { _ in [["Replicas", "real (not simulated)"]] }
+                )
             )
         default: break
         }
@@ -58,18 +65,25 @@ extension EngineEndpoint {
     private func refuseForProcesses(_ route: Route) throws(EngineError) {
         switch route {
         case .exec(.create):
-            throw .cannot("run commands in replicas that are processes: any shell is beside them")
+            throw .cannot(
+                """
+                run commands in replicas that are local processes. Use a shell on the host \
+                instead
+                """
+            )
         case .stream(.attach):
-            throw .cannot("attach to replicas that are processes: see their logs")
+            throw .cannot("attach to replicas that are local processes. Read their logs instead")
         case .stream(.statistics), .container(.top):
-            throw .cannot("measure replicas that are processes: ps and top show them")
+            throw .cannot("report on replicas that are local processes. Use ps or top instead")
         case .stream(.pull):
-            throw .cannot("pull for replicas that are processes: they have no image")
+            throw .cannot(
+                "pull images for replicas that are local processes because they use no image"
+            )
         default: return
         }
     }
 
-    /// The call for the engine, which is asked about no containers but this node's.
+    /// Returns the call to forward to the engine, restricted to this node's containers.
     private func passed(
         _ route: Route,
         _ request: APIRequest,
@@ -90,7 +104,7 @@ extension EngineEndpoint {
         case .stream(.pull):
             call.image = request.target.query["fromImage"].flatMap { ImageReference($0) }
         case .image(.remove), .image(.prune):
-            throw .cannot("remove images of an engine that it shares with others: ask that engine")
+            throw .cannot("remove images from a shared engine. Remove them on that engine directly")
         case .exec, .image: break
         default: return nil
         }

@@ -6,9 +6,11 @@ import Machines
 import SwarmModel
 import SwarmStore
 
-// What containers that no swarm started print, and commands in them.
+// Output streams and exec for standalone containers.
 extension EngineEndpoint {
-    /// Answers calls about one of the machine's own containers whose answers go on; `nil` if it is none.
+    /// Handles a streaming call for a standalone container.
+    ///
+    /// Returns `nil` for any other container.
     func singleStream(
         _ call: Route.Stream,
         _ request: APIRequest,
@@ -63,7 +65,7 @@ extension EngineEndpoint {
                     for line in framing.old(old.lines) {
                         continuation.yield(framing.bytes(of: line))
                     }
-                    // The stream begins with the same lines; what was written since comes once.
+                    // The stream starts with the same lines, so skip them to avoid duplicates.
                     var known = old.lines.count
                     for await line in lines {
                         if known > 0 {
@@ -79,7 +81,9 @@ extension EngineEndpoint {
         )
     }
 
-    /// How long a connection rests before the first bytes: clients lose what comes with the head.
+    /// The delay before the first bytes.
+    ///
+    /// Clients lose data that arrives together with the response headers.
     private static let settling = Duration.milliseconds(30)
 
     private func attached(
@@ -98,7 +102,7 @@ extension EngineEndpoint {
             of: id,
             showsOld: query.flag("logs"),
             follows: query.flag("stream"),
-            // `docker start --attach` comes before the start.
+            // `docker start --attach` attaches before it starts the container.
             awaitsStart: true
         )
         await engine.note("attach", of: id, [:])
@@ -124,7 +128,7 @@ extension EngineEndpoint {
                             engine,
                             closes: closes
                         )
-                        // Who sends no more may read on.
+                        // A client that closed its input may still be reading.
                         if !hasLeft { try? await Task.sleep(for: .seconds(1_000_000_000)) }
                     }
                     await group.next()
@@ -134,9 +138,9 @@ extension EngineEndpoint {
         )
     }
 
-    /// Hands what a client types to a process.
+    /// Forwards a client's input to a process.
     ///
-    /// - Returns: whether the client has left by the keys for that, rather than having nothing more to say.
+    /// - Returns: `true` if the client pressed the detach keys, or `false` if its input ended.
     private static func type(
         _ connection: RawConnection,
         _ keys: DetachKeys?,
@@ -210,9 +214,11 @@ extension EngineEndpoint {
         )
     }
 
-    // MARK: - Commands in containers
+    // MARK: - Exec
 
-    /// Answers what is asked of commands in the machine's own containers; `nil` if it is none of them.
+    /// Handles an exec call for a standalone container.
+    ///
+    /// Returns `nil` for any other container.
     func singleExec(
         _ call: Route.Exec,
         _ request: APIRequest,
@@ -263,14 +269,14 @@ extension EngineEndpoint {
         _ engine: any EngineAtWork
     ) async throws(EngineError) -> APIAnswer {
         let body = try request.jsonIfAny()
-        // Frames or none: that is for who starts it to say.
+        // The start request decides whether the output is framed.
         let isRaw = body["Tty"]?.flag ?? exec.isTerminal
         let keys = try DetachKeys(exec.detachKeys)
         let isDetached = body["Detach"]?.flag ?? false
         let output = try await engine.run(exec: exec.id)
         await note("exec_start", exec, engine)
         let tellEnd: @Sendable () async -> Void = {
-            // It goes on when its client has left.
+            // The command keeps running after its client disconnects.
             guard let code = await engine.exec(exec.id)?.exitCode else { return }
             await engine.note(
                 "exec_die",

@@ -6,9 +6,11 @@ import Machines
 import SwarmModel
 import SwarmStore
 
-// Containers that no swarm started.
+// Standalone containers.
 extension EngineEndpoint {
-    /// Answers what is asked of one of the machine's own containers; `nil` if it is none of them.
+    /// Handles a call for a standalone container.
+    ///
+    /// Returns `nil` for any other container.
     func singleReply(
         _ call: Route.Container,
         _ request: APIRequest,
@@ -82,7 +84,7 @@ extension EngineEndpoint {
         let made = try await engine.change { engine, now throws(EngineError) in
             try engine.create(name, body, at: now)
         }
-        // A node's volumes are in the swarm's store as well, where its users look for them.
+        // Also record a node's volumes in the swarm's store, where users look for them.
         if view.node != nil {
             let mounts = await engine.reading().containers[made.id]?.mounts ?? []
             let known = Set(view.store.volumes.filter { $0.node == view.node?.id }.map(\.name))
@@ -105,7 +107,9 @@ extension EngineEndpoint {
         let reference = query["container"] ?? ""
         guard let container = try view.own.find(reference) else {
             if (try? await self.container(reference, view)) != nil {
-                throw .cannot("make images of a task's container: docker run makes one that it can")
+                throw .cannot(
+                    "commit a task's container. Commit a container created with docker run instead"
+                )
             }
             throw .noContainer(reference)
         }
@@ -247,7 +251,7 @@ extension EngineEndpoint {
     }
 }
 
-/// The files of a container with what others have written into its mounts.
+/// A container's files, including changes that other containers made to its mounts.
 private struct FilesOfContainer {
     let tree: FileTree
 

@@ -3,20 +3,20 @@ import SwarmModel
 import Synchronization
 
 extension EngineEndpoint {
-    /// Figures of a container: once, or every second until it has ended.
+    /// Returns a container's statistics once, or every second until it exits.
     ///
     /// - Parameters:
-    ///   - query: `stream`, and `one-shot` for who compares two answers himself.
-    ///   - container: the container as it is now.
-    ///   - later: the same a while later; `nil` once it is gone.
-    /// - Returns: one answer, or a stream of them.
-    /// - Throws: that the first cannot be written.
+    ///   - query: `stream`, and `one-shot` for clients that compare two samples themselves.
+    ///   - container: the container's current state.
+    ///   - later: returns the container's later state, or `nil` once it no longer exists.
+    /// - Returns: a single sample or a stream of samples.
+    /// - Throws: if the first sample cannot be encoded.
     func statistics(
         _ query: QueryItems,
         of container: any MeasuredContainer,
         _ later: @escaping @Sendable () async -> (any MeasuredContainer)?
     ) throws(EngineError) -> APIAnswer {
-        // It streams unless it is told not to.
+        // Streaming is the default.
         let goesOn = query["stream"] == nil || query.flag("stream")
         let use = container.use
         let isAlone = !goesOn && query.flag("one-shot")
@@ -43,7 +43,7 @@ extension EngineEndpoint {
     }
 }
 
-/// What a stream of figures told last, with which it compares the next.
+/// The last sample of a statistics stream, which the next sample is compared with.
 private final class LastInstant: Sendable {
     private let instant: Mutex<SimulatedUse.Instant>
 

@@ -5,9 +5,9 @@ import EngineAPI
 import SwarmModel
 import SwarmStore
 
-// Containers' streams: logs, figures, waiting, and commands run in them.
+// Streaming calls for containers: logs, statistics, wait and exec.
 extension EngineEndpoint {
-    /// Answers calls whose answers go on.
+    /// Handles a streaming call.
     func streamAnswer(
         _ call: Route.Stream,
         _ request: APIRequest,
@@ -39,7 +39,9 @@ extension EngineEndpoint {
         }
     }
 
-    /// Shows a container's output as it comes; what the client sends has nowhere to go.
+    /// Streams a container's output.
+    ///
+    /// The client's input is ignored.
     private func attached(
         _ container: ContainerView,
         _ request: APIRequest,
@@ -75,7 +77,7 @@ extension EngineEndpoint {
         }
     }
 
-    /// A piece that is at hand, then another one every second, until there is none.
+    /// Returns a stream that yields `first`, then one chunk per second until `next` returns `nil`.
     func repeated(
         _ first: [UInt8],
         _ next: @escaping @Sendable () async -> [UInt8]?
@@ -92,7 +94,7 @@ extension EngineEndpoint {
         "application/vnd.docker.\(isTerminal ? "raw" : "multiplexed")-stream"
     }
 
-    /// Answers when a container has ended.
+    /// Responds when a container has exited.
     private func waited(
         for name: String,
         _ query: QueryItems,
@@ -128,9 +130,9 @@ extension EngineEndpoint {
         return 137
     }
 
-    // MARK: - Commands in containers
+    // MARK: - Exec
 
-    /// Answers what is asked of commands in containers.
+    /// Handles an exec call.
     func execAnswer(
         _ call: Route.Exec,
         _ request: APIRequest,
@@ -215,7 +217,7 @@ extension EngineEndpoint {
     }
 }
 
-/// A first piece that is at hand, then others that are made one by one.
+/// Yields a first chunk, then produces further chunks on demand.
 private actor Repetition {
     private var first: [UInt8]?
     private let make: @Sendable () async -> [UInt8]?

@@ -4,9 +4,9 @@ import EngineAPI
 import SwarmModel
 import SwarmStore
 
-// Beginning a swarm, joining, leaving, and the swarm's own settings.
+// Initializing, joining, leaving and updating a swarm.
 extension EngineEndpoint {
-    /// Answers what is asked of the swarm as a whole.
+    /// Handles a swarm call.
     func swarmReply(
         _ call: Route.Swarm,
         _ request: APIRequest,
@@ -36,7 +36,7 @@ extension EngineEndpoint {
         let outcome = try await session.perform(.addNode(first))
         let id = outcome.createdID ?? ""
         if let node = NodeID(id) { roster.joined(view.machine, as: node) }
-        // Clients ask the new manager at once, and an election may take a moment.
+        // Wait for the election, because clients query the new manager immediately.
         for await snapshot in await session.snapshots() where snapshot.managers.leader != nil {
             break
         }
@@ -44,14 +44,14 @@ extension EngineEndpoint {
         return try .json(JSONValue.string(id))
     }
 
-    /// Makes room for another swarm, if all machines of this one have left it.
+    /// Discards the current swarm for a new one, provided that all its machines have left.
     private func giveUp(_ nodes: [Node]) async throws(EngineError) {
         guard let machines = session as? any MachineSession else { throw .isTaken }
         for node in nodes where await machines.standing(of: node.id) != .left { throw .isTaken }
         try await machines.beginAnew()
     }
 
-    /// Waits until a manager has heard from a new node, as an engine does before it answers.
+    /// Waits until a new node is ready, as Docker does before it responds.
     private func welcome(_ node: NodeID) async throws(EngineError) {
         let isReady = await withTaskGroup(of: Bool.self) { group in
             group.addTask {
@@ -83,7 +83,7 @@ extension EngineEndpoint {
             }
             return .empty()
         } catch {
-            // An engine that cannot join fails, whoever's fault it was (API-8).
+            // Docker reports a failed join as a server error, regardless of the cause (API-8).
             throw EngineError(
                 status: error.status == 503 ? 503 : 500,
                 message: error.message
@@ -133,7 +133,7 @@ extension EngineEndpoint {
 }
 
 extension EngineError {
-    /// What an engine says whose machine is not in the swarm yet, and goes on trying.
+    /// The error from an engine whose join timed out and continues in the background.
     fileprivate static let joinsLater = EngineError(
         status: 503,
         message: "Timeout was reached before node joined. The attempt to join the swarm will "
@@ -142,7 +142,7 @@ extension EngineError {
     )
     fileprivate static let isTaken = EngineError(
         status: 501,
-        message: "skep keeps one swarm at a time, and this one has machines: join it with docker "
-            + "swarm join, or let them all leave it first"
+        message: "skep simulates one swarm at a time, and the current swarm still has nodes. "
+            + "Join it with docker swarm join, or make all its nodes leave first"
     )
 }

@@ -4,23 +4,23 @@ import EngineAPI
 import Machines
 import SwarmModel
 
-/// The engine of one machine: answers the Engine API's requests from a cluster session.
+/// One machine's engine, which serves the Engine API from a cluster session.
 struct EngineEndpoint: Sendable {
     let session: any ClusterSession
     let roster: MachineDirectory
     let feed: EngineEventFeed
     let ledger: ExecRegistry
     let identity: EngineIdentity
-    /// The machine's host name; `nil` = a manager's engine that can help.
+    /// The machine's hostname, or `nil` to use any available manager.
     var machine: String?
     var pause = Pause.real
 
-    /// How long a call hangs that waits for a leader.
+    /// How long a call waits for a leader.
     static let patience = Duration.seconds(20)
 
-    /// Answers one request.
+    /// Handles one request.
     func answer(_ request: APIRequest) async -> APIAnswer {
-        // Whoever has this socket may ask for any of the machines: another skep does.
+        // Any client of this socket may address any machine. Other skep processes rely on this.
         if let machine = request.machine, machine != self.machine {
             guard await roster.names().contains(machine) else {
                 return .reply(.failure(.notFound("node", machine)))
@@ -54,7 +54,7 @@ struct EngineEndpoint: Sendable {
         do throws(EngineError) {
             return try await answer(route, request, view)
         } catch  where error == .deadlineExceeded && view.readingRefusal == error {
-            // Refused by this engine for want of a leader: the call hangs until there is one.
+            // The engine has no leader, so the call blocks until one is elected.
             view = try await viewWithLeader()
             view.form = request.target.form
             if route.concernsMachine { await lookAtMachine(&view, route) }
@@ -62,8 +62,7 @@ struct EngineEndpoint: Sendable {
         }
     }
 
-    /// The machine's view as soon as its engine can read the swarm's state, or when nobody waits
-    /// any longer.
+    /// Returns the machine's view once its engine can read the swarm's state, or after the timeout.
     private func viewWithLeader() async throws(EngineError) -> EngineView {
         let found: EngineView? = await withTaskGroup(of: EngineView?.self) { group in
             group.addTask {

@@ -4,12 +4,12 @@ import EngineAPI
 import Machines
 import SwarmModel
 
-/// Follows the cluster and tells what happens, to as many clients as want to hear it.
+/// Watches the cluster and broadcasts its events to any number of clients.
 ///
-/// The last events are kept for clients that ask for what was; a client that is too slow loses
-/// the oldest ones, and holds nobody up.
+/// Recent events are kept for clients that request history. A slow client loses its oldest events
+/// and does not block other clients.
 actor EngineEventFeed {
-    /// As many as an engine keeps.
+    /// The number of events that Docker keeps.
     private static let keptMaximum = 256
     private static let waitingMaximum = 1_024
 
@@ -31,7 +31,7 @@ actor EngineEventFeed {
         for (_, listener) in listeners { listener.finish() }
     }
 
-    /// Tells what happens on machines beside the swarm.
+    /// Publishes the machines' local events.
     func follow(_ source: any EngineSource) async {
         for await (machine, event) in await source.machineEvents() {
             publish(
@@ -53,13 +53,13 @@ actor EngineEventFeed {
         return true
     }
 
-    /// Tells something that the cluster's state does not show, such as a signal that was sent.
+    /// Publishes an event, such as a signal, that cannot be derived from the cluster's state.
     func publish(_ event: EngineEvent) {
         kept.append(event)
         for (_, listener) in listeners { listener.yield(event) }
     }
 
-    /// The answer to `GET /events`.
+    /// Returns the response to `GET /events`.
     func stream(
         _ query: QueryItems,
         _ view: EngineView,
@@ -113,7 +113,7 @@ actor EngineEventFeed {
     private func leave(_ number: Int) { listeners[number] = nil }
 }
 
-/// Who listens, and to what.
+/// A listener and the events that it receives.
 private struct EventAudience: Sendable {
     let filter: EventFilter
     let machine: String
@@ -124,7 +124,7 @@ private struct EventAudience: Sendable {
     }
 }
 
-/// Turns events into lines of an answer.
+/// Encodes events as the lines of a response.
 private actor EventStreamReader {
     private var past: ArraySlice<EngineEvent>
     private var source: AsyncStream<EngineEvent>.AsyncIterator

@@ -3,10 +3,10 @@ import ContainerShell
 import EngineAPI
 import SwarmModel
 
-/// What users did to the swarm's containers through this server and the cluster does not keep:
-/// commands that were run in them, and ended ones that were removed.
+/// State about task containers that this server keeps because the cluster does not: execs, and
+/// exited containers that users removed.
 actor ExecRegistry {
-    /// A command that is to be run in a container, runs, or has run.
+    /// An exec that is pending, running or finished.
     struct Exec: Sendable {
         let id: String
         let container: ContainerID
@@ -29,13 +29,13 @@ actor ExecRegistry {
     private var order: [String] = []
     private var count: UInt64 = 0
 
-    /// What commands have left in the files of containers, newest last.
+    /// The container files as modified by execs, most recently used last.
     private var files: [(container: ContainerID, tree: FileTree)] = []
     private static let treesMaximum = 256
 
     func remove(_ container: ContainerID) { removed.insert(container) }
 
-    /// Notes a command; the oldest ones are forgotten.
+    /// Registers an exec, evicting the oldest one if the registry is full.
     func add(_ container: ContainerView, _ request: ExecRequest) -> Exec {
         count += 1
         let exec = Exec(
@@ -62,7 +62,9 @@ actor ExecRegistry {
         return exec
     }
 
-    /// Takes a command for being run, once.
+    /// Marks an exec as started.
+    ///
+    /// Each exec can start only once.
     func start(_ id: String) throws(EngineError) -> Exec {
         var exec = try exec(id)
         guard !exec.hasStarted else {
@@ -84,12 +86,12 @@ actor ExecRegistry {
 
     // MARK: - Files
 
-    /// The files of a container as commands have left them.
+    /// Returns a container's files as modified by execs.
     func files(of container: ContainerID, _ first: FileTree) -> FileTree {
         files.last { $0.container == container }?.tree ?? first
     }
 
-    /// Lets a process go one step on, with the files of its container.
+    /// Runs one step of a process with its container's files.
     func step(
         _ process: ShellProcess,
         _ event: ShellProcess.Event,

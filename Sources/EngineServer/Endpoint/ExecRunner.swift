@@ -1,9 +1,9 @@
 import ContainerShell
 import EngineAPI
 
-/// What a command in a container meets outside of itself.
+/// The environment of a command that runs in a container.
 protocol ContainerGround: Sendable {
-    /// Lets a process go one step on, with the container's files and its time.
+    /// Runs one step of a process with the container's files and clock.
     func step(
         _ process: ShellProcess,
         _ event: ShellProcess.Event
@@ -11,14 +11,14 @@ protocol ContainerGround: Sendable {
 
     func answer(_ question: ShellQuestion) async -> ShellOutput
 
-    /// Whether a command could begin with such a word.
+    /// Whether the container has a command with this name.
     func knows(_ word: String) async -> Bool
 
-    /// Returns when the container's first process has ended, or nobody waits for that any longer.
+    /// Waits until the container's main process exits or the task is canceled.
     func end() async
 }
 
-/// Runs one command in a simulated container, for a client that reads what it prints.
+/// Runs one command in a simulated container and streams its output to a client.
 struct ExecRunner: Sendable {
     let ground: any ContainerGround
     let ledger: ExecRegistry
@@ -26,19 +26,19 @@ struct ExecRunner: Sendable {
     let setting: ProcessSetting
 
     private static let killed: Int32 = 137
-    /// How long a process takes to begin.
+    /// The simulated startup time of a process.
     ///
-    /// A real one takes longer, and clients have come to need it: docker-py loses what it reads together
-    /// with the head of the answer.
+    /// Real processes take longer, and clients rely on a delay. docker-py loses data that arrives
+    /// together with the response headers.
     private static let startTime = Duration.milliseconds(30)
 
-    /// Runs to the end; the exit code is known before the connection is closed.
+    /// Runs the command to completion and records its exit code before the connection closes.
     ///
     /// - Returns: the exit code.
     @discardableResult
     func run(_ connection: RawConnection) async -> Int32 {
         let console = ExecConsole(connection: connection, isTerminal: exec.isTerminal)
-        // Whatever runs in a container ends with it.
+        // A command ends when its container exits.
         let code = await withTaskGroup(of: Int32.self) { group in
             group.addTask { await self.code(console) }
             group.addTask {
@@ -72,12 +72,14 @@ struct ExecRunner: Sendable {
     }
 }
 
-/// Where a command's output goes: to a terminal as it is, else in frames.
+/// The destination of a command's output: raw for a terminal, otherwise in frames.
 struct ExecConsole: Sendable {
     let connection: RawConnection
     let isTerminal: Bool
 
-    /// Prints; `false` when the client is gone.
+    /// Prints output.
+    ///
+    /// Returns `false` if the client has disconnected.
     @discardableResult
     func print(_ output: ShellOutput) async -> Bool {
         for (stream, bytes) in [(UInt8(1), output.out), (2, output.error)] where !bytes.isEmpty {
@@ -87,7 +89,7 @@ struct ExecConsole: Sendable {
         return true
     }
 
-    /// A terminal needs a return before each line end.
+    /// Inserts the carriage return that a terminal needs before each newline.
     private static func cooked(_ bytes: [UInt8]) -> [UInt8] {
         bytes.flatMap { $0 == 0x0A ? [0x0D, 0x0A] : [$0] }
     }

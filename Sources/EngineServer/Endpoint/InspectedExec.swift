@@ -3,7 +3,7 @@ import EngineAPI
 import Machines
 import SwarmModel
 
-/// A command in a container, as `docker inspect` shows it, whoever started the container.
+/// An exec in a task container or standalone container, as `docker inspect` shows it.
 protocol InspectedExec {
     var id: String { get }
     var container: ContainerID { get }

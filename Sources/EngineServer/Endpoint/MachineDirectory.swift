@@ -5,16 +5,17 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// The machines whose engines answer, and what each of them is in the swarm.
+/// The machines whose engines are served, and the swarm membership of each.
 ///
-/// A machine is known by its host name. It may be in no swarm: before it joins, and after it left.
+/// A machine is identified by its hostname. It is outside the swarm before it joins and after it
+/// leaves.
 package final class MachineDirectory: Sendable {
     private enum Membership {
         case outside
         case member(NodeID)
     }
 
-    /// What a root's certificate follows from.
+    /// The inputs that determine the root certificate.
     private struct RootKey: Equatable {
         let cluster: ClusterID
         let rotations: UInt64
@@ -23,32 +24,33 @@ package final class MachineDirectory: Sendable {
 
     private let session: any ClusterSession
     private let machines: (any MachineSession)?
-    /// Machines of which more is known than the cluster tells.
+    /// Machines whose membership is tracked here in addition to the cluster's state.
     private let known: Mutex<[String: Membership]>
-    /// All machines list the same objects.
+    /// The list cache is shared because all machines list the same objects.
     private let lists = EncodedLists()
-    /// How many nodes or services there were the last time; `nil` = nobody looked.
+    /// The number of nodes or services at the last read, or `nil` before the first read.
     private let objectCount = Mutex<Int?>(nil)
     private static let shortList = 100
     private let root = Mutex<(of: RootKey, tls: EngineTLSInfo?)?>(nil)
 
-    /// Knows the machines of a cluster, and those in `fresh`, which are in no swarm yet.
+    /// Creates a directory of the cluster's machines and those in `fresh`, which are not in a swarm
+    /// yet.
     package init(session: any ClusterSession, fresh: [String] = []) {
         self.session = session
         machines = session as? any MachineSession
         known = Mutex(Dictionary(fresh.map { ($0, .outside) }) { first, _ in first })
     }
 
-    /// Whether lists of nodes and services are short, as far as is known.
+    /// Whether the node and service lists were short at the last read.
     var listsAreShort: Bool {
         objectCount.withLock { $0.map { $0 <= Self.shortList } ?? false }
     }
 
-    /// The cluster as the engine of a machine sees it.
+    /// Returns the cluster as a machine's engine sees it.
     ///
-    /// - Parameter machine: a host name; `nil` = a manager's engine that can help.
+    /// - Parameter machine: a hostname, or `nil` for any available manager.
     /// - Returns: the view.
-    /// - Throws: 503 for a machine that is switched off: no engine answers there.
+    /// - Throws: 503 if the machine is powered off.
     func view(of machine: String?) async throws(EngineError) -> EngineView {
         guard let machines else {
             return try view(of: machine, in: await session.snapshot(), MachineStandings()).get()
@@ -67,10 +69,10 @@ package final class MachineDirectory: Sendable {
         let (node, standing) = node(of: name, snapshot, machines)
         let member = snapshot.managers.members.first { $0.node == node }
         let isLocked = member?.standing == .locked
-        // A locked manager's engine is up, though it takes no part in anything.
+        // A locked manager's engine is running even though it does not participate in the swarm.
         if node != nil, !isLocked, standing == .off {
             return .failure(
-                EngineError(status: 503, message: "the machine \(name) is switched off (simulated)")
+                EngineError(status: 503, message: "the machine \(name) is powered off (simulated)")
             )
         }
         let isManager = member != nil && !isLocked
@@ -88,7 +90,7 @@ package final class MachineDirectory: Sendable {
         )
     }
 
-    /// The certificate of the swarm's root, made once.
+    /// Returns the swarm's root certificate, which is cached.
     private func rootCertificate(_ snapshot: ClusterSnapshot) -> EngineTLSInfo? {
         let key = RootKey(
             cluster: snapshot.store.cluster.id,
@@ -103,7 +105,7 @@ package final class MachineDirectory: Sendable {
         }
     }
 
-    /// All machines by name: those of the cluster's nodes, and those that are in no swarm.
+    /// Returns the names of all machines, both cluster nodes and machines outside the swarm.
     package func names() async -> [String] {
         let nodes = await session.snapshot().store.nodes.map(\.description.hostname)
         return Array(Set(nodes + known.withLock { Array($0.keys) })).sorted()
@@ -115,7 +117,7 @@ package final class MachineDirectory: Sendable {
 
     func left(_ machine: String) { known.withLock { $0[machine] = .outside } }
 
-    /// The node that a machine is now; one that left the swarm is none.
+    /// Returns a machine's current node, or `nil` if the machine has left the swarm.
     private func node(
         of machine: String,
         _ snapshot: ClusterSnapshot,
@@ -124,7 +126,7 @@ package final class MachineDirectory: Sendable {
         switch known.withLock({ $0[machine] }) {
         case .member(let id) where snapshot.store.node(id) != nil:
             return (id, machines.standing(id))
-        // The console may have let it join meanwhile.
+        // The machine may have joined through the console in the meantime.
         case .member, .outside, nil:
             for node in snapshot.store.nodes(where: { $0.description.hostname == machine }) {
                 let standing = machines.standing(node.id)
@@ -134,7 +136,8 @@ package final class MachineDirectory: Sendable {
         }
     }
 
-    /// The first manager by name that can be reached, so that it stays the same while it can.
+    /// Returns the first reachable manager by name, so that the choice is stable while it stays
+    /// reachable.
     private static func usualMachine(_ snapshot: ClusterSnapshot) -> String {
         let managers = snapshot.store.nodes { $0.manager != nil }
         let usual = managers.first { $0.manager?.reachability == .reachable } ?? managers.first

@@ -1,9 +1,9 @@
 import Basics
 import SwarmModel
 
-/// The body of a page in the catalogue of images, with what stands between its braces filled in.
+/// Expands the `{{…}}` placeholders in a page from the image catalog.
 ///
-/// Logs have more to fill in (`LogTemplate`); pages are asked for here and now.
+/// Logs support more placeholders (`LogTemplate`). Pages are expanded at request time.
 enum PageText {
     static func filled(_ body: String, _ task: SwarmTask) -> String {
         var text = ""

@@ -1,8 +1,10 @@
-/// How the server lets time go by; tests put another way in its place.
+/// The server's way to wait, which tests can replace.
 struct Pause: Sendable {
-    /// Returns after the time, or early when the task is canceled; `false` then.
+    /// Waits for the duration.
+    ///
+    /// Returns `false` early if the task is canceled.
     var wait: @Sendable (Duration) async -> Bool
 
-    /// The host's own clock.
+    /// Waits in real time.
     static let real = Pause { duration in (try? await Task.sleep(for: duration)) != nil }
 }

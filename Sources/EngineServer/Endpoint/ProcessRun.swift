@@ -1,19 +1,19 @@
 import ContainerShell
 
-/// Carries a process out for somebody who reads its output and may type.
+/// Runs a process for a client that reads its output and may send input.
 ///
-/// At a terminal what is typed is echoed and can be corrected, goes on while a command runs, and may interrupt
-/// it.
+/// On a terminal, input is echoed and editable. It is also accepted while a command runs and can
+/// interrupt the command.
 struct ProcessRun: Sendable {
     let ground: any ContainerGround
     let console: ExecConsole
     let wantsInput: Bool
 
-    private static let greeting = "simulated shell of skep: help lists its commands\n"
+    private static let greeting = "skep simulated shell. Type help to list its commands.\n"
 
-    /// Runs a process to its end.
+    /// Runs a process to completion.
     ///
-    /// - Returns: its exit code; `nil` when the client is gone, or nobody waits any longer.
+    /// - Returns: its exit code, or `nil` if the client disconnected or the task was canceled.
     func code(of process: ShellProcess) async -> Int32? {
         let mailbox = Mailbox()
         let typing = Task {
@@ -24,7 +24,7 @@ struct ProcessRun: Sendable {
         defer { typing.cancel() }
         return await withTaskCancellationHandler {
             let code = await run(process, mailbox)
-            // Who types more than was read waits no longer.
+            // Release a writer that is blocked on unread input.
             await mailbox.close()
             return code
         } onCancel: {
@@ -36,7 +36,7 @@ struct ProcessRun: Sendable {
         var state = State(process: process)
         var event: ShellProcess.Event? = .begin
         while true {
-            // What is typed comes first, or an endless command could not be interrupted.
+            // Handle input first, or an endless command could not be interrupted.
             if event == .woke, let letter = await mailbox.poll() {
                 guard await take(letter, &state) else { return nil }
                 continue
@@ -76,11 +76,13 @@ struct ProcessRun: Sendable {
     private struct State {
         var process: ShellProcess
         var line = TerminalLine()
-        /// What the process is still to be told.
+        /// The events that have not been delivered to the process yet.
         var events: [ShellProcess.Event] = []
     }
 
-    /// Takes in what has happened; `false` when the client is gone.
+    /// Handles a message from the mailbox.
+    ///
+    /// Returns `false` if the client has disconnected.
     private func take(_ letter: Mailbox.Letter, _ state: inout State) async -> Bool {
         switch letter {
         case .woke: state.events.append(.woke)
@@ -107,7 +109,7 @@ struct ProcessRun: Sendable {
     }
 }
 
-/// What happens to a process, in order; who types too fast waits.
+/// An ordered queue of a process's events, which blocks a writer that sends input too fast.
 private actor Mailbox {
     enum Letter: Sendable {
         case typed([UInt8])
@@ -131,20 +133,22 @@ private actor Mailbox {
         }
     }
 
-    /// The next letter, if there is one.
+    /// Returns the next message without waiting.
     func poll() -> Letter? {
         guard !letters.isEmpty else { return nil }
         defer { if letters.count < Self.lettersMaximum { wake(&writer) } }
         return letters.removeFirst()
     }
 
-    /// Waits for the next letter; `nil` when it is closed.
+    /// Waits for the next message.
+    ///
+    /// Returns `nil` once the mailbox is closed.
     func next() async -> Letter? {
         while letters.isEmpty, !isClosed { await withCheckedContinuation { reader = $0 } }
         return isClosed ? nil : poll()
     }
 
-    /// Puts a letter in after a time; an earlier alarm is forgotten.
+    /// Schedules a wake-up after a delay, replacing any earlier alarm.
     func setAlarm(after time: Duration) {
         alarm?.cancel()
         letters.removeAll { if case .woke = $0 { true } else { false } }

@@ -2,19 +2,21 @@ import Basics
 import Ciphers
 import SwarmModel
 
-/// The certificate of the authority that a swarm's nodes trust: a real one, signed by itself.
+/// The swarm's root CA certificate, which is a valid self-signed certificate.
 ///
-/// Simulated nodes have no keys (OBJ-35), so it vouches for nobody; clients get to see it, and see
-/// another one after a rotation. All of it follows from the swarm's id and how often it was rotated,
-/// so that nothing has to be kept.
+/// Simulated nodes have no keys (OBJ-35), so it signs no other certificate. Clients can see it and
+/// see it change after a rotation. It is derived from the swarm's ID and rotation count, so it is
+/// not stored.
 struct RootCertificate: Sendable {
     let tls: EngineTLSInfo
 
-    /// The certificate of a cluster's root; `nil` if a key cannot be made.
+    /// Creates a cluster's root certificate.
+    ///
+    /// Returns `nil` if no key can be generated.
     ///
     /// - Parameters:
-    ///   - cluster: whose root it is.
-    ///   - epoch: the wall time of ``Moment/zero``.
+    ///   - cluster: the cluster that the certificate belongs to.
+    ///   - epoch: the wall-clock time of ``Moment/zero``.
     init?(of cluster: Cluster, epoch: WallTime) {
         let seed = SHA256.digest(
             of: Array("skep root \(cluster.id) \(cluster.spec.certificateRotations)".utf8)
@@ -43,10 +45,10 @@ struct RootCertificate: Sendable {
         )
     }
 
-    /// Twenty years, as a real root has.
+    /// Twenty years, the same as a real swarm's root certificate.
     private static let lifetime = Duration.seconds(20 * 365 * 86_400)
 
-    /// It is an authority, and may sign certificates.
+    /// The extensions that mark the certificate as a CA that may sign certificates.
     private static let extensions =
         DER.sequence(DER.object([0x55, 0x1D, 0x0F]) + DER.yes + DER.octets([3, 2, 1, 6]))
         + DER.sequence(
@@ -65,7 +67,7 @@ struct RootCertificate: Sendable {
     }
 }
 
-/// Values as X.690 encodes them.
+/// DER encoding as specified in X.690.
 private enum DER {
     static let yes = tagged(0x01, [0xFF])
 
@@ -83,14 +85,16 @@ private enum DER {
     static func bits(_ bytes: [UInt8]) -> [UInt8] { tagged(0x03, [0] + bytes) }
     static func utf8(_ text: String) -> [UInt8] { tagged(0x0C, Array(text.utf8)) }
 
-    /// A positive number, most significant byte first.
+    /// Encodes a positive big-endian integer.
     static func integer(_ bytes: [UInt8]) -> [UInt8] {
         let digits = bytes.drop { $0 == 0 }
         let isSigned = (digits.first ?? 0x80) >= 0x80
         return tagged(0x02, (isSigned ? [0] : []) + digits)
     }
 
-    /// A time without its fraction; years from 1950 to 2049 have two digits.
+    /// Encodes a time without fractional seconds.
+    ///
+    /// Years from 1950 to 2049 have two digits.
     static func time(_ time: WallTime) -> [UInt8] {
         let digits = time.rfc3339.prefix { $0 != "." && $0 != "Z" }.filter(\.isNumber)
         guard "1950"..<"2050" ~= digits.prefix(4) else {

@@ -5,13 +5,15 @@ import EngineAPI
 import SwarmModel
 import SwarmStore
 
-/// The container of a service's task, as commands in it see it: the simulated cluster answers them.
+/// The environment of commands in a task's container.
+///
+/// The simulated cluster handles their requests.
 struct ServiceContainerGround: ContainerGround {
     let session: any ClusterSession
     let ledger: ExecRegistry
     let task: TaskID
     let container: ContainerID
-    /// What the container began with.
+    /// The container's initial files.
     let files: FileTree
 
     func step(
@@ -20,7 +22,7 @@ struct ServiceContainerGround: ContainerGround {
     ) async -> (process: ShellProcess, step: ShellProcess.Step) {
         let snapshot = await session.snapshot()
         let now = snapshot.wallTime(of: snapshot.now)
-        // What the container's own command sees is what this one sees and changes.
+        // An exec shares its files with the container's main command.
         if let before = await (session as? any ContainerFiles)?.files(of: task) {
             var (process, files) = (process, before)
             let step = process.step(event, &files, now: now)
@@ -45,7 +47,7 @@ struct ServiceContainerGround: ContainerGround {
         }
     }
 
-    // MARK: - Questions
+    // MARK: - Requests
 
     func answer(_ question: ShellQuestion) async -> ShellOutput {
         do throws(EngineError) {
@@ -86,7 +88,7 @@ struct ServiceContainerGround: ContainerGround {
         let snapshot = await session.snapshot()
         var host = fetch.host
         if host.hasPrefix("127."), let own = snapshot.store.task(task) {
-            // Nobody is asked for by an address on the routing mesh's network.
+            // Skip the ingress network, whose addresses cannot be used to reach a task.
             let ingress = snapshot.store.ingressNetwork?.id
             let inner = own.networks.first { $0.network != ingress }
             guard let address = inner?.addresses.first else {
@@ -105,14 +107,15 @@ struct ServiceContainerGround: ContainerGround {
         )
     }
 
-    /// A container without a network still reaches itself; the networks know nothing of it.
+    /// Handles a loopback request from a container that has no network, bypassing the network
+    /// simulation.
     private func fetchOfItself(_ fetch: ShellFetch, _ own: SwarmTask) async -> ShellOutput {
         let port = fetch.port ?? 80
         let target = RequestTarget.name(fetch.host, port: port, from: task)
         let node = own.nodeID ?? NodeID(digits: .zero)
         var report = RequestReport(target, count: 1, entry: node)
         let image = await (session as? any MachineSession)?.image(named: own.image)
-        // A command of the service's own takes the place of what the image listens with.
+        // A command set by the service replaces the image's server.
         let isOwnCommand = await (session as? any ContainerFiles)?.files(of: task) != nil
         let isListening = image?.exposedPorts.contains("\(port)/tcp") == true && !isOwnCommand
         guard isListening else {

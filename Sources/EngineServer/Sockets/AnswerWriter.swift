@@ -2,14 +2,14 @@ import EngineAPI
 import NIOCore
 import NIOHTTP1
 
-/// Writes one answer to a connection, no faster than the client takes it.
+/// Writes one response to a connection, no faster than the client reads it.
 struct AnswerWriter: Sendable {
     let channel: any Channel
-    /// Whether the client asked for the head only.
+    /// Whether the request is a `HEAD` request.
     let isHead: Bool
     let staysOpen: Bool
 
-    /// What every answer of an engine carries.
+    /// The headers of every engine response.
     static let commonHeaders = HTTPHeaders([
         ("Api-Version", APIVersion.newest.description),
         ("Docker-Experimental", "false"),
@@ -17,9 +17,9 @@ struct AnswerWriter: Sendable {
         ("Server", "skep (simulated)"),
     ])
 
-    /// Sends an answer.
+    /// Sends a response.
     ///
-    /// - Returns: whether the connection can be used again.
+    /// - Returns: whether the connection can be reused.
     func send(_ answer: APIAnswer) async -> Bool {
         do {
             switch answer {
@@ -30,7 +30,8 @@ struct AnswerWriter: Sendable {
                 try await send(stream)
                 return !Task.isCancelled
             case .hijack(let hijack):
-                // A client that does not ask for the connection gets a stream that ends with it.
+                // A client that did not request an upgrade gets a stream that ends when the
+                // connection closes.
                 try await sendHead(.ok, contentType: hijack.contentType, closes: true)
                 await hijack.run(
                     RawConnection(input: AsyncStream { nil }, write: { await write($0) })
@@ -90,7 +91,7 @@ struct AnswerWriter: Sendable {
         for header in headers { head.headers.add(name: header.name, value: header.value) }
         if let contentType { head.headers.add(name: "Content-Type", value: contentType) }
         if closes { head.headers.add(name: "Connection", value: "close") }
-        // At once: clients wait for it before there is anything to send.
+        // Flush now, because clients wait for the headers even if there is no body yet.
         try await channel.writeAndFlush(HTTPServerResponsePart.head(head))
     }
 

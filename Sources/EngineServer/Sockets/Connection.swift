@@ -4,17 +4,17 @@ import NIOHTTP1
 import SwarmModel
 import Synchronization
 
-/// Makes a connection that was accepted ready for requests.
+/// Prepares an accepted connection for requests.
 enum Connection {
-    /// Puts HTTP on a connection, or turns it away when there are too many.
+    /// Adds HTTP handlers to a connection, or rejects it if there are too many connections.
     ///
     /// - Parameters:
     ///   - channel: the connection.
-    ///   - count: how many there are.
-    ///   - limits: what it may ask for.
-    ///   - brief: which requests are answered on the connection's own thread; `nil` = none.
-    ///   - answerer: makes the answers.
-    /// - Throws: that the connection is closed already.
+    ///   - count: the counter of open connections.
+    ///   - limits: the limits on its requests.
+    ///   - brief: selects the requests to handle on the connection's thread, or `nil` for none.
+    ///   - answerer: produces the responses.
+    /// - Throws: if the connection is already closed.
     static func equip(
         _ channel: any Channel,
         _ count: ConnectionCount,
@@ -37,7 +37,7 @@ enum Connection {
             limitConfiguration: decoding
         )
         try pipeline.addHandler(
-            // What the decoder has not made a message of yet: a head, at most.
+            // The decoder never needs to buffer more than one request head.
             ByteToMessageHandler(decoder, maximumBufferSize: 4 * limits.headers),
             name: HandlerName.decoder
         )
@@ -45,11 +45,11 @@ enum Connection {
     }
 }
 
-/// Requests that are answered on the connections' own thread, and how.
+/// Decides which requests are handled inline on the event loop.
 ///
-/// Only while that is quick: where the disk is slow, or others want the processor, too, one thread
-/// is held up more than several are, and the next requests are answered elsewhere. A single slow
-/// answer says nothing: SQLite moves its log into the file now and then.
+/// Inline handling is used only while it is fast. With a slow disk or a busy CPU, one thread stalls
+/// more than several would, so later requests are offloaded. A single slow response is ignored
+/// because SQLite occasionally checkpoints its log.
 final class BriefAnswers: Sendable {
     private static let longest = TimeAmount.milliseconds(2)
     private static let slowInARow = 3
@@ -57,7 +57,7 @@ final class BriefAnswers: Sendable {
 
     let executor: LoopExecutor
     private let isBrief: @Sendable (APIRequest) -> Bool
-    /// How many requests are answered elsewhere from now on.
+    /// The number of upcoming requests to offload.
     private let passedOn = Mutex(0)
     private let slowCount = Mutex(0)
 
@@ -66,7 +66,7 @@ final class BriefAnswers: Sendable {
         self.isBrief = isBrief
     }
 
-    /// Whether a request is one of them, as things are.
+    /// Whether to handle a request inline now.
     func covers(_ request: APIRequest) -> Bool {
         guard isBrief(request) else { return false }
         return passedOn.withLock { count in
@@ -75,7 +75,7 @@ final class BriefAnswers: Sendable {
         }
     }
 
-    /// Notes how long an answer took that was made here.
+    /// Records the duration of a request that was handled inline.
     func record(_ time: TimeAmount) {
         let count = slowCount.withLock { count in
             count = time > Self.longest ? count + 1 : 0
@@ -85,14 +85,14 @@ final class BriefAnswers: Sendable {
     }
 }
 
-/// What the parts of a connection's pipeline are called.
+/// The names of the handlers in a connection's pipeline.
 enum HandlerName {
     static let encoder = "encoder"
     static let decoder = "decoder"
     static let requests = "requests"
 }
 
-/// Tells a client that there are too many, whatever it wants.
+/// Responds to any client with a "too many connections" error.
 private final class CrowdedHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 

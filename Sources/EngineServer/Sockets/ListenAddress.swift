@@ -1,16 +1,16 @@
-/// Where a server listens.
+/// An address that the server listens on.
 package enum ListenAddress: Hashable, Sendable, CustomStringConvertible {
     case unix(path: String)
-    /// Loopback only, unless clients prove who they are: whoever reaches the port commands the
-    /// cluster.
+    /// Restricted to loopback unless clients authenticate, because anyone who can reach the port
+    /// controls the cluster.
     case tcp(host: String, port: Int)
 
-    /// Reads what `--listen` takes: `unix:///path`, a bare path, or `tcp://HOST:PORT`.
+    /// Parses a `--listen` value: `unix:///path`, a bare path or `tcp://HOST:PORT`.
     ///
     /// - Parameters:
     ///   - text: the address.
-    ///   - isSecured: whether both sides prove who they are on TCP.
-    /// - Throws: ``ListenError`` with words for the user.
+    ///   - isSecured: whether TCP connections use mutual TLS.
+    /// - Throws: ``ListenError`` with a message for the user.
     package init(_ text: String, isSecured: Bool = false) throws(ListenError) {
         if text.hasPrefix("unix://") {
             try self.init(path: String(text.dropFirst("unix://".count)))
@@ -23,7 +23,7 @@ package enum ListenAddress: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// Longer paths do not fit into a socket's address.
+    /// The maximum path length of a Unix socket address.
     private static let pathMaximum = 107
     private static let engineSockets = ["/var/run/docker.sock", "/run/docker.sock"]
 
@@ -54,7 +54,7 @@ package enum ListenAddress: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// Whether a network may lie between it and a client.
+    /// Whether clients may connect over a network.
     var isTCP: Bool {
         if case .tcp = self { return true }
         return false
@@ -70,44 +70,49 @@ package enum ListenAddress: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-/// Why nothing can be listened to: what is wrong, where, and what to do about it.
+/// A failure to listen.
+///
+/// The description states the problem, the location and the fix.
 package enum ListenError: Error, Hashable, Sendable, CustomStringConvertible {
     case notAnAddress(String)
     case pathTooLong(String)
-    /// Not loopback.
+    /// The host is not a loopback address.
     case notLoopback(String)
-    /// The path is another program's.
+    /// The path belongs to another program.
     case foreign(path: String)
     case inUse(path: String)
     case folderUnusable(path: String, reason: String)
     case refused(address: String, reason: String)
-    /// A file for TLS that is missing or broken.
+    /// A TLS file is missing or invalid.
     case certificateUnusable(path: String, reason: String)
-    /// Nothing says where sockets belong.
+    /// The environment does not specify a directory for sockets.
     case noRuntimeFolder
 
     package var description: String {
         switch self {
         case .notAnAddress(let text):
-            "\(text) is not an address to listen at: use unix:///PATH or tcp://127.0.0.1:PORT"
+            "invalid listen address \(text): use unix:///PATH or tcp://127.0.0.1:PORT"
         case .pathTooLong(let path):
-            "\(path) is too long for a socket: use a path of at most 107 bytes"
+            "socket path \(path) is too long: use a path of at most 107 bytes"
         case .notLoopback(let host):
-            "\(host) is not this machine alone: whoever reaches the port commands the cluster. Use a "
-                + "loopback address, or have clients prove who they are with --tlsverify "
-                + "--tlscacert FILE --tlscert FILE --tlskey FILE"
+            "\(host) is not a loopback address, and anyone who can reach the port could "
+                + "control the cluster. Use a loopback address, or authenticate clients with "
+                + "--tlsverify --tlscacert FILE --tlscert FILE --tlskey FILE"
         case .foreign(let path):
-            "\(path) is not a socket of skep's own and is left alone: name another path"
+            "\(path) is not a skep socket, so skep will not replace it: specify another path"
         case .inUse(let path):
-            "another skep listens at \(path): stop that one, or name another path with --listen"
+            """
+            another skep process is listening on \(path): stop it, or specify another path with \
+            --listen
+            """
         case .folderUnusable(let path, let reason):
-            "the folder of \(path) cannot be used: \(reason)"
+            "cannot use the directory of \(path): \(reason)"
         case .refused(let address, let reason):
-            "cannot listen at \(address): \(reason)"
+            "cannot listen on \(address): \(reason)"
         case .certificateUnusable(let path, let reason):
             "\(path) cannot be used for TLS: \(reason)"
         case .noRuntimeFolder:
-            "neither XDG_RUNTIME_DIR nor HOME is set: say where to listen with --listen unix:///PATH"
+            "neither XDG_RUNTIME_DIR nor HOME is set: specify a socket with --listen unix:///PATH"
         }
     }
 }

@@ -1,9 +1,9 @@
 import NIOCore
 import Synchronization
 
-/// Runs tasks on the thread of the connections.
+/// Runs tasks on the connections' event loop.
 ///
-/// What takes no longer than a change of threads is done there: two wake-ups less for a request.
+/// Work that is no slower than a thread switch runs there, which saves two wake-ups per request.
 final class LoopExecutor: TaskExecutor {
     private let loop: any EventLoop
     private let isOpen = Mutex(true)
@@ -18,10 +18,12 @@ final class LoopExecutor: TaskExecutor {
             }
             return isOpen
         }
-        // Who waited for something longer than the server was there goes to its end elsewhere.
+        // A task that outlives the server finishes on the global executor.
         if !isTaken { globalConcurrentExecutor.enqueue(ExecutorJob(job)) }
     }
 
-    /// Takes nothing on any more; before the loop ends.
+    /// Stops accepting jobs.
+    ///
+    /// Call this before the event loop shuts down.
     func close() { isOpen.withLock { $0 = false } }
 }

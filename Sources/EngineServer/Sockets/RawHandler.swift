@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Both directions of a connection that was handed over, until the answer has run its course.
+/// Carries both directions of a hijacked connection until its response ends.
 final class RawHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
@@ -19,12 +19,14 @@ final class RawHandler: ChannelInboundHandler {
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
-        // Read on only when the last piece was taken, so that nobody fills this process's memory.
+        // Read only after the previous chunk was consumed, so that a client cannot exhaust memory.
         _ = channel.setOption(ChannelOptions.autoRead, value: false)
         if isInputClosed { sink.finish() }
     }
 
-    /// Begins the answer; only when no other handler touches the connection's bytes any more.
+    /// Starts the response.
+    ///
+    /// Call this only after all other handlers have been removed.
     func start() {
         let (channel, run) = (channel, hijack.run)
         let reader = PieceReader(input)
@@ -64,7 +66,7 @@ final class RawHandler: ChannelInboundHandler {
     }
 }
 
-/// Lets a stream be read by one reader after the other.
+/// Lets successive callers read from one stream.
 private actor PieceReader {
     private var iterator: AsyncStream<[UInt8]>.AsyncIterator
 

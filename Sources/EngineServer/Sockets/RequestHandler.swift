@@ -3,32 +3,35 @@ import NIOCore
 import NIOHTTP1
 import SwarmModel
 
-/// Reads whole requests off one connection, has them answered one after the other, and sees to it
-/// that nobody works for a client who is gone.
+/// Reads complete requests from one connection and handles them in order.
+///
+/// Work is canceled when the client disconnects.
 final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundOut = HTTPServerResponsePart
 
-    /// A config or a secret is at most a megabyte.
+    /// The maximum body size.
+    ///
+    /// A config or secret is at most one megabyte.
     static let bodyMaximum = 8 * 1_048_576
-    /// Images and files of containers are larger.
+    /// The maximum body size for images and container files.
     static let filesMaximum = 128 * 1_048_576
-    /// Parts of later requests that are kept while one is answered; then reading rests.
+    /// The number of pipelined request parts to buffer during a response before reading pauses.
     private static let waitingMaximum = 64
-    /// How much of an answer is copied for one client at a time.
+    /// The number of response bytes that are copied for one client at a time.
     static let pieceLength = 65_536
 
     private enum State {
         case idle
         case reading(HTTPRequestHead)
         case answering(Task<Void, Never>, isStream: Bool)
-        /// Refused; what still comes is thrown away.
+        /// The request was rejected, and further input is discarded.
         case closing
-        /// The connection is the client's own now.
+        /// The connection has been hijacked.
         case handedOver
     }
 
-    /// Until when the client has time for what it is at, and what is done then.
+    /// The deadline for the client's current phase, and the action to take when it expires.
     private struct Patience {
         let end: NIODeadline
         let action: (RequestHandler, ChannelHandlerContext) -> Void
@@ -48,7 +51,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
     private var body: [UInt8] = []
     private var waiting: [HTTPServerRequestPart] = []
     private var isInputClosed = false
-    /// What came after a request cannot be read; `nil` = it can.
+    /// The error to send if the input after the current request is unreadable.
     private var trouble: EngineError?
 
     init(
@@ -61,7 +64,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         self.answerer = answerer
     }
 
-    // MARK: - Time
+    // MARK: - Timeouts
 
     func handlerAdded(context: ChannelHandlerContext) {
         limit(limits.firstHead, context) { _, context in context.close(promise: nil) }
@@ -69,9 +72,9 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
 
     func handlerRemoved(context: ChannelHandlerContext) { endTime() }
 
-    /// Lets the client have so much time for what it is at.
+    /// Sets the timeout for the client's current phase.
     ///
-    /// An alarm that rings before stays, and sets the next one: there is none for each request.
+    /// An earlier timer is kept and reschedules itself, which avoids creating a timer per request.
     private func limit(
         _ time: TimeAmount,
         _ context: ChannelHandlerContext,
@@ -101,13 +104,13 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         alarm = nil
     }
 
-    // MARK: - What comes in
+    // MARK: - Input
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let part = unwrapInboundIn(data)
         guard case .answering = state else { return take(part, context) }
         waiting.append(part)
-        // Nobody fills this process's memory with requests that nobody has got to yet.
+        // Pause reading so that pipelined requests cannot exhaust memory.
         if waiting.count == Self.waitingMaximum { setReading(false, context) }
     }
 
@@ -144,7 +147,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         }
     }
 
-    /// Whether a request may have so many bytes.
+    /// Whether a body of this length is allowed for the request.
     private static func fits(_ length: Int, _ head: HTTPRequestHead) -> Bool {
         if length <= bodyMaximum { return true }
         guard length <= filesMaximum, let target = try? APITarget(head.uri) else { return false }
@@ -177,7 +180,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         let loop = context.eventLoop
         let brief = brief.flatMap { $0.covers(request) ? $0 : nil }
         let start = NIODeadline.now()
-        // Whoever sits before the screen goes first.
+        // Use a lower priority than the interactive console.
         let task = Task(executorPreference: brief?.executor, priority: .utility) { [answerer] in
             let answer = await answerer(request)
             let send = { @Sendable in
@@ -194,7 +197,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         state = .answering(task, isStream: false)
     }
 
-    // MARK: - What goes out
+    // MARK: - Output
 
     private func send(
         _ answer: APIAnswer,
@@ -204,14 +207,14 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
     ) {
         guard context.channel.isActive else { return }
         if case .hijack(let hijack) = answer, wantsUpgrade { return handOver(hijack, context) }
-        // After a refused upgrade the decoder reads no further request.
+        // After a rejected upgrade, the decoder reads no further requests.
         let staysOpen = head.isKeepAlive && !wantsUpgrade
         let writer = AnswerWriter(
             channel: context.channel,
             isHead: head.method == .HEAD,
             staysOpen: staysOpen && !(isInputClosed && waiting.isEmpty)
         )
-        // A whole answer needs no task: nobody else has to be waited for.
+        // A complete response needs no task because there is nothing to await.
         if case .reply(let reply) = answer {
             context.write(wrapOutboundOut(.head(writer.head(of: reply))), promise: nil)
             let done = context.eventLoop.makePromise(of: Void.self)
@@ -232,9 +235,11 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         if isInputClosed { task.cancel() }
     }
 
-    /// Writes what is left of a body, and the end: a piece when the system has the one before.
+    /// Writes the rest of a body and ends the response.
     ///
-    /// So a client that takes its time holds a piece of its own; the whole may be others', too.
+    /// Each chunk is written after the OS accepted the previous one.
+    ///
+    /// A slow client therefore holds only one chunk of its own, while the full body may be shared.
     private func write(
         _ body: ArraySlice<UInt8>,
         _ context: ChannelHandlerContext,
@@ -273,7 +278,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         rest(context)
     }
 
-    /// Waits for the next request, if any can come.
+    /// Waits for the next request, or closes the connection if none can arrive.
     private func rest(_ context: ChannelHandlerContext) {
         switch state {
         case .idle, .reading:
@@ -299,7 +304,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         }
     }
 
-    /// Takes HTTP off the connection and leaves it to the answer.
+    /// Removes the HTTP handlers and hands the connection over to the response.
     private func handOver(_ hijack: APIHijack, _ context: ChannelHandlerContext) {
         state = .handedOver
         setReading(true, context)
@@ -318,8 +323,9 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
             return context.close(promise: nil)
         }
         let channel = context.channel
-        // In this order: what the decoder has left over goes to the raw handler. The answer begins
-        // when all are gone: its bytes would be no answer to the encoder.
+        // The order matters, because the decoder's leftover bytes must reach the raw handler. The
+        // response starts after all handlers are removed, because the encoder would reject raw
+        // bytes.
         pipeline.removeHandler(name: HandlerName.requests)
             .flatMap { channel.pipeline.removeHandler(name: HandlerName.decoder) }
             .flatMap { channel.pipeline.removeHandler(name: HandlerName.encoder) }
@@ -332,7 +338,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
             }
     }
 
-    // MARK: - The client goes away
+    // MARK: - Disconnection
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         guard let event = event as? ChannelEvent, event == .inputClosed else {
@@ -364,7 +370,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         }
         switch state {
         case .idle, .reading: refuse(refusal, context)
-        // The request before it has its answer first.
+        // Finish the response to the previous request first.
         case .answering: trouble = refusal
         case .closing, .handedOver: break
         }
@@ -378,14 +384,14 @@ extension EngineError {
     )
     fileprivate static let tooSlow = EngineError(
         status: 408,
-        message: "the request did not come to its end in time"
+        message: "timed out waiting for the request body"
     )
     fileprivate static let expectsTooMuch = EngineError(
         status: 417,
-        message: "only 100-continue can be expected"
+        message: "unsupported Expect header: only 100-continue is supported"
     )
     fileprivate static let tooLarge = EngineError(
         status: 413,
-        message: "the request is too large: at most \(RequestHandler.bodyMaximum) bytes are read"
+        message: "the request body is too large: the limit is \(RequestHandler.bodyMaximum) bytes"
     )
 }

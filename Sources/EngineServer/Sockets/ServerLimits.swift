@@ -1,26 +1,26 @@
 package import NIOCore
 import Synchronization
 
-/// What a client may keep a server busy with.
+/// Limits on the server resources that clients can use.
 package struct ServerLimits: Hashable, Sendable {
-    /// Connections that are open at once.
+    /// The maximum number of concurrent connections.
     package var connections = 512
-    /// From the first byte's connection until its first request's head is there.
+    /// The timeout from accepting a connection to receiving its first request head.
     package var firstHead = TimeAmount.seconds(30)
-    /// Between two requests, until the next one's head is there.
+    /// The timeout from the end of a response to receiving the next request head.
     package var idle = TimeAmount.seconds(180)
-    /// For the whole of a request's body.
+    /// The timeout for receiving a complete request body.
     package var body = TimeAmount.seconds(60)
-    /// Bytes of one header, and of a request's target.
+    /// The maximum size in bytes of one header or of a request target.
     package var headerField = 16_384
-    /// Bytes of all headers of a request.
+    /// The maximum total size in bytes of a request's headers.
     package var headers = 65_536
     package var headerCount = 128
 
     package init() {}
 }
 
-/// Counts the connections of a server.
+/// Counts a server's open connections.
 package final class ConnectionCount: Sendable {
     private static let few = 8
     private let maximum: Int
@@ -28,7 +28,7 @@ package final class ConnectionCount: Sendable {
 
     package init(maximum: Int) { self.maximum = maximum }
 
-    /// Takes one more in, unless there are as many as there may be.
+    /// Counts a new connection, or returns `false` if the limit is reached.
     package func enter() -> Bool {
         count.withLock { count in
             guard count < maximum else { return false }
@@ -37,7 +37,7 @@ package final class ConnectionCount: Sendable {
         }
     }
 
-    /// Whether so few are connected that one may hold the others up for a moment.
+    /// Whether there are so few connections that one may briefly delay the others.
     var isFew: Bool { count.withLock { $0 <= Self.few } }
 
     package func leave() { count.withLock { $0 -= 1 } }

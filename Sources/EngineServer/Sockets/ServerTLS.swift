@@ -1,10 +1,10 @@
 import TLS
 
-/// The files by which server and clients prove to each other who they are; names as dockerd's.
+/// The files for mutual TLS authentication, corresponding to dockerd's options.
 package struct ServerTLS: Hashable, Sendable {
-    /// Certificates of those who may vouch for clients.
+    /// The CA certificates that client certificates are verified against.
     package var authority: String
-    /// The server's own certificate, with those between it and its authority.
+    /// The server's certificate, with any intermediate certificates.
     package var certificate: String
     package var key: String
 
@@ -14,9 +14,9 @@ package struct ServerTLS: Hashable, Sendable {
         self.key = key
     }
 
-    /// What connections are made with: TLS 1.2 or newer, and no client without a certificate.
+    /// Creates a TLS context that requires TLS 1.2 or later and a client certificate.
     ///
-    /// - Throws: ``ListenError`` that names the file that cannot be used.
+    /// - Throws: ``ListenError`` naming the unusable file.
     func context() throws(ListenError) -> TLSContext {
         do throws(TLSFailure) {
             return try TLSContext(

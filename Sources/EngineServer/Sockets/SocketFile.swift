@@ -10,18 +10,20 @@ import Musl
 import Darwin
 #endif
 
-/// The place of a unix socket: taken for this process, and left clean.
+/// The path of a Unix socket, which this process claims and cleans up afterward.
 ///
-/// Beside the socket lies a lock file, by which a socket that a dead skep left behind is told from
-/// one of anybody else's.
+/// A lock file next to the socket distinguishes a stale skep socket from another program's socket.
 package final class SocketFile: Sendable {
-    /// How many are being bound, and the mask for new files from before: the process has only one.
+    /// The number of binds in progress and the previous umask, which is shared by the whole
+    /// process.
     private static let binding = Mutex<(count: Int, mask: mode_t)>((0, 0))
 
     let path: String
     private let lock: Int32
 
-    /// Takes the place; what stands there must be a socket that skep made.
+    /// Claims the path.
+    ///
+    /// An existing file must be a socket that skep created.
     package init(_ path: String) throws(ListenError) {
         self.path = path
         try Self.makeFolder(of: path)
@@ -45,10 +47,10 @@ package final class SocketFile: Sendable {
 
     deinit { close(lock) }
 
-    /// Listens there; the socket is not open to others even for a moment.
+    /// Binds the socket so that it is never accessible to other users, even briefly.
     package func bind(_ bootstrap: ServerBootstrap) async throws -> any Channel {
         Self.binding.withLock { binding in
-            // Folders that others make meanwhile must stay usable for their owner.
+            // Directories that other threads create meanwhile must stay usable by their owner.
             if binding.count == 0 { binding.mask = umask(0o077) }
             binding.count += 1
         }
@@ -63,7 +65,7 @@ package final class SocketFile: Sendable {
         return channel
     }
 
-    /// Whether a skep that is alive has its socket there.
+    /// Whether a running skep process owns the socket.
     package static func isInUse(_ path: String) -> Bool {
         let lock = open(path + ".lock", O_RDONLY | O_CLOEXEC | O_NOFOLLOW)
         guard lock >= 0 else { return false }
@@ -71,7 +73,7 @@ package final class SocketFile: Sendable {
         return flock(lock, LOCK_SH | LOCK_NB) != 0
     }
 
-    /// Takes the socket and the lock away.
+    /// Removes the socket and its lock file.
     package func remove() {
         unlink(path)
         unlink(path + ".lock")
@@ -82,7 +84,7 @@ package final class SocketFile: Sendable {
         return lstat(path, &status) == 0
     }
 
-    /// Nothing there, or a socket.
+    /// Whether the path is unused or is a socket that the current user owns.
     private static func isFree(_ path: String) -> Bool {
         var status = stat()
         guard lstat(path, &status) == 0 else { return true }
@@ -104,7 +106,7 @@ package final class SocketFile: Sendable {
         }
     }
 
-    /// `$XDG_RUNTIME_DIR/skep`, else a folder of the user's own.
+    /// Returns `$XDG_RUNTIME_DIR/skep`, or else a directory in the user's home.
     static func standardFolder(_ environment: [String: String]) throws(ListenError) -> String {
         if let runtime = environment["XDG_RUNTIME_DIR"], runtime.hasPrefix("/") {
             return runtime + "/skep"
@@ -115,7 +117,7 @@ package final class SocketFile: Sendable {
 }
 
 extension ListenAddress {
-    /// Where a server listens when nobody says where.
+    /// Returns the default listen address.
     package static func standard(
         _ environment: [String: String]
     ) throws(ListenError) -> ListenAddress {

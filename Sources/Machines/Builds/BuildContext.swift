@@ -2,18 +2,18 @@ package import Basics
 package import ContainerShell
 package import SwarmModel
 
-/// The files that a client sends along with a Dockerfile.
+/// The files that a client sends with a Dockerfile.
 package struct BuildContext: Sendable {
     package private(set) var files = FileTree.empty
     package let dockerfile: String
 
-    /// Unpacks a context and finds its Dockerfile.
+    /// Extracts a build context and finds its Dockerfile.
     ///
     /// - Parameters:
-    ///   - archive: a tar archive, packed by gzip or not.
-    ///   - path: the Dockerfile's path in it; empty = `Dockerfile`.
-    ///   - now: the time.
-    /// - Throws: 400 in the engine's words.
+    ///   - archive: a tar archive, optionally compressed with gzip.
+    ///   - path: the Dockerfile's path in the archive, or an empty string for `Dockerfile`.
+    ///   - now: the current time.
+    /// - Throws: 400 with Docker's message.
     package init(_ archive: [UInt8], dockerfile path: String, at now: WallTime) throws(EngineError)
     {
         let path = path.isEmpty ? "Dockerfile" : path
@@ -40,7 +40,8 @@ package struct BuildContext: Sendable {
         }
     }
 
-    /// A client sends these two whatever it ignores; the engine then takes them out.
+    /// Removes the Dockerfile and `.dockerignore` if they are ignored, because clients always send
+    /// both.
     private mutating func dropIgnored(_ dockerfile: String, at now: WallTime) {
         guard case .file(let bytes)? = files.entry(at: "/.dockerignore")?.kind else { return }
         let patterns = String(decoding: bytes, as: UTF8.self).split(separator: "\n")
@@ -62,7 +63,7 @@ package struct BuildContext: Sendable {
         }
     }
 
-    /// The paths that the sources of `COPY` mean, which may have stars in them.
+    /// Returns the paths that match a `COPY` source, which may contain wildcards.
     private static func found(
         _ source: String,
         in files: FileTree
@@ -85,14 +86,14 @@ package struct BuildContext: Sendable {
         return paths
     }
 
-    /// What `COPY` and `ADD` copy.
+    /// A `COPY` or `ADD` operation.
     package struct Copy: Sendable {
         package var sources: [String]
-        /// Absolute; ends with a slash for a directory.
+        /// An absolute path, with a trailing slash for a directory.
         package var target: String
         package var owner = FileTree.Actor()
         package var mode: UInt16?
-        /// Whether archives are unpacked, as `ADD` does.
+        /// Whether archives are extracted, as `ADD` does.
         package var unpacks = false
 
         package init(sources: [String], target: String) {
@@ -100,7 +101,7 @@ package struct BuildContext: Sendable {
             self.target = target
         }
 
-        /// A sum that is another one when a file that would be copied is another.
+        /// Returns a checksum that changes when any file to be copied changes.
         package func sum(of files: FileTree) throws(EngineError) -> UInt64 {
             var sum: UInt64 = 17
             for source in sources {
@@ -112,7 +113,7 @@ package struct BuildContext: Sendable {
             return sum
         }
 
-        /// Copies from one tree into another.
+        /// Copies the sources from one tree into another.
         package func carryOut(
             from files: FileTree,
             into tree: inout FileTree,
@@ -164,7 +165,7 @@ package struct BuildContext: Sendable {
             if let mode { try tree.setMode(name, mode) }
         }
 
-        /// A directory's content joins what is there.
+        /// Merges a directory's contents into the destination.
         private func merge(
             _ path: String,
             _ files: FileTree,

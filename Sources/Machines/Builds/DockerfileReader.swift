@@ -2,13 +2,13 @@ package import SwarmModel
 
 /// One instruction of a Dockerfile.
 package struct DockerfileLine: Hashable, Sendable {
-    /// In capitals.
+    /// The instruction's name in uppercase.
     package let name: String
-    /// What stands behind the name and the flags.
+    /// The text after the name and the flags.
     package let text: String
-    /// The whole instruction on one line, as it is shown.
+    /// The whole instruction on one line, for display.
     package let original: String
-    /// `--NAME=VALUE`, by name.
+    /// The `--NAME=VALUE` flags by name.
     package var flags: [String: String] = [:]
     package let number: Int
 
@@ -26,7 +26,7 @@ package struct DockerfileLine: Hashable, Sendable {
         self.number = number
     }
 
-    /// The words of a list in JSON; `nil` for any other text.
+    /// The arguments in JSON array form, or `nil` if the text is not a JSON array of strings.
     package var list: [String]? {
         guard text.first == "[", let value = try? JSONParser.parse(Array(text.utf8)),
             case .array(let elements) = value
@@ -36,7 +36,7 @@ package struct DockerfileLine: Hashable, Sendable {
     }
 }
 
-/// Reads Dockerfiles as the classic builder does.
+/// Parses Dockerfiles as the classic builder does.
 ///
 /// - Source: the Dockerfile reference; moby's vendored frontend/dockerfile/parser.
 package struct DockerfileReader {
@@ -46,11 +46,11 @@ package struct DockerfileReader {
     ]
     private static let withFlags: Set<String> = ["ADD", "COPY", "FROM", "HEALTHCHECK", "RUN"]
 
-    /// The character that keeps a line going and takes the meaning of others away.
+    /// The character that continues a line and escapes other characters.
     package private(set) var escape: Character = "\\"
     package private(set) var lines: [DockerfileLine] = []
 
-    /// - Throws: 400 with the line that is no instruction.
+    /// - Throws: 400, naming the line that is not a valid instruction.
     package init(_ text: String) throws(EngineError) {
         var open = ""
         var start = 0
@@ -115,7 +115,7 @@ package struct DockerfileReader {
     }
 }
 
-/// Puts variables into the words of instructions, and takes quotes away.
+/// Expands variables and removes quotes in the arguments of instructions.
 package struct DockerfileWords {
     package var variables: [String: String]
     package var escape: Character = "\\"
@@ -125,13 +125,13 @@ package struct DockerfileWords {
         self.escape = escape
     }
 
-    /// A text as one word.
+    /// Expands a string to a single word.
     package func word(_ text: String) -> String { read(text, splits: false).first ?? "" }
 
-    /// A text as the words that spaces part.
+    /// Expands a string and splits it at whitespace.
     package func words(_ text: String) -> [String] { read(text, splits: true) }
 
-    /// `NAME=VALUE …`, or in the old way `NAME VALUE`.
+    /// Parses `NAME=VALUE …` or the legacy form `NAME VALUE`.
     package func pairs(_ text: String) -> [(name: String, value: String)] {
         let first = text.prefix { !$0.isWhitespace }
         guard first.contains("=") else {
@@ -159,7 +159,7 @@ package struct DockerfileWords {
                 isOpen = true
             } else if sign == escape, quote != "'", let next = rest.first {
                 rest.removeFirst()
-                // Within quotes it is for what would else mean something.
+                // Inside double quotes, only special characters can be escaped.
                 if quote == "\"", !["\"", "$", escape].contains(next) { word.append(sign) }
                 word.append(next)
                 isOpen = true
@@ -178,7 +178,7 @@ package struct DockerfileWords {
         return words
     }
 
-    /// What comes after a dollar sign.
+    /// Expands the variable reference after a dollar sign.
     private func value(_ rest: inout Substring) -> String {
         let isName: (Character) -> Bool = {
             $0.isASCII && ($0.isLetter || $0.isNumber) || $0 == "_"
@@ -188,7 +188,7 @@ package struct DockerfileWords {
             rest = rest.dropFirst(name.count)
             return name.isEmpty ? "$" : variables[String(name)] ?? ""
         }
-        // What is taken instead may have variables in braces, too.
+        // The alternative value may contain nested `${…}` references.
         var depth = 0
         var last: Character = "{"
         let inside = rest.dropFirst().prefix { sign in

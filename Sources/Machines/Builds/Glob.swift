@@ -1,4 +1,4 @@
-/// Patterns in which a star stands for any run of characters but a slash.
+/// Glob patterns in which `*` matches any sequence of characters except a slash.
 package enum Glob {
     package static func matches(_ text: String, _ pattern: String) -> Bool {
         matches(Substring(text), Substring(pattern))

@@ -1,6 +1,6 @@
 package import SwarmModel
 
-/// Unpacks what gzip has packed.
+/// A gzip decompressor.
 ///
 /// - Source: RFC 1951 and RFC 1952.
 package struct Gunzip {
@@ -14,9 +14,11 @@ package struct Gunzip {
 
     private struct Damage: Error {}
 
-    /// The content of a gzip file; anything else as it is.
+    /// Decompresses gzip data.
     ///
-    /// - Throws: 400 for one that is damaged, or far too large.
+    /// Other data is returned unchanged.
+    ///
+    /// - Throws: 400 if the data is corrupt or too large.
     package static func unpacked(_ bytes: [UInt8]) throws(EngineError) -> [UInt8] {
         guard bytes.starts(with: [0x1F, 0x8B]) else { return bytes }
         do {
@@ -79,9 +81,9 @@ package struct Gunzip {
         place += count
     }
 
-    // MARK: - Codes
+    // MARK: - Huffman codes
 
-    /// Codes by length: how many there are of each, and their symbols in order.
+    /// A Huffman table with the number of codes of each length and the symbols in order.
     private struct Codes {
         var counts = [Int](repeating: 0, count: 16)
         var symbols: [Int] = []

@@ -2,7 +2,7 @@ import Basics
 import ContainerShell
 package import SwarmModel
 
-/// Instructions that change an image's settings and no file.
+/// Instructions that change an image's configuration but not its files.
 package enum ImageSettings {
     private static let changes: Set<String> = [
         "CMD", "ENTRYPOINT", "ENV", "EXPOSE", "HEALTHCHECK", "LABEL", "ONBUILD", "STOPSIGNAL",
@@ -10,9 +10,10 @@ package enum ImageSettings {
         "VOLUME", "WORKDIR",
     ]
 
-    /// Settings after the lines that `docker commit --change` and `docker import --change` give.
+    /// Applies the instructions from `docker commit --change` or `docker import --change` to a
+    /// configuration.
     ///
-    /// - Throws: 400 for a line that changes more than settings.
+    /// - Throws: 400 for an instruction that changes more than the configuration.
     package static func applying(
         _ texts: [String],
         to config: JSONValue
@@ -28,7 +29,7 @@ package enum ImageSettings {
         return config
     }
 
-    /// The environment of an image as variables.
+    /// Returns an image's environment as a dictionary.
     package static func variables(of config: JSONValue) -> [String: String] {
         var variables: [String: String] = [:]
         for line in config["Env"]?.words ?? [] {
@@ -38,15 +39,16 @@ package enum ImageSettings {
         return variables
     }
 
-    /// Carries out an instruction.
+    /// Applies an instruction.
     ///
     /// - Parameters:
     ///   - line: the instruction.
-    ///   - words: what puts variables in.
-    ///   - config: the settings.
-    ///   - hasCommand: whether a command was given; one of an image before goes with its entry point.
-    /// - Returns: the instruction as the history shows it; `nil` for one that does more.
-    /// - Throws: 400 for words that it cannot have.
+    ///   - words: expands variables.
+    ///   - config: the configuration to change.
+    ///   - hasCommand: whether `CMD` was set. If not, `ENTRYPOINT` clears the base image's command.
+    /// - Returns: the instruction as the history shows it, or `nil` if it changes more than the
+    ///   configuration.
+    /// - Throws: 400 for invalid arguments.
     package static func apply(
         _ line: DockerfileLine,
         _ words: DockerfileWords,
@@ -132,7 +134,7 @@ package enum ImageSettings {
         guard let first = range.first, let last = range.last, first <= last, range.count <= 2,
             ["tcp", "udp", "sctp"].contains(transport)
         else { throw .wrong("invalid containerPort: \(text)") }
-        // At once: a range may have thousands.
+        // Add the ports in one batch because a range may contain thousands.
         var members = config["ExposedPorts"]?.members ?? []
         var known = Set(members.map(\.key))
         for name in (first...last).map({ "\($0)/\(transport)" })
@@ -179,7 +181,7 @@ package enum ImageSettings {
 }
 
 extension JSONValue {
-    /// Sets a member of an object that is a member itself, and makes that where there is none.
+    /// Sets a member of a nested object, creating the object if necessary.
     mutating func setMember(_ key: String, _ name: String, _ value: JSONValue) {
         var members = (self[key]?.members ?? []).filter { $0.key != name }
         members.append(Member(key: name, value: value))

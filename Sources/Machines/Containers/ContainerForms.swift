@@ -1,8 +1,8 @@
 package import SwarmModel
 
-/// The API's `Config` and `HostConfig`, with every field that an engine shows.
+/// The API's `Config` and `HostConfig`, with every field that Docker reports.
 package enum ContainerForms {
-    /// Of a container, and of an image.
+    /// The default `Config` of a container or an image.
     package static let config: JSONValue = [
         "Hostname": "", "Domainname": "", "User": "",
         "AttachStdin": false, "AttachStdout": false, "AttachStderr": false,
@@ -41,7 +41,7 @@ package enum ContainerForms {
         ],
     ]
 
-    /// What a container is asked to be, with what its image says where it says nothing.
+    /// Returns a container's requested configuration, with unset values taken from its image.
     ///
     /// - Source: moby daemon/commit.go, `merge`.
     static func merged(_ own: JSONValue, into image: JSONValue) -> JSONValue {
@@ -63,14 +63,14 @@ package enum ContainerForms {
         config["Env"] = JSONValue(environment + inherited)
         if own["Entrypoint"]?.isVoid ?? true {
             if own["Cmd"]?.isVoid ?? true { config["Cmd"] = image["Cmd"] ?? .null }
-            // An empty list takes the image's away; none at all keeps it.
+            // An empty list clears the image's entrypoint, and a missing value keeps it.
             if own["Entrypoint"] ?? .null == .null {
                 config["Entrypoint"] = image["Entrypoint"] ?? .null
             }
         } else if own["Entrypoint"]?.words == [""] {
             config["Entrypoint"] = .null
         }
-        // One text is a list of one.
+        // A string is treated as a list with one element.
         for key in ["Cmd", "Entrypoint"] {
             if let text = config[key]?.text { config[key] = text.isEmpty ? .null : [.string(text)] }
         }
@@ -78,7 +78,9 @@ package enum ContainerForms {
         return config
     }
 
-    /// A check that says no test has the image's, with what else it says.
+    /// Merges health checks.
+    ///
+    /// Fields that the container does not set come from the image.
     private static func health(_ own: JSONValue?, _ image: JSONValue?) -> JSONValue? {
         guard let own, own != .null else { return image }
         guard let image, image != .null else { return own }

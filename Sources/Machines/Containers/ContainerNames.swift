@@ -1,6 +1,6 @@
 import Basics
 
-/// Names for containers that were given none: a mood and somebody who knew much.
+/// Generates names for unnamed containers from an adjective and a scientist's name.
 enum ContainerNames {
     private static let moods = [
         "brave", "busy", "calm", "careful", "clever", "curious", "eager", "early", "gentle",
@@ -15,7 +15,7 @@ enum ContainerNames {
         "meitner", "mendel", "newton", "noether", "pascal", "shannon", "turing", "wu",
     ]
 
-    /// A name that nobody has.
+    /// Returns an unused name.
     static func next(using generator: inout SeededGenerator, taken: Set<String>) -> String {
         let mood = moods[Int(generator.next() % UInt64(moods.count))]
         let name = mood + "_" + people[Int(generator.next() % UInt64(people.count))]
@@ -25,7 +25,7 @@ enum ContainerNames {
         return "\(name)\(number)"
     }
 
-    /// Whether a user may call a container so.
+    /// Whether a string is a valid container name.
     static func isName(_ text: String) -> Bool {
         let isPlain: (UInt8) -> Bool = { byte in
             (0x30...0x39).contains(byte) || (0x41...0x5A).contains(byte)

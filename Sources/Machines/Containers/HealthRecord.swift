@@ -1,7 +1,7 @@
 package import Basics
 package import SwarmModel
 
-/// What the health checks of a container came to.
+/// The results of a container's health checks.
 ///
 /// - Source: moby daemon/health.go.
 package struct HealthRecord: Codable, Hashable, Sendable {
@@ -33,16 +33,16 @@ package struct HealthRecord: Codable, Hashable, Sendable {
             status = "healthy"
             return
         }
-        // A process that still comes up may fail as often as it likes.
+        // Failures during the start period do not count.
         if status == "starting", probe.start - startedAt < check.startPeriod { return }
         failingStreak += 1
         if failingStreak >= check.retries { status = "unhealthy" }
     }
 }
 
-/// How a container's health is asked for.
+/// A container's health check configuration.
 package struct HealthCheckRule: Hashable, Sendable {
-    /// The command; one for the shell begins with it.
+    /// The command, prefixed with the shell for `CMD-SHELL`.
     package let words: [String]
     package let interval: Duration
     package let timeout: Duration
@@ -50,7 +50,9 @@ package struct HealthCheckRule: Hashable, Sendable {
     package let startInterval: Duration
     package let retries: Int
 
-    /// Reads the `Healthcheck` of a container; `nil` where nobody asks.
+    /// Parses a container's `Healthcheck`.
+    ///
+    /// Returns `nil` if there is no check to run.
     package init?(_ form: JSONValue?) {
         let test = form?["Test"]?.words ?? []
         switch test.first {
@@ -70,7 +72,7 @@ package struct HealthCheckRule: Hashable, Sendable {
         retries = count > 0 ? Int(count) : 3
     }
 
-    /// How long until the next probe, so long after the start.
+    /// Returns the delay until the next probe, given the time since the container started.
     package func pause(_ status: String, after age: Duration) -> Duration {
         status == "starting" && age < startPeriod ? min(startInterval, interval) : interval
     }

@@ -4,7 +4,7 @@ package import SwarmModel
 
 // `docker create`.
 extension MachineEngine {
-    /// What came of asking for a container.
+    /// The result of creating a container.
     package struct Creation: Sendable {
         package let id: ContainerID
         package var warnings: [String]
@@ -13,15 +13,15 @@ extension MachineEngine {
     private static let logDrivers = ["json-file", "local", "journald", "syslog", "none"]
     private static let leastMemory: Int64 = 6 * 1_048_576
 
-    /// Makes a container; it does not run yet.
+    /// Creates a container without starting it.
     ///
     /// - Parameters:
-    ///   - name: what it shall be called; empty = the engine finds a name.
-    ///   - body: as `POST /containers/create` has it.
-    ///   - now: the time.
-    /// - Returns: its id, and what the client should know.
-    /// - Throws: in the engine's words: 404 for an image that is not there, 409 for a name that is
-    ///   taken, 400 for what no container can be.
+    ///   - name: the container's name, or an empty string to generate one.
+    ///   - body: the body of `POST /containers/create`.
+    ///   - now: the current time.
+    /// - Returns: the container's ID and any warnings for the client.
+    /// - Throws: Docker's errors: 404 for a missing image, 409 for a name in use, 400 for an
+    ///   invalid configuration.
     package mutating func create(
         _ name: String,
         _ body: JSONValue,
@@ -100,7 +100,7 @@ extension MachineEngine {
         }
     }
 
-    /// The name as it is kept, if nobody has it.
+    /// Returns the name in its stored form after checking that it is valid and unused.
     func freeName(_ wish: String) throws(EngineError) -> String {
         let name = wish.hasPrefix("/") ? String(wish.dropFirst()) : wish
         var random = random
@@ -125,7 +125,7 @@ extension MachineEngine {
         return name
     }
 
-    /// The files of a new container: those of its image, and the folders that it begins with.
+    /// Returns a new container's files, which are the image's files plus the working directory.
     private func prepared(
         _ container: SingleContainer,
         at now: WallTime

@@ -2,11 +2,11 @@ package import Basics
 package import ContainerShell
 package import SwarmModel
 
-// What becomes of a container from its start to its end.
+// The lifecycle of a container.
 extension MachineEngine {
     /// Checks that a container can be started now.
     ///
-    /// - Returns: whether it runs already, which is fine.
+    /// - Returns: whether the container is already running, which is not an error.
     package func runsAlready(_ id: ContainerID) throws(EngineError) -> Bool {
         guard let container = containers[id] else { throw .noContainer("\(id)") }
         if container.run.phase == .paused {
@@ -15,14 +15,14 @@ extension MachineEngine {
         return container.run.phase == .running
     }
 
-    /// Gives a container its networks, ports and mounts, and notes that its process begins.
+    /// Sets up a container's networks, ports and mounts, and records that its process is starting.
     ///
     /// - Parameters:
-    ///   - id: which one.
-    ///   - places: what the swarm has given it on its own networks.
-    ///   - taken: ports of the machine that the swarm publishes.
-    ///   - now: the time.
-    /// - Throws: in the engine's words; the container is then as it was, but for the error it shows.
+    ///   - id: the container's ID.
+    ///   - places: the container's attachments to swarm networks.
+    ///   - taken: the host ports that the swarm publishes.
+    ///   - now: the current time.
+    /// - Throws: Docker's errors. The container is then unchanged except for its recorded error.
     package mutating func begin(
         _ id: ContainerID,
         _ places: [SwarmPlace] = [],
@@ -54,7 +54,7 @@ extension MachineEngine {
         note("start", of: id, at: now)
     }
 
-    /// Notes that a process could not be started.
+    /// Records that a process failed to start.
     package mutating func failed(
         _ id: ContainerID,
         _ code: Int32,
@@ -68,9 +68,9 @@ extension MachineEngine {
         containers[id]?.run.process = 0
     }
 
-    /// Notes that a container's process has ended.
+    /// Records that a container's process has exited.
     ///
-    /// - Returns: how long until it is started again; `nil` = it is not.
+    /// - Returns: the delay until its restart, or `nil` if it is not restarted.
     package mutating func ended(_ id: ContainerID, _ code: Int32, at now: WallTime) -> Duration? {
         guard let container = containers[id], container.isRunning else { return nil }
         mountOut(id)
@@ -92,9 +92,11 @@ extension MachineEngine {
         return isWanted ? run.delay : nil
     }
 
-    /// Notes that the engine comes up again: what ran has ended with the machine.
+    /// Records an engine restart.
     ///
-    /// - Returns: those that their policy starts again, oldest first.
+    /// Containers that were running stopped with the machine.
+    ///
+    /// - Returns: the containers that their restart policies start again, oldest first.
     package mutating func cameUp(at now: WallTime) -> [ContainerID] {
         var wanted: [ContainerID] = []
         for container in listed.reversed() {
@@ -111,13 +113,13 @@ extension MachineEngine {
                 continue
             }
             guard let run = containers[id]?.run, run.startedAt != nil else { continue }
-            // A container that was stopped stays so, but for one that always runs.
+            // A container that a user stopped stays stopped unless its policy is `always`.
             if container.restartPolicy.restarts(run) { wanted.append(id) }
         }
         return wanted
     }
 
-    /// Gives addresses and ports back.
+    /// Releases a container's addresses and ports.
     private mutating func release(_ id: ContainerID, at now: WallTime) {
         guard let endpoints = containers[id]?.endpoints else { return }
         for (index, endpoint) in endpoints.enumerated() where !endpoint.id.isEmpty {
@@ -127,14 +129,14 @@ extension MachineEngine {
         containers[id]?.ports = []
     }
 
-    /// The swarm's places that a container has while it runs.
+    /// Returns a running container's attachments to swarm networks.
     package func attachments(of id: ContainerID) -> [TaskID] {
         (containers[id]?.endpoints ?? []).compactMap(\.attachment)
     }
 
-    // MARK: - Between start and end
+    // MARK: - While running
 
-    /// - Throws: 409 for one that does not run, or is in that state already.
+    /// - Throws: 409 if the container is not running or is already paused.
     package mutating func pause(_ id: ContainerID, _ isOn: Bool, at now: WallTime)
         throws(EngineError)
     {
@@ -150,13 +152,13 @@ extension MachineEngine {
         note(isOn ? "pause" : "unpause", of: id, at: now)
     }
 
-    /// Notes that a user ended it: its policy starts it no more.
+    /// Records that a user stopped the container, so that its policy does not restart it.
     package mutating func noteStop(_ id: ContainerID) {
         containers[id]?.run.isStopped = true
         noteLostRestart(id)
     }
 
-    /// Notes that a container that waits for its next start does not get it.
+    /// Records that a container's pending restart was canceled.
     package mutating func noteLostRestart(_ id: ContainerID) {
         if containers[id]?.run.phase == .restarting { containers[id]?.run.phase = .exited }
     }
@@ -170,7 +172,7 @@ extension MachineEngine {
         containers[id]?.output.append(bytes, isError: isError, at: now)
     }
 
-    /// Takes in what a health check came to.
+    /// Records the result of a health check.
     package mutating func record(_ probe: HealthRecord.Probe, of id: ContainerID) {
         guard let container = containers[id], container.run.phase == .running,
             let check = HealthCheckRule(container.config["Healthcheck"]),
@@ -184,9 +186,9 @@ extension MachineEngine {
         }
     }
 
-    /// Lets somebody change the files that a container sees, its mounts included.
+    /// Lets the caller change a container's files, including its mounts.
     ///
-    /// - Returns: what came of it; `nil` for a container that is gone.
+    /// - Returns: the result of `change`, or `nil` if the container no longer exists.
     package mutating func withFiles<Result, Failure: Error>(
         of id: ContainerID,
         _ change: (inout FileTree) throws(Failure) -> Result
@@ -194,11 +196,11 @@ extension MachineEngine {
         mountIn(id)
         defer { mountOut(id) }
         guard let index = containers.index(forKey: id) else { return nil }
-        // In place: another copy of the tree would be one more to share with.
+        // Change the tree in place to avoid a copy on write.
         return try change(&containers.values[index].files)
     }
 
-    // MARK: - Names, limits, the end
+    // MARK: - Rename, update and remove
 
     package mutating func rename(
         _ id: ContainerID,
@@ -248,9 +250,9 @@ extension MachineEngine {
         note("update", of: id, at: now)
     }
 
-    /// Removes a container that does not run.
+    /// Removes a stopped container.
     ///
-    /// - Throws: 409 for one that does.
+    /// - Throws: 409 if the container is running.
     package mutating func remove(
         _ id: ContainerID,
         withVolumes: Bool,
@@ -284,9 +286,9 @@ extension MachineEngine {
         tell("destroy", of: container, at: now)
     }
 
-    /// Removes containers that do not run.
+    /// Removes stopped containers.
     ///
-    /// - Returns: which ones, and how many bytes they had written.
+    /// - Returns: the removed containers and the total bytes that they had written.
     package mutating func pruneContainers(
         _ isWanted: (SingleContainer) -> Bool,
         at now: WallTime
@@ -301,7 +303,7 @@ extension MachineEngine {
         return (removed, size)
     }
 
-    /// Takes a link away: `PARENT/ALIAS` names it.
+    /// Removes the link named `PARENT/ALIAS`.
     package mutating func removeLink(_ reference: String) throws(EngineError) {
         let parts = reference.split(separator: "/").map(String.init)
         guard parts.count == 2 else {

@@ -1,29 +1,31 @@
 package import Basics
 
-/// What a container has written, line by line, oldest first; the oldest go when it is too much.
+/// A container's output lines, oldest first.
+///
+/// The oldest lines are dropped at the size limit.
 package struct OutputLog: Codable, Hashable, Sendable {
     package struct Line: Codable, Hashable, Sendable {
         package let time: WallTime
         package let isError: Bool
-        /// With its end, if it has one.
+        /// The content, including the newline if there is one.
         package let bytes: [UInt8]
     }
 
     private static let sizeMaximum = 8 * 1_048_576
-    /// What a line takes besides its bytes: some programs write letter by letter.
+    /// The overhead charged per line, because some programs write one character at a time.
     private static let lineSize = 64
 
     package private(set) var lines: [Line] = []
-    /// How many lines there were before the first one.
+    /// The number of lines that were dropped.
     private var gone = 0
     private var size = 0
 
     package init() {}
 
-    /// The number that the next line gets.
+    /// The index of the next line.
     package var end: Int { gone + lines.count }
 
-    /// The lines from a number on.
+    /// Returns the lines from an index onward.
     package func lines(from number: Int) -> ArraySlice<Line> {
         lines.dropFirst(max(0, number - gone))
     }

@@ -2,28 +2,28 @@ package import Basics
 package import ContainerShell
 package import SwarmModel
 
-/// A container that no swarm started: `docker run` made it, and it is its machine's alone.
+/// A standalone container, which `docker run` created on one machine outside the swarm's control.
 package struct SingleContainer: Codable, Sendable {
     package let id: ContainerID
-    /// Without the slash in front of it that the API has.
+    /// The name without the API's leading slash.
     package internal(set) var name: String
     package let createdAt: WallTime
     package let imageID: String
-    /// The `Config` and the `HostConfig` of the API, whole.
+    /// The API's complete `Config` and `HostConfig`.
     package internal(set) var config: StoredJSON
     package internal(set) var host: StoredJSON
     package internal(set) var run = ContainerRun()
     package internal(set) var mounts: [MountPoint] = []
     package internal(set) var endpoints: [ContainerEndpoint] = []
-    /// What its machine publishes for it while it runs.
+    /// The ports that the machine publishes while the container runs.
     package internal(set) var ports: [PublishedPort] = []
     package internal(set) var files: FileTree
-    /// The files of its image.
+    /// The files of the container's image.
     let base: FileTree
     package internal(set) var output = OutputLog()
     package internal(set) var health: HealthRecord?
 
-    /// The image as it was named.
+    /// The image as the user specified it.
     package var image: String { config.text("Image") }
     package var isRunning: Bool { run.phase == .running || run.phase == .paused }
     package var isTerminal: Bool { config.flag("Tty") }
@@ -33,24 +33,26 @@ package struct SingleContainer: Codable, Sendable {
     package var command: [String] { config.texts("Entrypoint") + config.texts("Cmd") }
     package var restartPolicy: SingleRestartPolicy { SingleRestartPolicy(host["RestartPolicy"]) }
     package var networkMode: String { host.text("NetworkMode") }
-    /// Whether logs can be read back: the driver `none` keeps nothing.
+    /// Whether the logs can be read.
+    ///
+    /// The `none` driver stores no logs.
     package var keepsLogs: Bool { host["LogConfig"]?["Type"]?.text != "none" }
 
-    /// The signal that asks its process to end.
+    /// The signal that stops the container's process.
     package var stopSignal: String {
         let name = config.text("StopSignal")
         return name.isEmpty ? "SIGTERM" : name
     }
 
-    /// How long its process has to end before it is killed; `nil` = for ever.
+    /// The grace period before the process is killed, or `nil` to wait indefinitely.
     package var stopTime: Duration? {
         let seconds = config["StopTimeout"]?.integer ?? 10
         return seconds < 0 ? nil : .seconds(seconds)
     }
 
-    /// What is different from its image.
+    /// The changes to the container's files relative to its image.
     ///
-    /// What the engine mounts into every container is no difference, nor is what is in volumes.
+    /// Files that the engine mounts into every container and files in volumes are excluded.
     package var changes: [FileTree.Change] {
         var old = base
         for path in Self.engineFiles {
@@ -62,7 +64,7 @@ package struct SingleContainer: Codable, Sendable {
         }
     }
 
-    /// Bytes that were written in it.
+    /// The size in bytes of the files written in the container.
     package var writtenSize: Int {
         changes.reduce(0) { sum, change in
             change.kind == .deleted ? sum : sum + (files.entry(at: change.path).map(Self.size) ?? 0)
@@ -74,9 +76,9 @@ package struct SingleContainer: Codable, Sendable {
     static let engineFiles = ["/etc/hostname", "/etc/hosts", "/etc/resolv.conf"]
 }
 
-/// How the process of a container fares.
+/// The state of a container's process.
 package struct ContainerRun: Codable, Hashable, Sendable {
-    /// In the API's words.
+    /// The states as the API names them.
     package enum Phase: String, Codable, Hashable, Sendable {
         case created, running, paused, restarting, exited, dead
     }
@@ -87,35 +89,35 @@ package struct ContainerRun: Codable, Hashable, Sendable {
     package internal(set) var startedAt: WallTime?
     package internal(set) var endedAt: WallTime?
     package internal(set) var process: Int32 = 0
-    /// How often the restart policy has started it again.
+    /// The number of restarts by the restart policy.
     package internal(set) var restarts = 0
-    /// Whether a user ended it.
+    /// Whether a user stopped the container.
     package internal(set) var isStopped = false
-    /// How long the next restart waits.
+    /// The delay before the next restart.
     var delay = Duration.zero
 }
 
-/// A folder of the machine that a container sees, or one in memory.
+/// A machine directory or tmpfs that is mounted into a container.
 package struct MountPoint: Codable, Hashable, Sendable {
     package enum Kind: String, Codable, Hashable, Sendable {
         case bind, volume, tmpfs
     }
 
     package var kind: Kind
-    /// A volume's name.
+    /// The name of the volume, if the mount is a volume.
     package var name = ""
-    /// Where it is on the machine.
+    /// The path on the machine.
     package var source = ""
     package var destination: String
     package var driver = ""
     package var mode = ""
     package var isWritable = true
     package var propagation = ""
-    /// Whether the volume has no name of its own, and goes with `docker rm -v`.
+    /// Whether the volume is anonymous, so that `docker rm -v` removes it.
     var isAnonymous = false
 }
 
-/// A port of the machine that leads into a container.
+/// A host port that forwards to a container.
 package struct PublishedPort: Codable, Hashable, Sendable {
     package var port: Int
     /// `tcp`, `udp` or `sctp`.

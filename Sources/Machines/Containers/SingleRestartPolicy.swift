@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// When an engine starts a container again that has ended.
+/// The policy for restarting a container after it exits.
 ///
 /// - Source: moby daemon/internal/restartmanager.
 package struct SingleRestartPolicy: Hashable, Sendable {
@@ -13,20 +13,20 @@ package struct SingleRestartPolicy: Hashable, Sendable {
 
     private static let firstDelay = Duration.milliseconds(100)
     private static let longestDelay = Duration.seconds(60)
-    /// A container that ran so long begins with the first delay again.
+    /// The backoff resets after a container has run for this long.
     private static let steadyTime = Duration.seconds(10)
 
     package let name: Name
-    /// 0 = no limit.
+    /// The maximum retry count, or 0 for no limit.
     package let maximum: Int
 
-    /// Reads a policy that was checked.
+    /// Parses a policy that has been validated.
     init(_ form: JSONValue?) {
         name = Name(rawValue: form?["Name"]?.text ?? "") ?? .no
         maximum = Int(form?["MaximumRetryCount"]?.integer ?? 0)
     }
 
-    /// - Throws: 400 in the engine's words.
+    /// - Throws: 400 with Docker's message.
     static func check(_ form: JSONValue?) throws(EngineError) {
         let word = form?["Name"]?.text ?? ""
         let count = form?["MaximumRetryCount"]?.integer ?? 0
@@ -46,7 +46,7 @@ package struct SingleRestartPolicy: Hashable, Sendable {
         }
     }
 
-    /// Whether a container that ended so is started again.
+    /// Whether to restart a container that exited in this state.
     func restarts(_ run: ContainerRun) -> Bool {
         switch name {
         case .no: false
@@ -56,7 +56,7 @@ package struct SingleRestartPolicy: Hashable, Sendable {
         }
     }
 
-    /// How long it waits: twice as long each time.
+    /// Returns the delay before a restart, which doubles each time.
     static func delay(after last: Duration, ranFor time: Duration) -> Duration {
         if time >= steadyTime || last == .zero { return firstDelay }
         return min(last * 2, longestDelay)

@@ -3,38 +3,40 @@ package import ClusterSession
 package import ContainerShell
 package import SwarmModel
 
-/// An image that a machine has: pulled, built, loaded, or made of a container.
+/// An image on a machine, which was pulled, built, loaded or committed.
 package struct EngineImage: Codable, Sendable {
-    /// What one step added.
+    /// The layer that one step added.
     package struct Layer: Codable, Hashable, Sendable {
-        /// The image that the step made.
+        /// The image that the step produced.
         package var image: String
         package var createdBy: String
         package var createdAt: WallTime
         package var size: Int64
         package var comment = ""
-        /// Whether it holds files; a change of the settings alone has none.
+        /// Whether the layer contains files.
+        ///
+        /// A configuration change has none.
         package var hasFiles = true
     }
 
-    /// `sha256:` and sixty-four digits.
+    /// `sha256:` followed by 64 hexadecimal digits.
     package let id: String
     /// Familiar names with their tags.
     package internal(set) var tags: [String] = []
-    /// `REPOSITORY@sha256:…`, as somebody pulled it.
+    /// The `REPOSITORY@sha256:…` references that the image was pulled by.
     package internal(set) var digests: [String] = []
     package var parent = ""
     package let createdAt: WallTime
     package var author = ""
     package var comment = ""
-    /// The `Config` of the API, whole.
+    /// The API's complete `Config`.
     package var config: StoredJSON
-    /// The oldest first.
+    /// The layers, oldest first.
     package var layers: [Layer]
     package var files: FileTree
-    /// The image of the catalogue whose programs it has; empty for none.
+    /// The catalog image that provides this image's programs, or an empty string for none.
     package var origin = ""
-    /// What the builder did to make it of its parent.
+    /// The build step that produced this image from its parent.
     package var step = ""
     package internal(set) var taggedAt: WallTime?
 
@@ -59,7 +61,9 @@ package struct EngineImage: Codable, Sendable {
     private static let path = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
     private static let shells = ["alpine", "busybox"]
 
-    /// An image as the catalogue has it, simulated: its programs are not in its files.
+    /// Creates a simulated image from a catalog entry.
+    ///
+    /// Its files do not contain its programs.
     package init(_ info: ImageInfo, at now: WallTime) {
         let name = FamiliarName.tagged(info.reference)
         let program = Self.program(of: name)
@@ -95,13 +99,13 @@ package struct EngineImage: Codable, Sendable {
         origin = name
     }
 
-    /// The program that an image of the catalogue is there for, by its name.
+    /// Returns the main program of a catalog image, derived from the image's name.
     private static func program(of name: String) -> String {
         let last = name.split(separator: "/").last ?? ""
         return String(last.prefix { $0 != ":" })
     }
 
-    /// Whether a command means what the image is there for, which its catalogue acts out.
+    /// Whether a command refers to the image's main program, which the catalog simulates.
     package func isOwnProgram(_ word: String) -> Bool {
         let own = Self.program(of: origin)
         let name = word.split(separator: "/").last.map(String.init) ?? word
@@ -112,7 +116,7 @@ package struct EngineImage: Codable, Sendable {
 }
 
 extension EngineImage {
-    /// The same with some of its names only, for a list.
+    /// Returns a copy with only the given names, for filtered lists.
     package func showing(_ tags: [String], _ digests: [String]) -> EngineImage {
         var image = self
         image.tags = tags

@@ -2,11 +2,11 @@ package import Basics
 import ContainerShell
 package import SwarmModel
 
-/// Images in files, as `docker save` writes them and `docker load` reads them.
+/// Image archives for `docker save` and `docker load`.
 extension MachineEngine {
-    /// An archive of images with the names that they were asked for by.
+    /// Returns an archive of images under the requested names.
     ///
-    /// - Throws: 404 for an image that is not there.
+    /// - Throws: 404 for a missing image.
     package func save(_ references: [String], at now: WallTime) throws(EngineError) -> [UInt8] {
         var files = FileTree.empty
         var manifest: [JSONValue] = []
@@ -70,15 +70,16 @@ extension MachineEngine {
                 }
             ),
             "rootfs": ["type": "layers", "diff_ids": [.string(image.id)]],
-            // Whose programs its containers run: there is no machine code in the files.
+            // Record which catalog image provides the programs, because the files contain no
+            // machine code.
             "skep.origin": .string(image.origin),
         ]
     }
 
-    /// Takes in the images of an archive.
+    /// Loads the images from an archive.
     ///
-    /// - Returns: for each its name, or its id where it has none.
-    /// - Throws: for what is no such archive, in the engine's words.
+    /// - Returns: each image's name, or its ID if it has no name.
+    /// - Throws: Docker's error for an invalid archive.
     package mutating func load(
         _ archive: [UInt8],
         at now: WallTime
@@ -170,7 +171,7 @@ extension MachineEngine {
         return image
     }
 
-    /// Makes an image of a plain archive of files, as `docker import` does.
+    /// Creates an image from a plain file archive, as `docker import` does.
     package mutating func importImage(
         _ archive: [UInt8],
         _ wish: Commit,
@@ -188,7 +189,7 @@ extension MachineEngine {
 }
 
 extension Gunzip {
-    /// The same for who reads files.
+    /// Decompresses gzip data, throwing a file error on failure.
     static func unpacked(_ bytes: [UInt8], words: String) throws(FileError) -> [UInt8] {
         do throws(EngineError) {
             return try unpacked(bytes)
@@ -205,7 +206,9 @@ extension [JSONValue.Member] {
 extension FileTree {
     private static let mark = ".wh."
 
-    /// Removes what a layer says is gone: `.wh.NAME` stands for a `NAME` that was there before.
+    /// Applies a layer's whiteouts.
+    ///
+    /// `.wh.NAME` deletes `NAME` from the earlier layers.
     fileprivate mutating func carryOutRemovals(in folder: String = "/", at now: WallTime) {
         for name in names(in: folder) {
             let path = ContainerPath.absolute(name, from: folder)

@@ -1,7 +1,7 @@
 import Basics
 import SwarmModel
 
-/// Names of images without what goes without saying, as the engine shows them.
+/// Image names without the default registry and namespace, as Docker displays them.
 package enum FamiliarName {
     package static func text(of reference: String) -> String {
         var name = reference[...]
@@ -11,12 +11,14 @@ package enum FamiliarName {
         return String(name.hasPrefix("library/") ? name.dropFirst("library/".count) : name)
     }
 
-    /// With its tag, `latest` when none is named.
+    /// Returns the name with its tag, which defaults to `latest`.
     package static func tagged(_ reference: String) -> String {
         text(of: ImageReference(reference)?.tagged ?? reference)
     }
 
-    /// `REPOSITORY` and `TAG` of a query as one name; `nil` for what is no name.
+    /// Joins a query's `REPOSITORY` and `TAG`.
+    ///
+    /// Returns `nil` if the result is not a valid name.
     package static func joined(_ repository: String, _ tag: String) -> String? {
         guard !repository.isEmpty else { return nil }
         let name = tag.isEmpty ? repository : "\(repository):\(tag)"
@@ -24,7 +26,7 @@ package enum FamiliarName {
     }
 }
 
-/// The id of an image of the catalogue: made of its name, as there is nothing else to it.
+/// The ID of a catalog image, which is derived from its name because it has no content.
 package enum ImageID {
     package static func text(of reference: String) -> String {
         "sha256:" + StableDigits.text(of: "image " + FamiliarName.tagged(reference))

@@ -4,12 +4,12 @@ package import SwarmModel
 /// The images of one machine.
 package struct ImageStock: Codable, Sendable {
     private var images: [String: EngineImage] = [:]
-    /// Names of images that were there from the start, and that somebody took away.
+    /// The names of preinstalled images that a user removed.
     package private(set) var hidden: Set<String> = []
-    /// Another number after each change.
+    /// A version number that changes with every modification.
     private(set) var edition = 0
 
-    /// The newest first.
+    /// All images, newest first.
     package var all: [EngineImage] {
         images.values.sorted { one, other in
             one.createdAt == other.createdAt
@@ -20,7 +20,7 @@ package struct ImageStock: Codable, Sendable {
 
     package subscript(id: String) -> EngineImage? { images[id] }
 
-    /// The image of that name, id, or beginning of an id.
+    /// Finds an image by name, ID or ID prefix.
     package func lookUp(_ reference: String) -> EngineImage? {
         let name = FamiliarName.text(of: reference)
         if let digest = ImageReference(name)?.digest {
@@ -36,21 +36,21 @@ package struct ImageStock: Codable, Sendable {
         return found.count == 1 ? found.first : nil
     }
 
-    /// - Throws: 404 in the engine's words.
+    /// - Throws: 404 with Docker's message.
     package func find(_ reference: String) throws(EngineError) -> EngineImage {
         if let image = lookUp(reference) { return image }
         throw .noImage(reference)
     }
 
-    /// Whether another image was built on one.
+    /// Whether any image was built on this image.
     package func hasChildren(_ id: String) -> Bool { images.values.contains { $0.parent == id } }
 
-    /// The images that were made of one by one step, as the builder's cache wants them.
+    /// Returns the images that a step produced from a parent, for the build cache.
     func made(of parent: String, by step: String) -> [EngineImage] {
         images.values.filter { $0.parent == parent && $0.step == step && !step.isEmpty }
     }
 
-    /// An image with those that it was built on, the newest first.
+    /// Returns an image and its ancestors, newest first.
     package func line(of id: String) -> [EngineImage] {
         var line: [EngineImage] = []
         var next = images[id]
@@ -61,7 +61,7 @@ package struct ImageStock: Codable, Sendable {
         return line
     }
 
-    /// Takes an image in; names that it has are no other's any more.
+    /// Adds an image and removes its tags from other images.
     mutating func add(_ image: EngineImage, at now: WallTime) {
         edition += 1
 
@@ -85,7 +85,7 @@ package struct ImageStock: Codable, Sendable {
         images[id]?.taggedAt = now
     }
 
-    /// Takes a name away from whatever has it.
+    /// Removes a tag from any image that has it.
     mutating func untag(_ name: String) {
         edition += 1
 
@@ -94,7 +94,7 @@ package struct ImageStock: Codable, Sendable {
         }
     }
 
-    /// Hides an image that the machine brought along.
+    /// Hides a preinstalled image.
     mutating func hide(_ name: String) {
         edition += 1
         hidden.insert(name)

@@ -3,21 +3,21 @@ package import ClusterSession
 package import ContainerShell
 package import SwarmModel
 
-// Images: none is fetched from anywhere, but what is made here is kept.
+// Image operations. No image is downloaded, but locally created images are stored.
 extension MachineEngine {
-    /// What a removal did, in its order.
+    /// One action performed by a removal.
     package enum Removal: Hashable, Sendable {
         case untagged(String)
         case deleted(String)
     }
 
-    /// Takes in an image of the catalogue that the machine has, or has pulled.
+    /// Adds a catalog image that is preinstalled or was pulled.
     ///
     /// - Parameters:
     ///   - info: the image.
-    ///   - digest: the digest that it was asked for by; empty for none.
-    ///   - isPull: whether it is told.
-    ///   - now: the time.
+    ///   - digest: the digest that the image was requested by, or an empty string for none.
+    ///   - isPull: whether to emit a pull event.
+    ///   - now: the current time.
     package mutating func adopt(
         _ info: ImageInfo,
         digest: String = "",
@@ -29,11 +29,11 @@ extension MachineEngine {
         if !digest.isEmpty {
             let repository = ImageReference(name)?.repository ?? name
             image.digests = ["\(repository)@\(digest)"]
-            // By digest alone it has no tag.
+            // An image pulled by digest has no tag.
             image.tags = []
         }
         if let known = images[image.id] {
-            // What was pulled again stays what it is.
+            // Pulling an image again keeps the existing image.
             for tag in image.tags where !known.tags.contains(tag) {
                 images.tag(known.id, tag, at: now)
             }
@@ -67,7 +67,7 @@ extension MachineEngine {
         tell("tag", image.id, name, at: now)
     }
 
-    /// Removes a name of an image, and the image with its last one.
+    /// Removes a tag, and removes the image along with its last tag.
     ///
     /// - Source: moby daemon/images/image_delete.go.
     package mutating func removeImage(
@@ -120,7 +120,7 @@ extension MachineEngine {
         for tag in image.tags { untag(tag, of: image, &removals, at: now) }
         for digest in image.digests { removals.append(.untagged(digest)) }
         images.clearDigests(image.id)
-        // What somebody still needs stays, without a name.
+        // An image that is still needed remains, untagged.
         guard !images.hasChildren(image.id), !users.contains(where: \.isRunning) else {
             return removals
         }
@@ -156,9 +156,9 @@ extension MachineEngine {
         delete(parent, keepsParents: false, &removals, at: now)
     }
 
-    /// Removes images that no container uses: those without a name, or all.
+    /// Removes unused images, either only the dangling ones or all of them.
     ///
-    /// - Returns: what was removed, and how many bytes that were.
+    /// - Returns: the removals and the number of bytes reclaimed.
     package mutating func pruneImages(
         dangling: Bool,
         _ isWanted: (EngineImage) -> Bool,
@@ -178,25 +178,27 @@ extension MachineEngine {
         return (removals, size)
     }
 
-    // MARK: - Making images
+    // MARK: - Creating images
 
-    /// What `docker commit` is told besides the container.
+    /// The options of `docker commit`.
     package struct Commit: Sendable {
         package var name: String?
         package var comment = ""
         package var author = ""
-        /// Settings that replace the container's.
+        /// Configuration that overrides the container's.
         package var config: JSONValue?
-        /// Lines of a Dockerfile.
+        /// Dockerfile instructions to apply.
         package var changes: [String] = []
-        /// What the builder did, for its cache; else what the container ran.
+        /// The build step, used as the cache key.
+        ///
+        /// `createdBy` is the command shown in the history.
         package var step = ""
         package var createdBy = ""
 
         package init() {}
     }
 
-    /// Makes an image of a container as it is.
+    /// Creates an image from a container's current state.
     package mutating func commit(
         _ id: ContainerID,
         _ wish: Commit,
@@ -227,7 +229,7 @@ extension MachineEngine {
         return image
     }
 
-    /// Makes an image of files and settings.
+    /// Creates an image from files and a configuration.
     package mutating func addImage(
         parent: String,
         config: JSONValue,
@@ -266,13 +268,13 @@ extension MachineEngine {
         return id
     }
 
-    /// The image that the builder made of another one by the same step, if it may use it.
+    /// Looks up the cached result of a build step.
     ///
     /// - Parameters:
-    ///   - parent: the image before.
-    ///   - step: what is done to it.
-    ///   - sources: the images whose steps count; empty = all.
-    /// - Returns: its id.
+    ///   - parent: the parent image.
+    ///   - step: the step applied to the parent.
+    ///   - sources: the images to use as cache sources, or an empty array for all images.
+    /// - Returns: the ID of the cached image.
     package func cached(after parent: String, _ step: String, from sources: [String]) -> String? {
         let made = images.made(of: parent, by: step)
         guard !sources.isEmpty else { return made.max { $0.createdAt < $1.createdAt }?.id }
@@ -284,7 +286,7 @@ extension MachineEngine {
 }
 
 extension SingleContainer {
-    /// Its files as an image keeps them: without what the engine and volumes put there.
+    /// The container's files as an image stores them, without engine files or volume contents.
     package var imageFiles: FileTree {
         var files = files.unmounted
         for mount in mounts {

@@ -1,11 +1,11 @@
 package import Basics
 package import SwarmModel
 
-// Networks of the machine, and who is on them.
+// Local networks and their containers.
 extension MachineEngine {
     private static let drivers = ["bridge", "macvlan", "ipvlan"]
 
-    /// The network of that name, id, or beginning of an id.
+    /// Finds a network by name, ID or ID prefix.
     package func network(_ reference: String) -> MachineNetwork? {
         if let found = networks.first(where: { $0.name == reference || $0.id == reference }) {
             return found
@@ -14,7 +14,7 @@ extension MachineEngine {
         return found.count == 1 ? found[0] : nil
     }
 
-    /// The containers that have an address on a network, with it.
+    /// Returns the containers that have an address on a network, with their endpoints.
     package func members(of networkID: String) -> [(
         container: SingleContainer, endpoint: ContainerEndpoint
     )] {
@@ -24,9 +24,9 @@ extension MachineEngine {
         }
     }
 
-    /// Makes a network of this machine from the body of `POST /networks/create`.
+    /// Creates a local network from the body of `POST /networks/create`.
     ///
-    /// - Throws: in the engine's words.
+    /// - Throws: Docker's errors.
     package mutating func createNetwork(
         _ body: JSONValue,
         at now: WallTime
@@ -69,7 +69,7 @@ extension MachineEngine {
         return network
     }
 
-    /// Removes a network that nobody is on.
+    /// Removes a network that has no active endpoints.
     package mutating func removeNetwork(_ id: String, at now: WallTime) throws(EngineError) {
         guard let network = networks.first(where: { $0.id == id }) else {
             throw .notFound("network", id)
@@ -163,7 +163,7 @@ extension MachineEngine {
         "fd5e:c0de:" + String(number, radix: 16)
     }
 
-    /// The first of the subnets that engines take that is nobody's yet.
+    /// Returns the first unused subnet from Docker's default pools.
     private func freePool(_ used: [InternetSubnet]) throws(EngineError) -> NetworkPool {
         let wide = (17...31).map { "172.\($0).0.0/16" }
         let narrow = stride(from: 0, to: 256, by: 16).map { "192.168.\($0).0/20" }
@@ -185,7 +185,7 @@ extension MachineEngine {
 // MARK: - Containers on networks
 
 extension MachineEngine {
-    /// The places that a new container asks for.
+    /// Returns the endpoints that a new container requests.
     ///
     /// - Source: moby daemon/container_operations.go, `updateContainerNetworkSettings`.
     func endpoints(
@@ -227,12 +227,12 @@ extension MachineEngine {
         }
     }
 
-    /// Networks that the machine does not know, and the swarm may: with the container's wishes.
+    /// Returns the container's networks that are not local and may be swarm networks.
     package func foreignNetworks(of id: ContainerID) -> [String] {
         (containers[id]?.endpoints ?? []).map(\.network).filter { network($0) == nil }
     }
 
-    /// Gives a container its address on each of its networks.
+    /// Assigns a container an address on each of its networks.
     mutating func connect(
         _ id: ContainerID,
         _ places: [SwarmPlace],
@@ -241,7 +241,7 @@ extension MachineEngine {
         guard var endpoints = containers[id]?.endpoints else { return }
         for index in endpoints.indices where endpoints[index].id.isEmpty {
             endpoints[index] = try placed(endpoints[index], of: id, places)
-            // The next one must not get the same.
+            // Store the endpoint now so that the next one does not get the same address.
             containers[id]?.endpoints = endpoints
             tellMoves("connect", id, endpoints[index], at: now)
         }
@@ -286,7 +286,7 @@ extension MachineEngine {
         return endpoint
     }
 
-    /// An address that nobody has, or the one that is wished for; `nil` where the network has none.
+    /// Returns the requested address or a free one, or `nil` if the network has no matching pool.
     private func address(
         on network: MachineNetwork,
         _ wish: String,
@@ -337,7 +337,9 @@ extension MachineEngine {
         return nil
     }
 
-    /// Puts a container on one more network; it has its address there at once if it runs.
+    /// Connects a container to another network.
+    ///
+    /// A running container gets its address immediately.
     package mutating func join(
         _ id: ContainerID,
         _ network: String,
@@ -381,9 +383,9 @@ extension MachineEngine {
         writeEngineFiles(id, at: now)
     }
 
-    /// Takes a container off a network.
+    /// Disconnects a container from a network.
     ///
-    /// - Returns: what it had there, so that the swarm learns of it.
+    /// - Returns: the removed endpoint, so that the caller can notify the swarm.
     @discardableResult
     package mutating func leave(
         _ id: ContainerID,
@@ -424,9 +426,10 @@ extension MachineEngine {
     }
 }
 
-/// The address that a network gives an interface: made of its IP address.
+/// The MAC address of an interface, which is derived from its IP address.
 package enum HardwareAddress {
-    /// `02:42:0a:00:01:05` for `10.0.1.5/24`; empty for anything else.
+    /// Returns `02:42:0a:00:01:05` for `10.0.1.5/24`, or an empty string if the address is not
+    /// IPv4.
     package static func text(of address: String) -> String {
         let numbers = address.prefix { $0 != "/" }.split(separator: ".").compactMap { UInt8($0) }
         guard numbers.count == 4 else { return "" }

@@ -2,9 +2,9 @@ import Basics
 import ContainerShell
 package import SwarmModel
 
-// What a process finds around it: ports, names, links, and the files that an engine writes.
+// A container's runtime environment: ports, names, links and the files that the engine writes.
 extension MachineEngine {
-    /// A container whose network another one uses has to run.
+    /// Checks that the container whose network stack is shared is running.
     func checkShared(_ container: SingleContainer) throws(EngineError) {
         let mode = container.networkMode
         guard mode.hasPrefix("container:") else { return }
@@ -17,7 +17,8 @@ extension MachineEngine {
         }
     }
 
-    /// The container whose network a container uses: itself, mostly.
+    /// Returns the container whose network stack a container uses, which is usually the container
+    /// itself.
     package func networkOwner(of id: ContainerID) -> SingleContainer? {
         guard let container = containers[id] else { return nil }
         guard container.networkMode.hasPrefix("container:") else { return container }
@@ -28,7 +29,7 @@ extension MachineEngine {
 
     private static let shortLived = 32_768...60_999
 
-    /// The ports that the machine publishes for a container that is about to start.
+    /// Allocates the published ports of a container that is about to start.
     func published(
         of container: SingleContainer,
         _ taken: Set<Int>
@@ -90,7 +91,7 @@ extension MachineEngine {
 
     // MARK: - Names
 
-    /// The addresses that a name stands for on a container's own networks of this machine.
+    /// Resolves a name on the local networks that a container is connected to.
     package func addresses(of name: String, seenFrom id: ContainerID) -> [String] {
         guard let asker = networkOwner(of: id) else { return [] }
         let wanted = name.lowercased()
@@ -117,7 +118,7 @@ extension MachineEngine {
         return []
     }
 
-    /// What a container is called on a network, its own name first.
+    /// Returns a container's DNS names on a network, starting with its own name.
     package static func names(
         of container: SingleContainer,
         on endpoint: ContainerEndpoint
@@ -130,7 +131,7 @@ extension MachineEngine {
             .filter { !$0.isEmpty && seen.insert($0).inserted }
     }
 
-    /// The containers that a container is linked to on the usual bridge, by their aliases.
+    /// Returns the containers linked to a container on the default bridge, with their aliases.
     private func links(of container: SingleContainer) -> [(
         alias: String, container: SingleContainer
     )] {
@@ -142,10 +143,10 @@ extension MachineEngine {
         }
     }
 
-    /// The environment of a container's process, with what its links add.
+    /// Returns the environment of a container's process, including the variables from its links.
     package func environment(of id: ContainerID) -> [String] {
         guard let container = containers[id] else { return [] }
-        // A variable without a value is one that is taken away.
+        // A variable without a value is unset.
         var lines = container.config.texts("Env").filter { $0.contains("=") }
         let names = Set(lines.map { $0.prefix { $0 != "=" } })
         if !names.contains("PATH") {
@@ -214,7 +215,7 @@ extension MachineEngine {
         return lines
     }
 
-    /// Writes what an engine puts into every container.
+    /// Writes the files that the engine adds to every container.
     mutating func writeEngineFiles(_ id: ContainerID, at now: WallTime) {
         guard let container = containers[id], let owner = networkOwner(of: id),
             container.files.entry(at: "/etc")?.isDirectory == true

@@ -1,11 +1,11 @@
 package import Basics
 import SwarmModel
 
-/// A network of one machine: one that every engine has by itself, or one that a user made there.
+/// A network local to one machine, either predefined or user-defined.
 package struct MachineNetwork: Codable, Hashable, Sendable {
     package let id: String
     package let name: String
-    /// `bridge`, `host`, `null` and what else needs no swarm.
+    /// `bridge`, `host`, `null` or another driver that does not need a swarm.
     package let driver: String
     package let createdAt: WallTime
     package var pools: [NetworkPool] = []
@@ -17,11 +17,11 @@ package struct MachineNetwork: Codable, Hashable, Sendable {
     package var addressDriver = "default"
     package var addressOptions: [String: String]?
 
-    /// The networks that every engine has by itself, and that nobody can remove.
+    /// The predefined networks, which every engine has and which cannot be removed.
     package static let predefinedNames = ["bridge", "docker_gwbridge", "host", "none"]
 
     package var isPredefined: Bool { Self.predefinedNames.contains(name) }
-    /// Whether containers on it find each other by name.
+    /// Whether containers on the network can resolve each other by name.
     package var hasNames: Bool { !isPredefined }
 
     static func predefined(on machine: String, at now: WallTime) -> [MachineNetwork] {
@@ -42,15 +42,15 @@ package struct MachineNetwork: Codable, Hashable, Sendable {
     }
 }
 
-/// A subnet of a network with what is known of its addresses.
+/// A network's subnet and its address configuration.
 package struct NetworkPool: Codable, Hashable, Sendable {
     package var subnet: String
     package var range = ""
     package var gateway = ""
-    /// Addresses that are others', by their names.
+    /// Auxiliary addresses by name, which are not assigned to containers.
     package var reserved: [String: String] = [:]
 
-    /// The gateway; the subnet's first address where nobody named another one.
+    /// The gateway, which defaults to the subnet's first address.
     package var actualGateway: String {
         if !gateway.isEmpty { return gateway }
         guard let subnet = InternetSubnet(subnet) else { return "" }
@@ -58,14 +58,16 @@ package struct NetworkPool: Codable, Hashable, Sendable {
     }
 }
 
-/// A container's place on a network.
+/// A container's endpoint on a network.
 package struct ContainerEndpoint: Codable, Hashable, Sendable {
-    /// The network's name, or what the user called it until the container starts.
+    /// The network's name.
+    ///
+    /// Until the container starts, this is the reference that the user gave.
     package internal(set) var network: String
     package internal(set) var networkID = ""
-    /// What the user asked for: `IPAMConfig`, `Links`, `Aliases`, `DriverOpts`, `MacAddress`.
+    /// The requested settings: `IPAMConfig`, `Links`, `Aliases`, `DriverOpts` and `MacAddress`.
     package internal(set) var wishes: StoredJSON
-    /// Empty while the container does not run, like all that follows.
+    /// This and the following fields are empty while the container is not running.
     package internal(set) var id = ""
     package internal(set) var address = ""
     package internal(set) var prefixLength = 0
@@ -74,7 +76,7 @@ package struct ContainerEndpoint: Codable, Hashable, Sendable {
     package internal(set) var prefixLength6 = 0
     package internal(set) var gateway6 = ""
     package internal(set) var hardwareAddress = ""
-    /// The swarm's side of it, on a network of the swarm.
+    /// The attachment task, if the network is a swarm network.
     package internal(set) var attachment: TaskID?
 
     package var aliases: [String] { wishes.texts("Aliases") }
@@ -89,12 +91,12 @@ package struct ContainerEndpoint: Codable, Hashable, Sendable {
     }
 }
 
-/// What a swarm gave a container that it did not start: a place on one of its networks.
+/// A standalone container's attachment to a swarm network.
 package struct SwarmPlace: Hashable, Sendable {
     package let network: String
     package let networkID: String
     package let attachment: TaskID
-    /// With the length of its prefix.
+    /// The address with its prefix length.
     package let address: String
 
     package init(network: String, networkID: String, attachment: TaskID, address: String) {

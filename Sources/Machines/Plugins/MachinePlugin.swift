@@ -2,20 +2,22 @@ package import Basics
 package import SwarmModel
 import ContainerShell
 
-/// A plugin that a user made of a folder; no program of it runs.
+/// A plugin that a user created from a directory.
+///
+/// Its code never runs.
 package struct MachinePlugin: Codable, Hashable, Sendable {
     package let id: String
     package let name: String
     package internal(set) var isEnabled = false
-    /// Its `config.json`, whole.
+    /// The plugin's complete `config.json`.
     package let config: StoredJSON
     package internal(set) var environment: [String]
 }
 
 extension MachineEngine {
-    /// Makes a plugin of an archive with a `config.json` and a `rootfs`.
+    /// Creates a plugin from an archive that contains `config.json` and `rootfs`.
     ///
-    /// - Throws: 400 for one without those, 409 for a name that is taken.
+    /// - Throws: 400 if either is missing, or 409 if the name is in use.
     package mutating func createPlugin(
         _ reference: String,
         _ archive: [UInt8],
@@ -76,7 +78,7 @@ extension MachineEngine {
         tellPlugin(isOn ? "enable" : "disable", plugin.name, at: now)
     }
 
-    /// Sets variables of a plugin that is not enabled: `NAME=VALUE`.
+    /// Sets `NAME=VALUE` variables on a disabled plugin.
     package mutating func setPlugin(_ reference: String, _ lines: [String]) throws(EngineError) {
         let plugin = try plugin(reference)
         if plugin.isEnabled {

@@ -2,9 +2,9 @@ package import Basics
 import ContainerShell
 package import SwarmModel
 
-// Volumes and bound folders: all lie on the machine's simulated disk.
+// Volumes and bind mounts, which are all on the machine's simulated disk.
 extension MachineEngine {
-    /// Makes a volume unless there is one of that name.
+    /// Creates a volume unless a volume with this name exists.
     package mutating func createVolume(
         _ name: String,
         labels: [String: String] = [:],
@@ -27,19 +27,19 @@ extension MachineEngine {
         return volume
     }
 
-    /// Which containers have a volume mounted, running or not.
+    /// Returns the containers that mount a volume, including stopped containers.
     package func users(ofVolume name: String) -> [ContainerID] {
         listed.filter { container in container.mounts.contains { $0.name == name } }.map(\.id)
     }
 
-    /// The bytes of the files in a volume.
+    /// Returns the total size of a volume's files in bytes.
     package func size(ofVolume name: String) -> Int {
         disk.branch(at: MachineVolume.folder(of: name))?.size ?? 0
     }
 
-    /// Deletes a volume of the machine with what is in it.
+    /// Deletes a local volume and its contents.
     ///
-    /// - Throws: 409 while a container has it mounted.
+    /// - Throws: 409 if a container mounts the volume.
     package mutating func removeVolume(_ name: String, at now: WallTime) throws(EngineError) {
         let users = users(ofVolume: name)
         guard users.isEmpty else {
@@ -63,9 +63,9 @@ extension MachineEngine {
         try? disk.makeDirectory(path, withParents: true, at: now)
     }
 
-    // MARK: - What a container has mounted
+    // MARK: - Container mounts
 
-    /// The mounts that a new container asks for; makes volumes that there are not.
+    /// Returns the mounts that a new container requests, creating any missing volumes.
     ///
     /// - Source: moby daemon/volumes.go, `registerMountPoints`.
     mutating func mounts(
@@ -123,13 +123,13 @@ extension MachineEngine {
                 let marks = mount.isAnonymous ? [MachineVolume.anonymousLabel: ""] : [:]
                 _ = createVolume(mount.name, labels: labels[mount.name] ?? marks, at: now)
                 mount.source = MachineVolume.folder(of: mount.name)
-                // A volume that a swarm's node keeps has its folder here all the same.
+                // A volume recorded in the swarm's store also needs its directory on this disk.
                 makeFolder(mount.source, at: now)
             } else if mount.kind == .bind {
                 if disk.entry(at: mount.source) == nil { makeFolder(mount.source, at: now) }
                 warnings.append(
-                    "skep simulates \(mount.source): it is a folder of the simulated machine, and "
-                        + "nothing on this computer is read or written"
+                    "\(mount.source) is a directory on skep's simulated machine. No files "
+                        + "on this computer are read or written"
                 )
             }
             all.append(mount)
@@ -137,7 +137,7 @@ extension MachineEngine {
         return all
     }
 
-    /// Shows a container what others have written into its mounts.
+    /// Copies the current contents of a container's mounts from the disk into the container.
     package mutating func mountIn(_ id: ContainerID) {
         guard let mounts = containers[id]?.mounts else { return }
         for mount in mounts where mount.kind != .tmpfs {
@@ -146,7 +146,7 @@ extension MachineEngine {
         }
     }
 
-    /// Shows others what a container has written into its mounts.
+    /// Copies a container's changes to its mounts back to the disk.
     package mutating func mountOut(_ id: ContainerID) {
         guard let container = containers[id] else { return }
         for mount in container.mounts where mount.kind != .tmpfs && mount.isWritable {
@@ -155,7 +155,9 @@ extension MachineEngine {
         }
     }
 
-    /// Makes the places of a container's mounts; an empty volume gets what the image has there.
+    /// Creates a container's mount points.
+    ///
+    /// An empty volume is populated from the image.
     mutating func layMounts(_ id: ContainerID, at now: WallTime) {
         guard var container = containers[id] else { return }
         for mount in container.mounts {
@@ -183,7 +185,7 @@ extension MachineEngine {
     }
 }
 
-/// Reads mounts as clients write them.
+/// Parses mounts in the formats that clients send.
 enum MountReading {
     private static let propagations = [
         "private", "rprivate", "shared", "rshared", "slave", "rslave",
@@ -222,7 +224,7 @@ enum MountReading {
         return mount
     }
 
-    /// An element of `HostConfig.Mounts`.
+    /// Parses an element of `HostConfig.Mounts`.
     static func mount(_ form: JSONValue, on disk: FileTree) throws(EngineError) -> MountPoint {
         let type = form["Type"]?.text ?? ""
         let source = form["Source"]?.text ?? ""
@@ -247,8 +249,8 @@ enum MountReading {
             let makesIt = form["BindOptions"]?["CreateMountpoint"]?.flag ?? false
             guard makesIt || disk.entry(at: mount.source) != nil else {
                 throw fault(
-                    "bind source path does not exist: \(source) (skep simulates the machine's "
-                        + "folders: -v \(source):\(target) makes one)"
+                    "bind source path does not exist: \(source) (the machine's directories "
+                        + "are simulated: use -v \(source):\(target) to create it)"
                 )
             }
             mount.propagation = form["BindOptions"]?["Propagation"]?.text ?? "rprivate"

@@ -1,25 +1,25 @@
 package import Basics
 package import SwarmModel
 
-/// A volume of a machine's own.
+/// A volume local to one machine.
 package struct MachineVolume: Codable, Hashable, Sendable {
     package let name: String
     package var labels: [String: String] = [:]
     package var options: [String: String] = [:]
     package let createdAt: WallTime
 
-    /// Marks volumes that were given no name; the engine's own word.
+    /// Docker's label for anonymous volumes.
     package static let anonymousLabel = "com.docker.volume.anonymous"
 
-    /// Where its files are on the machine's disk.
+    /// Returns the path of a volume's files on the machine's disk.
     package static func folder(of name: String) -> String {
         "/var/lib/docker/volumes/\(name)/_data"
     }
 }
 
-/// What a volume may be called, and of which drivers there are some.
+/// Validation of volume names and drivers.
 package enum VolumeRules {
-    /// - Throws: 400 for names that no folder may have.
+    /// - Throws: 400 for a name that is not a valid directory name.
     package static func check(name: String) throws(EngineError) {
         if name.utf8.count < 2 {
             throw .wrong(
@@ -35,7 +35,7 @@ package enum VolumeRules {
         )
     }
 
-    /// - Throws: 404 for drivers that there are not.
+    /// - Throws: 404 for an unknown driver.
     package static func check(driver: String, of name: String) throws(EngineError) {
         if ["", "local"].contains(driver) { return }
         throw EngineError(
