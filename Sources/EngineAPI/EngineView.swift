@@ -7,7 +7,7 @@ package import SwarmStore
 /// A snapshot of a cluster as seen by one machine's engine.
 ///
 /// All reads go through a view. It is a value type, so a response is consistent even if the cluster
-/// changes meanwhile.
+/// changes during the request.
 package struct EngineView: Sendable {
     package let snapshot: ClusterSnapshot
     /// The machine's hostname.

@@ -33,7 +33,10 @@ struct TarReader {
                 let isPacked = bytes.starts(with: [0x1F, 0x8B])
                 throw .archive(
                     isPacked
-                        ? "archive/tar: a gzip archive: send it unpacked"
+                        ? """
+                        archive/tar: the archive is compressed with gzip: send it \
+                        uncompressed
+                        """
                         : "archive/tar: invalid tar header"
                 )
             }

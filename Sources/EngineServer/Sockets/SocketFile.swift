@@ -50,7 +50,8 @@ package final class SocketFile: Sendable {
     /// Binds the socket so that it is never accessible to other users, even briefly.
     package func bind(_ bootstrap: ServerBootstrap) async throws -> any Channel {
         Self.binding.withLock { binding in
-            // Directories that other threads create meanwhile must stay usable by their owner.
+            // Directories that other threads create during the bind must stay usable by their
+            // owner.
             if binding.count == 0 { binding.mask = umask(0o077) }
             binding.count += 1
         }
