@@ -1,5 +1,6 @@
 #!/bin/sh
-# Writes texts into the program, by their paths: embed-texts.sh TYPE FOLDER "what they are" MAKER PART:FILE[,FILE…]…
+# Embeds text files in the program, keyed by path.
+# Usage: embed-texts.sh TYPE DIRECTORY DESCRIPTION GENERATOR PART:FILE[,FILE…]…
 set -eu
 type=$1 folder=$2 what=$3 maker=$4
 shift 4

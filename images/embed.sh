@@ -1,5 +1,5 @@
 #!/bin/sh
-# Writes images/catalog.yml into the program, so that it needs no files at run time.
+# Embeds images/catalog.yml in the program, so that it needs no files at run time.
 set -eu
 cd "$(dirname "$0")/.."
 target=Sources/ImageCatalogFile/StandardCatalogText.swift

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prints skep's licence, and those of all that is linked into it.
+# Prints skep's license and the licenses of all libraries linked into it.
 set -eu
 cd "$(dirname "$0")/.."
 

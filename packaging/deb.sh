@@ -1,5 +1,6 @@
 #!/bin/sh
-# deb.sh PROGRAM VERSION TARGET   makes a package for Debian 12 and whatever is newer
+# Builds a package for Debian 12 and later.
+# Usage: deb.sh PROGRAM VERSION TARGET
 set -eu
 umask 022
 cd "$(dirname "$0")/.."
@@ -11,17 +12,17 @@ chmod 755 "$root"
 packaging/install.sh "$program" "$root/usr" share/zsh/vendor-completions
 rm "$root/usr/share/skep/installed"
 date=$(date -u -R -d "@$SOURCE_DATE_EPOCH")
-printf 'skep (%s) unstable; urgency=medium\n\n  * See the history of the project.\n\n -- %s  %s\n' \
+printf 'skep (%s) unstable; urgency=medium\n\n  * See the commit history of the project.\n\n -- %s  %s\n' \
     "$version" "skep <skep@localhost.localdomain>" "$date" |
     gzip -9n > "$root/usr/share/doc/skep/changelog.gz"
 mkdir -p "$root/usr/share/lintian/overrides" "$root/DEBIAN"
 cat > "$root/usr/share/lintian/overrides/skep" <<'OVERRIDES'
-# One package for every Debian: what it needs but glibc is linked in.
+# All libraries except glibc are linked statically, so that one package works on every release.
 skep: embedded-library *
-# The project has no address for mail.
+# The project has no email address.
 skep: bogus-mail-host *
 skep: bogus-mail-host-in-debian-changelog *
-# The same file is in the packages for systems without common-licenses.
+# The same file ships in packages for systems that have no common-licenses.
 skep: copyright-file-contains-full-apache-2-license
 OVERRIDES
 glibc=$(objdump -T "$root/usr/bin/skep" | grep -o 'GLIBC_2[0-9.]*' | sort -uV | tail -1)
@@ -35,12 +36,12 @@ Maintainer: skep <skep@localhost.localdomain>
 Installed-Size: $(du -sk "$root/usr" | cut -f1)
 Depends: libc6 (>= ${glibc#GLIBC_}), libgcc-s1
 Suggests: openssh-client
-Description: terminal console for Docker Swarm, with a swarm of its own
- Nodes, services, replicas, update progress and logs, live on one screen,
- with keys for drain, scale, rollback and promote.
+Description: terminal console for Docker Swarm, with a built-in simulator
+ skep shows nodes, services, replicas, update progress and logs live on one
+ screen, with keys to drain, scale, roll back and promote.
  .
- It attaches to a real Docker Swarm, and brings a simulated one along whose
- orchestration follows the same rules, so that it needs no Docker to be tried.
+ It attaches to a real Docker Swarm. It also includes a simulated cluster that
+ follows the same orchestration rules, so you can try it without Docker.
 CONTROL
 (cd "$root" && find usr -type f | LC_ALL=C sort | xargs -d '\n' md5sum > DEBIAN/md5sums)
 chmod 644 "$root"/DEBIAN/*

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Writes Sources/Curses/BuiltInTerminals+Entries.swift from this machine's terminfo database (package ncurses-base, ncurses-term).
+# Generates Sources/Curses/BuiltInTerminals+Entries.swift from this machine's terminfo database (packages ncurses-base and
+# ncurses-term).
 set -eu
 cd "$(dirname "$0")/../Sources/Curses"
 {

@@ -1,5 +1,6 @@
 #!/bin/sh
-# image.sh PROGRAM TAG   loads a container image into the engine that docker talks to: skep and glibc, nothing else
+# Imports a container image that contains only skep and glibc into the current Docker engine.
+# Usage: image.sh PROGRAM TAG
 set -eu
 program=$1 tag=$2
 root=$(mktemp -d)

@@ -1,16 +1,16 @@
 #!/bin/sh
-# install.sh PROGRAM FOLDER [ZSH]   lays skep and what belongs to it out below a folder such as /usr/local;
-#                                   ZSH is where the completions of zsh go there
-# install.sh --remove FOLDER        takes away what was laid out, and nothing else
+# install.sh PROGRAM PREFIX [ZSH]   installs skep and its support files in a prefix such as /usr/local;
+#                                   ZSH is the directory for zsh completions, relative to PREFIX
+# install.sh --remove PREFIX        removes the installed files and nothing else
 set -eu
 umask 022
 cd "$(dirname "$0")/.."
 
 remove() {
     list="$1/share/skep/installed"
-    [ -e "$list" ] || { echo "no skep was installed below $1" >&2; exit 1; }
+    [ -e "$list" ] || { echo "skep is not installed in $1" >&2; exit 1; }
     names=$(cat "$list")
-    # Folders are listed before what is in them, with a slash behind; only those that were made for skep.
+    # Directories end in a slash and precede their contents. Only those that the install created are listed.
     printf '%s\n' "$names" | grep -v '/$' | while read -r name; do rm -f "$1/$name"; done
     printf '%s\n' "$names" | grep '/$' | tac | while read -r name; do
         rmdir "$1/$name" 2>/dev/null || true
@@ -37,7 +37,7 @@ folder() {
     echo "$1/" >> "$made/installed"
 }
 
-place() { # FILE TARGET [OPTIONS OF install]
+place() { # FILE TARGET [install OPTIONS]
     folder "$(dirname "$2")"
     from=$1 to=$2
     shift 2
@@ -56,7 +56,7 @@ for page in "$made"/man/*.1; do
     gzip -9n "$page"
     place "$page.gz" "share/man/man1/$(basename "$page").gz"
 done
-# A file that is read by a shell needs no first line for the kernel.
+# The script is sourced, so it needs no shebang line.
 "$program" completions bash | sed '1{/^#!/d}' > "$made/bash"
 "$program" completions zsh > "$made/zsh"
 "$program" completions fish > "$made/fish"

@@ -1,5 +1,6 @@
 #!/bin/sh
-# tarball.sh PROGRAM NAME TARGET   packs all that is installed into one folder, which works where it is unpacked
+# Packs the installed files into a tarball with one directory, which works wherever it is extracted.
+# Usage: tarball.sh PROGRAM NAME TARGET
 set -eu
 cd "$(dirname "$0")/.."
 program=$1 name=$2 target=$3

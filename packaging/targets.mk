@@ -1,43 +1,43 @@
-# Installing, and packages: all of them hold what `install` lays out.
+# Installation and packaging. The deb and the tarball contain the files that `install` installs.
 .PHONY: install uninstall deb tarball image package-test man completions
 
 PREFIX ?= /usr/local
 DESTDIR ?=
 VERSION := $(shell sed -n 's/.*static let version = "\(.*\)"/\1/p' Sources/skep/Commands/Skep.swift)
 PACKAGES := .build/packages
-# The commit's time is that of all files in packages, so that two builds of one commit are the same.
+# All packaged files get the commit's timestamp, so that builds are reproducible.
 export SOURCE_DATE_EPOCH ?= $(shell git log -1 --format=%ct 2>/dev/null || date +%s)
 
-# What a user has built is not built again by root, who may have no Swift.
-install: $(if $(and $(SUDO_USER),$(wildcard $(SKEP))),,build) ## into PREFIX (/usr/local), below DESTDIR
+# Under sudo, reuse the user's build, because root may not have Swift installed.
+install: $(if $(and $(SUDO_USER),$(wildcard $(SKEP))),,build) ## install skep in PREFIX (default /usr/local), under DESTDIR if it is set
 	@packaging/install.sh $(SKEP) "$(DESTDIR)$(PREFIX)"
 	@$(SKEP) --version
 
-uninstall: ## take away what install has laid out
+uninstall: ## remove the installed files
 	@packaging/install.sh --remove "$(DESTDIR)$(PREFIX)"
 
-deb: build ## a package for Debian 12 and newer, in .build/packages
+deb: build ## build a package for Debian 12 and later in .build/packages
 	@mkdir -p $(PACKAGES)
 	@packaging/deb.sh $(SKEP) $(VERSION) $(PACKAGES)/skep_$(VERSION)_$$(dpkg --print-architecture).deb
 
-tarball: build ## one folder that works anywhere, in .build/packages
+tarball: build ## build a relocatable tarball in .build/packages
 	@mkdir -p $(PACKAGES)
 	@name=skep-$(VERSION)-linux-$$(uname -m); \
 	    packaging/tarball.sh $(SKEP) $$name $(PACKAGES)/$$name.tar.xz; ls -1 $(PACKAGES)/$$name.tar.xz
 
-image: build ## a container image, skep:VERSION, in docker's engine
+image: build ## build the Docker image skep:VERSION and tag it skep:latest
 	@packaging/image.sh $(SKEP) skep:$(VERSION)
 	@docker tag skep:$(VERSION) skep:latest
 
-man: build ## the manual pages, in .build/man
+man: build ## generate the man pages in .build/man
 	@mkdir -p .build/man
 	@$(SKEP) man --write-to .build/man
 	@ls -1 .build/man/*.1
 
-completions: build ## completion scripts for bash, zsh and fish, in .build/completions
+completions: build ## generate the bash, zsh and fish completion scripts in .build/completions
 	@mkdir -p .build/completions
 	@for shell in bash zsh fish; do $(SKEP) completions $$shell > .build/completions/skep.$$shell; done
 	@ls -1 .build/completions/skep.*
 
-package-test: deb tarball ## install the packages in a bare Debian and use them (root, debootstrap)
+package-test: deb tarball ## install and test the packages on a minimal Debian system (needs root and debootstrap)
 	packaging/test.sh $(PACKAGES)

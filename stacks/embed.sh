@@ -1,5 +1,5 @@
 #!/bin/sh
-# Writes the stack files into the program, for the demo and the lessons: run it after a change.
+# Embeds the stack files in the program for the demo and the lessons. Run it after changing them.
 set -eu
 cd "$(dirname "$0")/.."
 set --

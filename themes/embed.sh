@@ -1,6 +1,6 @@
 #!/bin/sh
-# Writes the themes and the template into Sources/Theming/BuiltInThemes*.swift, so that the program
-# has them wherever it runs. Run it after changing one of them; a test compares.
+# Embeds the themes and the template in Sources/Theming/BuiltInThemes*.swift, so that the program needs no
+# theme files. Run it after changing a theme. A test checks that the generated files are current.
 set -eu
 cd "$(dirname "$0")"
 out=../Sources/Theming/BuiltInThemes

@@ -19,7 +19,10 @@ int64_t cmem_processor_time(void)
 #include <link.h>
 #include <malloc.h>
 
-/* Lets go of the code of the program itself, which comes first; nobody writes there, so nothing is lost. */
+/*
+ * Drops the code pages of the executable, which is the first object. They are read-only, so no data
+ * is lost.
+ */
 static int release_code(struct dl_phdr_info *object, size_t size, void *context)
 {
     (void)size;
@@ -37,7 +40,9 @@ static int release_code(struct dl_phdr_info *object, size_t size, void *context)
 
 void cmem_use_few_pools(void)
 {
-    /* glibc makes up to eight for each core, and what is freed in one is of no use to the others. */
+    /*
+     * glibc creates up to eight arenas per core, and one arena cannot reuse another's free memory.
+     */
     mallopt(M_ARENA_MAX, 2);
 }
 

@@ -15,9 +15,9 @@
 #include <unistd.h>
 
 /*
- * Whatever ends the process, the terminal comes back: cursor shown, colors off, old screen, old
- * line settings, and what was written to standard error in the meantime. Everything a handler
- * does here is allowed in a signal handler.
+ * Restores the terminal however the process ends: shows the cursor, resets colors, restores the
+ * screen and the line settings, and prints the captured stderr output. The handlers use only
+ * async-signal-safe calls.
  */
 
 static int pipe_ends[2] = {-1, -1};
@@ -29,10 +29,10 @@ static size_t restore_length;
 static atomic_bool is_armed;
 static atomic_bool is_gone;
 
-/* ---- Standard error, kept off the screen ---- */
+/* ---- Capturing stderr ---- */
 
-static int kept_error = -1; /* where standard error went before */
-static int held_error = -1; /* a file that holds it now */
+static int kept_error = -1; /* the original stderr */
+static int held_error = -1; /* the temporary file that captures stderr */
 
 static void hold_error(void)
 {
@@ -66,7 +66,7 @@ static void release_error(void)
     held_error = kept_error = -1;
 }
 
-/* ---- Taking and giving back ---- */
+/* ---- Taking and restoring the terminal ---- */
 
 void guard_save_line(void)
 {
@@ -117,7 +117,7 @@ static void give_back_at_exit(void)
 
 typedef struct {
     int number;
-    bool is_always; /* taken even from somebody who has it already */
+    bool is_always; /* handle it even if another handler is installed */
     bool is_ours;
     struct sigaction before;
 } watched_signal;
@@ -125,7 +125,7 @@ typedef struct {
 static watched_signal endings[] = {
     {SIGTERM, false}, {SIGHUP, false}, {SIGINT, false}, {SIGPIPE, false}, {SIGALRM, false},
     {SIGUSR1, false}, {SIGUSR2, false}, {SIGXCPU, false}, {SIGXFSZ, false},
-    /* Swift's own crash reporter may have taken these; it comes after us. */
+    /* Swift's crash reporter may have handlers for these. They run after ours. */
     {SIGSEGV, true}, {SIGBUS, true}, {SIGILL, true}, {SIGTRAP, true}, {SIGFPE, true},
     {SIGABRT, true}, {SIGSYS, true}, {SIGQUIT, true},
 };
@@ -137,11 +137,11 @@ static void send_byte(char byte)
 {
     int before = errno;
     ssize_t count = write(pipe_ends[1], &byte, 1);
-    (void)count; /* A full pipe wakes the reader just as well. */
+    (void)count; /* If the pipe is full, the reader wakes anyway. */
     errno = before;
 }
 
-/* How often the process was continued after a stop. */
+/* The number of times that the process was continued after a stop. */
 static atomic_uint continuations;
 
 static void on_waker(int number)
@@ -151,8 +151,8 @@ static void on_waker(int number)
 }
 
 /*
- * Gives the terminal back, then lets the signal do what it would have done. A fault is simply met
- * again on return; a signal that was sent is sent again.
+ * Restores the terminal and then lets the signal take its previous action. A fault recurs when the
+ * handler returns. Any other signal is raised again.
  */
 static void on_ending(int number, siginfo_t *info, void *context)
 {
@@ -178,8 +178,8 @@ static void watch(watched_signal *signal, const struct sigaction *action)
 }
 
 /*
- * A stack overflow leaves no stack to handle it on, so each thread needs a spare one. Threads come
- * and go as Swift likes; those that draw get theirs here.
+ * Handling a stack overflow requires an alternate signal stack on each thread. Swift creates and
+ * destroys threads freely, so the threads that draw get their stacks here.
  */
 static pthread_key_t spare_key;
 static pthread_once_t spare_once = PTHREAD_ONCE_INIT;
@@ -221,8 +221,8 @@ static void watch_signals(void)
     for (size_t index = 0; index < COUNT(endings); index++) watch(&endings[index], &action);
     memset(&action, 0, sizeof action);
     /*
-     * They block nothing: a stop that is sent to the group while a handler runs would wait behind it
-     * and stop the process once more, after the user has come back (Linux: sig_ignored).
+     * These handlers block no signals. Otherwise, a stop sent to the group during a handler would
+     * stay pending and stop the process again after the user resumes it (Linux: sig_ignored).
      */
     sigemptyset(&action.sa_mask);
     action.sa_handler = on_waker;
@@ -283,7 +283,7 @@ void cn_stop(void)
     if (!(before.sa_flags & SA_SIGINFO) && before.sa_handler == SIG_IGN) return;
     memset(&action, 0, sizeof action);
     sigemptyset(&action.sa_mask);
-    /* The others of the group first, as the terminal does it for ^Z; then this process. */
+    /* Stop the rest of the process group first, as the terminal does for ^Z. */
     action.sa_handler = SIG_IGN;
     sigaction(SIGTSTP, &action, NULL);
     kill(0, SIGTSTP);
@@ -292,7 +292,7 @@ void cn_stop(void)
     sigemptyset(&stop);
     sigaddset(&stop, SIGTSTP);
     pthread_sigmask(SIG_UNBLOCK, &stop, &mask);
-    /* Whoever was stopped and continued meanwhile has had it. */
+    /* Do not stop again if this process was already stopped and continued in the meantime. */
     if (atomic_load(&continuations) == begun) raise(SIGTSTP);
     pthread_sigmask(SIG_SETMASK, &mask, NULL);
     sigaction(SIGTSTP, &before, NULL);

@@ -4,26 +4,26 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* The terminal is ours from now on; `sequence` gives it back. */
+/* Marks the terminal as taken over. Writing `sequence` restores it. */
 void guard_arm(const char *sequence, size_t length);
-/* The terminal is the shell's again. */
+/* Marks the terminal as returned to the shell. */
 void guard_disarm(void);
-/* Whether somebody has already given the terminal back for good. */
+/* Whether the terminal has already been restored permanently. */
 bool guard_is_gone(void);
-/* Remembers the line settings of the shell. */
+/* Saves the shell's line settings. */
 void guard_save_line(void);
 
 void keys_define(void);
 
-/* Lets `terminfo`, unless it is NULL, stand in for TERMINFO; answers what that was. */
+/* Overrides TERMINFO with `terminfo` unless it is NULL. Returns the previous value. */
 char *terminfo_replace(const char *terminfo);
 void terminfo_put_back(char *before);
-/* Whether the terminal's entry has this text capability. */
+/* Whether the terminal's entry has this string capability. */
 bool terminfo_has(const char *name);
 bool terminfo_has_flag(const char *name);
-/* Whether what the shell showed comes back by itself. */
+/* Whether the terminal has an alternate screen, which preserves the shell's output. */
 bool terminfo_has_second_screen(void);
-/* Puts together what gives the terminal back, and arms the guard with it. */
+/* Builds the sequence that restores the terminal, and arms the guard with it. */
 void restore_arm(bool knows_paste, bool has_mouse, bool has_title);
 
 #endif

@@ -16,7 +16,7 @@ enum {
     MOUSE,
 };
 
-/* What nearly every terminal sends, in case its terminfo does not say so. */
+/* The sequences that nearly every terminal sends, in case its terminfo entry omits them. */
 static const struct {
     const char *sequence;
     int code;

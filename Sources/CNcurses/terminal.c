@@ -21,12 +21,12 @@ static SCREEN *screen;
 static bool has_default_colors;
 static bool knows_paste;
 static bool wants_mouse;
-/* What the window is called; empty while it has the name that it had before. */
+/* The window title, or an empty string while the original title is shown. */
 static char title[256];
-/* What ncurses writes to. */
+/* The output stream of ncurses. */
 static FILE *stream;
 
-/* ---- What the terminal is ---- */
+/* ---- Terminal capabilities ---- */
 
 bool cn_use_utf8_locale(void)
 {
@@ -34,7 +34,7 @@ bool cn_use_utf8_locale(void)
     for (size_t index = 0; index < sizeof names / sizeof names[0]; index++) {
         if (setlocale(LC_CTYPE, names[index]) == NULL) continue;
         if (strcmp(nl_langinfo(CODESET), "UTF-8") == 0) return true;
-        /* Somebody who asks for another character set has a terminal that shows that one. */
+        /* Respect an explicit non-UTF-8 locale, because the terminal uses that encoding. */
         const char *name = setlocale(LC_CTYPE, NULL);
         if (strcmp(name, "C") != 0 && strcmp(name, "POSIX") != 0) return false;
     }
@@ -62,7 +62,7 @@ static void transmit_bytes(const uint8_t *bytes, size_t left)
         ssize_t count = write(STDOUT_FILENO, bytes, left);
         if (count < 0 && errno == EINTR) continue;
         if (count < 0 && errno == EAGAIN) {
-            /* Somebody who shares the terminal has made it one that nobody waits for. */
+            /* Another process that shares the terminal has made it nonblocking. */
             struct pollfd ready = {.fd = STDOUT_FILENO, .events = POLLOUT};
             poll(&ready, 1, -1);
             continue;
@@ -90,9 +90,9 @@ void cn_transmit_bytes(const uint8_t *bytes, size_t count)
     if (!guard_is_gone()) transmit_bytes(bytes, count);
 }
 
-/* ---- A session ---- */
+/* ---- Sessions ---- */
 
-/* Terminals that do not know bracketed paste ignore it, but not all old ones do. */
+/* Most terminals without bracketed paste ignore its sequence, but some old ones do not. */
 static bool may_know_paste(const char *term)
 {
     static const char *const families[] = {
@@ -118,7 +118,7 @@ static void set_modes(const char *term)
     idlok(stdscr, TRUE);
     leaveok(stdscr, TRUE);
     typeahead(-1);
-    /* newterm() does not look at what initscr() does (ncurses: lib_initscr.c). */
+    /* Unlike initscr(), newterm() does not read this setting (ncurses: lib_initscr.c). */
     const char *delay = getenv("ESCDELAY");
     set_escdelay(delay != NULL && atoi(delay) >= 0 && *delay != '\0' ? atoi(delay) : 25);
     knows_paste = may_know_paste(term);
@@ -134,7 +134,7 @@ static SCREEN *new_screen(const char *term, const char *terminfo)
     char *before = terminfo_replace(terminfo);
     use_env(FALSE);
     use_tioctl(TRUE);
-    /* Its own descriptor: standard output stays the terminal's, whatever happens meanwhile. */
+    /* Use a separate descriptor, which keeps pointing to the terminal if stdout is redirected. */
     int output = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 10);
     stream = output >= 0 ? fdopen(output, "w") : NULL;
     if (stream == NULL && output >= 0) close(output);
@@ -156,7 +156,7 @@ cn_result cn_open(const char *term, const char *terminfo)
     return CN_FINE;
 }
 
-/* Buttons, and movements while one is down, as numbers without a limit. */
+/* Reports buttons and drags, with SGR coordinates that have no upper limit. */
 static void report_mouse(bool wanted)
 {
     transmit(wanted ? "\033[?1002h\033[?1006h" : "\033[?1006l\033[?1002l");
@@ -164,14 +164,14 @@ static void report_mouse(bool wanted)
 
 void cn_use_mouse(bool wanted)
 {
-    /* The families that know bracketed paste are those that know this. */
+    /* The terminal families that support bracketed paste also support this. */
     if (!knows_paste || wanted == wants_mouse) return;
     wants_mouse = wanted;
     restore_arm(knows_paste, wants_mouse, title[0] != '\0');
     report_mouse(wanted);
 }
 
-/* The terminal keeps the name that the window had until it is given back (xterm: CSI 22 t, 23 t). */
+/* The terminal saves the previous title until it is restored (xterm: CSI 22 t, 23 t). */
 static void report_title(bool keeps_former)
 {
     if (keeps_former) transmit("\033[22;2t");
@@ -182,7 +182,7 @@ static void report_title(bool keeps_former)
 
 void cn_use_title(const char *wanted)
 {
-    /* The families that know bracketed paste are those that know this. */
+    /* The terminal families that support bracketed paste also support this. */
     if (!knows_paste || guard_is_gone()) return;
     bool had_one = title[0] != '\0';
     snprintf(title, sizeof title, "%s", wanted != NULL ? wanted : "");
@@ -198,7 +198,7 @@ void cn_leave(void)
     if (knows_paste) transmit("\033[?2004l");
     if (!terminfo_has_second_screen()) {
         bkgdset(' ');
-        /* Frames may have been written past ncurses, which then believes that nothing is there. */
+        /* Frames may have bypassed ncurses, which then assumes that the screen is empty. */
         cn_forget();
         cn_flush();
     }
@@ -237,7 +237,7 @@ void cn_resize(int columns, int rows)
     restore_arm(knows_paste, wants_mouse, title[0] != '\0');
 }
 
-/* Those families that surely know bracketed paste also read pens and moves as xterm does. */
+/* The families known to support bracketed paste also support xterm's styles and cursor moves. */
 bool cn_reads_as_xterm(void) { return knows_paste; }
 bool cn_erases_in_color(void) { return terminfo_has_flag("bce"); }
 
@@ -323,7 +323,7 @@ void cn_hide_cursor(void)
 
 void cn_forget(void)
 {
-    /* What ncurses has of older frames would be drawn again; blanks are in the background's color. */
+    /* Erase first, or ncurses would redraw its stale contents. Blanks use the background color. */
     erase();
     clearok(curscr, TRUE);
 }

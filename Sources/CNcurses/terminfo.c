@@ -5,14 +5,14 @@
 #include "CNcurses.h"
 #include "internal.h"
 
-/* term.h makes macros of words such as `rows` and `columns`; so it stays in this file. */
+/* term.h defines macros for names such as `rows` and `columns`, so only this file includes it. */
 #include <curses.h>
 #include <stdlib.h>
 #include <string.h>
 #include <term.h>
 #include <unistd.h>
 
-/* ---- What the terminal is ---- */
+/* ---- Terminal capabilities ---- */
 
 bool terminfo_has(const char *name)
 {
@@ -47,7 +47,7 @@ cn_result cn_describe(const char *term, const char *terminfo, cn_description *de
     int answer = setupterm((char *)term, STDOUT_FILENO, &status);
     terminfo_put_back(before);
     if (answer != OK) {
-        /* -1: no database; 0: not in it, or too generic; 1: prints on paper. */
+        /* -1: no database; 0: unknown or too generic terminal; 1: hardcopy terminal. */
         return status < 0 ? CN_NO_DATABASE : status == 0 ? CN_UNKNOWN_TERMINAL : CN_TOO_SIMPLE;
     }
     int colors = tigetnum("colors");
@@ -58,14 +58,14 @@ cn_result cn_describe(const char *term, const char *terminfo, cn_description *de
     return can_place ? CN_FINE : CN_TOO_SIMPLE;
 }
 
-/* ---- Giving the terminal back ---- */
+/* ---- Restoring the terminal ---- */
 
 bool terminfo_has_second_screen(void)
 {
     return terminfo_has("rmcup");
 }
 
-/* Appends a capability without its delays (`$<5>`), which nobody needs on the way out. */
+/* Appends a capability without its padding delays (`$<5>`), which are not needed on exit. */
 static size_t append(char *target, size_t length, size_t limit, const char *text)
 {
     if (text == NULL || text == (char *)-1) return length;

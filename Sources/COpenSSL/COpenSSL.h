@@ -3,7 +3,7 @@
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
-// Macros that Swift cannot read, under names of their kind.
+// Wrappers for macros that Swift cannot import, named in OpenSSL's style.
 
 static inline int SSL_CTX_require_TLS1_2(SSL_CTX *context) {
     return SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);

@@ -16,7 +16,7 @@
 #include <time.h>
 #include <unistd.h>
 
-/* The parent of a process and when it began; 0 if there is no such process. */
+/* Reads a process's parent and start time. Returns 0 if the process does not exist. */
 static int read_stat(int32_t pid, int32_t *parent, uint64_t *start)
 {
     char path[64], text[2048];
@@ -27,7 +27,7 @@ static int read_stat(int32_t pid, int32_t *parent, uint64_t *start)
     close(file);
     if (count <= 0) return 0;
     text[count] = 0;
-    /* The name, the second field, may hold anything, brackets and spaces, too. */
+    /* The second field is the name, which may contain parentheses and spaces. */
     char *rest = strrchr(text, ')');
     if (rest == NULL) return 0;
     unsigned long long began = 0;
@@ -46,7 +46,7 @@ uint64_t creplica_start(int32_t pid)
     return read_stat(pid, &parent, &start) ? start : 0;
 }
 
-/* Calls for each process there is; returns for how many the answer was not 0. */
+/* Calls `visit` for every process. Returns the number of nonzero results. */
 static int each_process(int (*visit)(int32_t pid, const void *context), const void *context)
 {
     DIR *processes = opendir("/proc");
@@ -64,7 +64,7 @@ static int kill_child(int32_t pid, const void *parent)
 {
     int32_t of = 0;
     uint64_t start = 0;
-    /* A child that has ended keeps its number until it is waited for: nobody else is hit. */
+    /* A child keeps its PID until it is reaped, so this cannot kill an unrelated process. */
     if (!read_stat(pid, &of, &start) || of != *(const pid_t *)parent) return 0;
     kill(pid, SIGKILL);
     return 1;
@@ -83,9 +83,9 @@ void creplica_end_group(const char *cgroup)
 void end_descendants(const struct order *order)
 {
     pid_t self = getpid();
-    /* A probe is a guest in its replica's group. */
+    /* A probe shares its replica's cgroup and must not kill it. */
     const char *cgroup = order->folder ? order->cgroup : NULL;
-    /* Who loses a parent is a child of this process before the parent is seen to have ended. */
+    /* An orphan is reparented to this process before its parent's exit is reported. */
     for (;;) {
         pid_t ended = waitpid(-1, NULL, WNOHANG);
         if (ended > 0) continue;
@@ -94,7 +94,7 @@ void end_descendants(const struct order *order)
         each_process(kill_child, &self);
         waitpid(-1, NULL, 0);
     }
-    /* What does not come from here may have been put there. */
+    /* The cgroup may also contain processes that are not descendants of this one. */
     if (cgroup) {
         creplica_end_group(cgroup);
         for (int round = 0; round < 100 && rmdir(cgroup) != 0 && errno == EBUSY; round++)
@@ -127,7 +127,7 @@ struct wanted {
     uint64_t start;
 };
 
-/* Whether a process was started with this in its environment. */
+/* Returns whether a process was started with this entry in its environment. */
 static int has_mark(int32_t pid, const char *mark)
 {
     char path[64];
@@ -148,7 +148,7 @@ static int kill_marked(int32_t pid, const void *context)
 {
     const struct wanted *wanted = context;
     if (pid == getpid()) return 0;
-    /* Held before it is looked at, so that the one looked at is the one that is killed. */
+    /* Open a pidfd before inspecting the process, so that PID reuse cannot redirect the signal. */
     int process = (int)syscall(SYS_pidfd_open, pid, 0);
     if (process < 0) return 0;
     int is_main = pid == wanted->pid && wanted->start != 0 && creplica_start(pid) == wanted->start;
@@ -161,7 +161,7 @@ static int kill_marked(int32_t pid, const void *context)
 void creplica_sweep(const char *mark, int32_t pid, uint64_t start)
 {
     struct wanted wanted = {mark, pid, start};
-    /* What is dying keeps its number for a moment; the limit is for what hangs in the kernel. */
+    /* A killed process lingers briefly. The limit handles processes stuck in the kernel. */
     for (int round = 0; round < 1000 && each_process(kill_marked, &wanted) > 0; round++)
         nanosleep(&(struct timespec){0, 5000000}, NULL);
 }

@@ -18,7 +18,9 @@
 
 extern char **environ;
 
-/* Where a start has failed; told through a pipe that a program which runs has closed. */
+/*
+ * The step at which a launch failed. It is reported through a pipe that a successful exec closes.
+ */
 enum step { STEP_GROUP, STEP_PLACES, STEP_LIMIT, STEP_USER, STEP_DIRECTORY, STEP_PROGRAM };
 
 struct failure {
@@ -56,7 +58,7 @@ static int set_limit(const char *text)
     return setrlimit((__rlimit_resource_t)resource, &limit);
 }
 
-/* Whoever has no right to change users stays who it is: whoever asks has looked. */
+/* Without root privileges, the user stays unchanged. The caller has already checked this case. */
 static int become(const struct order *order)
 {
     if (order->group >= 0 && geteuid() == 0) {
@@ -67,8 +69,8 @@ static int become(const struct order *order)
 }
 
 /*
- * Finds a program on the PATH as Go's LookPath does for runc: a folder that may not be entered is
- * passed by, where execvp would say that permission is denied.
+ * Searches PATH as runc does with Go's LookPath. It skips inaccessible directories, for which
+ * execvp would report a permission error.
  */
 static int find_program(const char *name, char *program, size_t size)
 {
@@ -98,7 +100,7 @@ static _Noreturn void run(
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, NULL);
     umask(022);
-    /* First of all, so that whatever it starts is in there, too. */
+    /* Join the cgroup first, so that all descendants are in it too. */
     if (order->cgroup && write_word(order->cgroup, "cgroup.procs", "0") != 0)
         give_up(report, STEP_GROUP);
     (void)write_word("/proc/self", "oom_score_adj", order->oom ? order->oom : "0");
@@ -107,7 +109,7 @@ static _Noreturn void run(
     for (char **limit = order->limits; *limit; limit++)
         if (set_limit(*limit) != 0) give_up(report, STEP_LIMIT);
     if (become(order) != 0) give_up(report, STEP_USER);
-    /* After the user, whose change would take it back. */
+    /* Set this after changing the user, which would clear it. */
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (getppid() != shim) _exit(127);
     if (order->directory && chdir(order->directory) != 0) give_up(report, STEP_DIRECTORY);
@@ -119,7 +121,7 @@ static _Noreturn void run(
     give_up(report, STEP_PROGRAM);
 }
 
-/* docker's exit codes, and runc's words where it has some. */
+/* Uses Docker's exit codes, and runc's messages where they exist. */
 static void explain(const struct order *order, struct failure failure, struct launch *result)
 {
     const char *name = order->words[0], *reason = strerror(failure.error);
@@ -131,7 +133,7 @@ static void explain(const struct order *order, struct failure failure, struct la
         snprintf(words, size, "cannot enter %s: %s", order->cgroup, reason);
         break;
     case STEP_PLACES:
-        snprintf(words, size, "cannot mount its files and folders: %s", reason);
+        snprintf(words, size, "cannot mount the replica's files and directories: %s", reason);
         break;
     case STEP_LIMIT:
         snprintf(words, size, "error setting rlimits for ready process: %s", reason);

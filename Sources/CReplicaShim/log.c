@@ -26,7 +26,7 @@ void log_open(struct log *log, int folder, int64_t limit)
     log->file = openat(folder, "log", O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
 }
 
-/* What has been made ready for one write: a reader finds whole lines. */
+/* Buffers lines for a single write, so that readers see only complete lines. */
 static char ready[196608];
 static size_t ready_length;
 
@@ -38,7 +38,7 @@ static void flush(struct log *log)
         close(log->file);
         log_open(log, log->folder, log->limit);
     }
-    /* After a full disk the next line begins as a line. */
+    /* After a partial write on a full disk, start a new line. */
     if (log->is_torn && write(log->file, "\n", 1) == 1) log->is_torn = 0;
     ssize_t count = write(log->file, ready, ready_length);
     if (count > 0) log->size += count;
@@ -57,7 +57,7 @@ static void put_line(
     ready[ready_length++] = '\n';
 }
 
-/* How much of a line that is cut is its first part: a begun character is the next one's. */
+/* Returns where to split a long line. A partial UTF-8 character moves to the next part. */
 static size_t whole_characters(const char *text, size_t length)
 {
     size_t end = length;

@@ -23,7 +23,7 @@ static char *read_all(int file, size_t *length)
     return text;
 }
 
-/* There are no more values than zeros; each list ends with a null pointer. */
+/* The number of NUL bytes bounds the number of values. Each list ends with a null pointer. */
 static char **new_list(size_t most) { return calloc(most + 1, sizeof(char *)); }
 
 int order_read(int file, struct order *order)

@@ -4,7 +4,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-/* What a shim was asked for. */
+/* The launch request that a shim receives. */
 struct order {
     char *folder;
     char **words;
@@ -18,44 +18,44 @@ struct order {
     char *files;
     char **limits;
     char *oom;
-    /* What is shown elsewhere, in pairs: "r FROM" or "w FROM", and where. */
+    /* Bind mounts, in pairs: "r FROM" or "w FROM", and the target path. */
     char **places;
-    /* A process whose mounts are shared; 0 = none. */
+    /* The process whose mount namespace to join, or 0 for none. */
     long beside;
     int64_t log_size;
     int64_t timeout;
 };
 
-/* Reads the order on a file; 0 if it is whole. */
+/* Reads the request from a file. Returns 0 if it is complete. */
 int order_read(int file, struct order *order);
 
-/* A program that was started, or why it was not. */
+/* A started process, or the reason that it failed to start. */
 struct launch {
     pid_t pid;
-    /* The ends to read, which do not block; -1 for a probe's. */
+    /* The nonblocking read ends of the output pipes, or -1 for a probe. */
     int output;
     int errors;
-    /* What its exit code would be if it was not started: docker has 127 for what is missing. */
+    /* The exit code if the start failed. Docker uses 127 for a missing program. */
     int code;
     char words[512];
 };
 
 void launch(const struct order *order, struct launch *result);
 
-/* Whether a process may have mounts of its own here; the folder is tried. */
+/* Returns whether a private mount namespace is available, by trying a mount on the directory. */
 int places_are_possible(const char *folder);
-/* Gives this process mounts of its own, with what the order shows elsewhere. */
+/* Creates a mount namespace for this process with the requested bind mounts. */
 int places_make(const struct order *order);
-/* Takes over another process's mounts. */
+/* Joins another process's mount namespace. */
 int places_share(long pid);
 
-/* Kills every process that has come from this one, and waits until they are gone. */
+/* Kills all descendants of this process and waits until they have exited. */
 void end_descendants(const struct order *order);
 
-/* Removes a folder and all that is in it; follows no link. */
+/* Removes a directory recursively without following symbolic links. */
 void remove_tree(int place, const char *name);
 
-/* A bounded log of lines. */
+/* A size-limited log of lines. */
 struct stream {
     char kind;
     size_t length;
@@ -71,11 +71,11 @@ struct log {
 };
 
 void log_open(struct log *log, int folder, int64_t limit);
-/* Takes what a stream has to give now; 0 when its writers are gone. */
+/* Copies a stream's available output to the log. Returns 0 once its writers have closed it. */
 int log_copy(struct log *log, struct stream *stream, int source);
-/* Writes a line of the shim's own. */
+/* Writes a message from the shim itself. */
 void log_note(struct log *log, const char *words);
-/* Writes a line that has no end yet. */
+/* Writes the last line of a stream if it has no trailing newline. */
 void log_finish(struct log *log, struct stream *stream);
 
 int64_t wall_time(void);

@@ -17,9 +17,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-/* An empty folder that folders are built in before they get to their place. */
+/* An empty staging directory, in which directories are built before they are moved into place. */
 static char stage[PATH_MAX];
-/* Those that were built, and the devices that they are. */
+/* The rebuilt directories and their device numbers. */
 static struct {
     char *path;
     dev_t device;
@@ -35,7 +35,9 @@ static int put(const char *path, const char *text)
     return count < 0 ? -1 : 0;
 }
 
-/* Gets mounts of its own; who is not root needs users of its own for that, and stays who it is. */
+/*
+ * Creates a mount namespace. A non-root user also needs a user namespace, and keeps the same IDs.
+ */
 static int part_ways(void)
 {
     uid_t user = geteuid();
@@ -49,7 +51,7 @@ static int part_ways(void)
         snprintf(map, sizeof map, "%u %u 1", group, group);
         if (put("/proc/self/gid_map", map) != 0) return -1;
     }
-    /* What the system mounts later is seen; what is mounted here is not. */
+    /* Later mounts on the host propagate into the namespace, but not the other way around. */
     return mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL);
 }
 
@@ -68,7 +70,7 @@ static int make_file(const char *path)
     return file < 0 ? -1 : close(file);
 }
 
-/* Shows one entry of a folder in the folder that is being built. */
+/* Mirrors one entry of a directory into the staging directory. */
 static void show(const char *folder, const char *name)
 {
     char from[PATH_MAX], to[PATH_MAX], link[PATH_MAX];
@@ -88,7 +90,7 @@ static void show(const char *folder, const char *name)
     mount(from, to, NULL, MS_BIND | MS_REC, NULL);
 }
 
-/* Puts a copy in memory in a folder's place that shows the same, and can hold more. */
+/* Replaces a directory with a tmpfs that mirrors its entries and can hold new ones. */
 static int rebuild(const char *folder)
 {
     struct stat status, copy;
@@ -107,14 +109,14 @@ static int rebuild(const char *folder)
     built[built_count].path = strdup(folder);
     built[built_count++].device = copy.st_dev;
     if (strcmp(folder, "/") != 0) return mount(stage, folder, NULL, MS_MOVE, NULL);
-    /* The old root lies over the new one then, and is taken off. */
+    /* The old root is now stacked on top of the new one, so unmount it. */
     if (chdir(stage) != 0 || syscall(SYS_pivot_root, ".", ".") != 0) return -1;
     return umount2(".", MNT_DETACH) != 0 ? -1 : chdir("/");
 }
 
 /*
- * Whether a missing mount point can simply be made in a folder: it is one that was built here, or
- * the user's own, where a copy would swallow what the replica writes.
+ * Returns whether a missing mount point can be created directly in a directory. This is true for
+ * rebuilt directories and for the user's own, where a tmpfs copy would lose the replica's writes.
  */
 static int is_ours(const char *folder)
 {
@@ -131,7 +133,7 @@ static int is_ours(const char *folder)
     return 0;
 }
 
-/* Sees to it that there is something to mount on. */
+/* Creates the mount point if it does not exist. */
 static int make_point(const char *target, int is_folder)
 {
     char path[PATH_MAX], folder[PATH_MAX];
@@ -156,14 +158,14 @@ static int make_point(const char *target, int is_folder)
 
 static int forbid_writing(const char *target)
 {
-    /* Who is not root may add to what is forbidden there, and take nothing away. */
+    /* A non-root user may add restrictions to a mount but not remove them. */
     struct statvfs flags;
     if (statvfs(target, &flags) != 0) return -1;
     unsigned long kept = flags.f_flag & (ST_NOSUID | ST_NODEV | ST_NOEXEC);
     return mount(NULL, target, NULL, MS_REMOUNT | MS_BIND | MS_RDONLY | kept, NULL);
 }
 
-/* Shows a file or folder at another place: "r FROM", or w, and where. */
+/* Bind-mounts a file or directory. `from` is "r FROM" for read-only or "w FROM" for writable. */
 static int place(const char *from, const char *target)
 {
     struct stat status;
@@ -179,7 +181,7 @@ int places_make(const struct order *order)
     for (char **pair = order->places; pair[0] && pair[1]; pair += 2) {
         if (place(pair[0], pair[1]) != 0) return -1;
     }
-    /* The copies are the user's own, which the folders that they stand for are not. */
+    /* The user owns the copies but not the original directories, so make the copies read-only. */
     for (int index = 0; geteuid() != 0 && index < built_count; index++) {
         if (forbid_writing(built[index].path) != 0) return -1;
     }
@@ -203,6 +205,6 @@ static int enter(long pid, const char *kind, int type)
 
 int places_share(long pid)
 {
-    /* Both are named first: seen from the other mounts, they are others'. */
+    /* Join the user namespace first, because it grants the right to join the mount namespace. */
     return enter(pid, "user", CLONE_NEWUSER) == 0 ? enter(pid, "mnt", CLONE_NEWNS) : -1;
 }

@@ -19,7 +19,7 @@
 #include <time.h>
 #include <unistd.h>
 
-/* The process that is looked after. */
+/* The supervised process. */
 struct replica {
     struct order order;
     struct launch launch;
@@ -29,7 +29,7 @@ struct replica {
     struct log log;
     struct stream output;
     struct stream errors;
-    /* The signal that it was asked to end with, and when that is over; 0 = never. */
+    /* The stop signal that was sent, and the deadline for killing the process (0 for none). */
     int asked;
     int64_t deadline;
     int is_timed_out;
@@ -40,7 +40,7 @@ struct replica {
 static struct replica replica = {
     .folder = -1, .life = -1, .orders = -1, .output = {.kind = 'o'}, .errors = {.kind = 'e'}};
 
-/* Milliseconds on a clock that nobody sets. */
+/* Returns the monotonic time in milliseconds. */
 static int64_t ticks(void)
 {
     struct timespec time;
@@ -56,7 +56,7 @@ static void close_inherited(void)
     for (int file = 3; file < 65536; file++) close(file);
 }
 
-/* Writes a record whole or not at all. */
+/* Writes a record atomically. */
 static void record(const char *name, const char *text)
 {
     char draft[32];
@@ -76,7 +76,10 @@ static void record_end(int code, const char *words)
     record("ended", text);
 }
 
-/* Takes the replica for this shim; its pipe is open before: a claim without a reader has died. */
+/*
+ * Claims the replica for this shim. The pipe is opened first, so a claim without a reader means
+ * that its shim has died.
+ */
 static int claim(void)
 {
     replica.folder = open(replica.order.folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -89,7 +92,7 @@ static int claim(void)
     return 0;
 }
 
-/* Asks the process to end. Asked again it is not disturbed, but its time may get shorter. */
+/* Sends the stop signal. A repeated request does not resend it but can shorten the deadline. */
 static void stop(int number, int64_t grace)
 {
     if (replica.asked != number) kill(replica.launch.pid, number);
@@ -118,7 +121,7 @@ static void take_orders(void)
     }
 }
 
-/* Waits for those that have ended; whether the process itself is among them. */
+/* Reaps exited children. Returns whether the main process was among them. */
 static int has_ended(int *status)
 {
     for (;;) {
@@ -139,7 +142,7 @@ static void copy(struct stream *stream, int *source)
     *source = -1;
 }
 
-/* Sleeps until something happens, again and again, until the process has ended. */
+/* Runs the event loop until the process exits. */
 static int look_after(int signals)
 {
     for (;;) {
@@ -151,7 +154,7 @@ static int look_after(int signals)
         };
         int64_t left = replica.deadline ? replica.deadline - ticks() : -1;
         if (replica.deadline && left <= 0) {
-            /* The others go when this one is gone. */
+            /* The descendants are killed after this process exits. */
             replica.is_timed_out = 1;
             kill(replica.launch.pid, SIGKILL);
             replica.deadline = 0;
@@ -169,7 +172,7 @@ static int look_after(int signals)
     }
 }
 
-/* Without mounts of its own a replica finds its files where its environment says. */
+/* Without a mount namespace, a replica finds its files through environment variables. */
 static void look_for_places(void)
 {
     char stage[4096];
@@ -178,10 +181,10 @@ static void look_for_places(void)
     if (mkdir(stage, 0700) != 0 && errno != EEXIST) return;
     if (places_are_possible(stage)) return;
     *replica.order.places = NULL;
-    log_note(&replica.log, "skep: no mounts of its own here: see $SKEP_FILES and $SKEP_MOUNT_…");
+    log_note(&replica.log, "skep: cannot create mounts: use $SKEP_FILES and $SKEP_MOUNT_…");
 }
 
-/* Takes what is left in a pipe; who holds it open elsewhere is not waited for. */
+/* Reads the rest of a pipe without waiting for other processes that hold it open. */
 static void drain(struct stream *stream, int *source)
 {
     int left = 0;
@@ -231,7 +234,7 @@ static int shim(void)
     close_inherited();
     setsid();
     prctl(PR_SET_NAME, "skep-shim");
-    /* It ends with its process; until then nobody but the system's end ends it. */
+    /* The shim ignores signals. It exits with its process, or when the system shuts down. */
     for (int number = 1; number < NSIG; number++)
         if (number != SIGCHLD) signal(number, SIG_IGN);
     signal(SIGCHLD, SIG_DFL);
@@ -262,7 +265,7 @@ static int shim(void)
     return EXIT_SUCCESS;
 }
 
-/* Swift's own `main` would cost time and memory that a hundred shims do not have. */
+/* Run before Swift's `main`, whose startup time and memory are too costly for a hundred shims. */
 __attribute__((constructor)) static void begin(int count, char **words)
 {
     if (count == 2 && strcmp(words[1], CREPLICA_SHIM) == 0) _exit(shim());

@@ -47,9 +47,9 @@ static int spawn(const char *program, int order, int output, pid_t *pid)
     sigset_t none;
     sigemptyset(&none);
     posix_spawnattr_setsigmask(&attributes, &none);
-    /* From the first moment on: a terminal's interrupt is for who asks, not for this one. */
+    /* Start in a new session, so that a terminal interrupt reaches the caller but not the shim. */
     posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK);
-    /* Of the environment it needs what finds the program's own libraries. */
+    /* The shim needs only the variable that locates the program's shared libraries. */
     const char *libraries = getenv("LD_LIBRARY_PATH");
     char *variable = NULL;
     if (libraries && asprintf(&variable, "LD_LIBRARY_PATH=%s", libraries) < 0) variable = NULL;

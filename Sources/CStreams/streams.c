@@ -9,18 +9,18 @@
 
 static void mind_output(void)
 {
-    /* A terminal that was closed takes nothing any more, and nobody is there to be told. */
+    /* A closed terminal rejects writes, and there is no user left to see an error. */
     if (isatty(STDOUT_FILENO)) return;
     int was_refused = ferror(stdout);
     errno = 0;
     if (fflush(stdout) == 0 && !was_refused) return;
     if (errno == EPIPE) return;
-    /* A refusal of earlier has left no number. */
-    dprintf(STDERR_FILENO, "Error: cannot write: %s\n", errno ? strerror(errno) : "some of it was refused");
+    /* The errno of an earlier failed write is no longer available. */
+    dprintf(STDERR_FILENO, "Error: cannot write: %s\n", errno ? strerror(errno) : "an earlier write failed");
     _exit(EXIT_FAILURE);
 }
 
-/* Swift's own libraries open files before `main` runs. */
+/* Run as a constructor, because Swift's libraries open files before `main`. */
 __attribute__((constructor)) static void begin(void)
 {
     for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; stream++) {

@@ -7,11 +7,11 @@ package import Agents
 extension ImageCatalog {
     /// The text of images/catalog.yml.
     package static let standardText = ###"""
-# The images that simulated containers can be made of, and what they do.
-# The format is explained in images/README.md. After a change, run images/embed.sh.
+# The images available to simulated containers, and their behavior.
+# See images/README.md for the format. Run images/embed.sh after changing this file.
 
 images:
-  # ---------------------------------------------------------------- the images of the notes
+  # ---------------------------------------------------------------- images from the course notes
   diamol/ch12-timecheck:
     note: Writes the time every few seconds. Ends at once when it is told to.
     tags: ["1.0", "2.0"]
@@ -280,7 +280,8 @@ images:
           - "Hello from skep!"
           - "This container is simulated, and so is the machine that it ran on."
 
-  # ---------------------------------------------------------------- skep's own: no registry has them
+  # ---------------------------------------------------------------- skep's own images (in no
+  # registry)
   skep/logburst:
     note: Writes 100,000 lines within ten seconds of its start, and as many again every ten minutes.
     tags: [latest]

@@ -4,63 +4,64 @@
 extension BuiltInThemes {
     /// A theme with every slot explained, to copy from.
     package static let template = #"""
-        # A theme for skep. Copy this file to ~/.config/skep/themes/NAME.toml, change what you like, delete
-        # what you do not: every slot you leave out comes from the base. Then try it:
+        # A skep theme. Copy this file to ~/.config/skep/themes/NAME.toml and edit it. Any slot that you
+        # omit is inherited from the base theme. To try the theme, run:
         #
         #     skep theme check NAME
         #     skep --theme NAME
 
-        version = 1                    # of this file's form
-        name   = "template"            # what it calls itself
-        base   = "dark"                # inherit from this theme; leave it out only if you set every slot
-        kind   = "dark"                # "dark" or "light": what `default` as a background is taken to be
-        credit = ""                    # whose palette it is, and under which licence
+        version = 1                    # the file format version
+        name   = "template"            # the theme's name
+        base   = "dark"                # the theme to inherit from; omit only if you set every slot
+        kind   = "dark"                # "dark" or "light": the assumed `default` background
+        credit = ""                    # the palette's author and license
 
-        # Names for this file only. Write "#rrggbb" or one of the 16 color names.
+        # Color names that are local to this file. Use "#rrggbb" or one of the 16 color names.
         [palette]
         paper = "#14171c"
         ink   = "#d8dce5"
 
-        # Each slot may have these fields; all are optional.
-        #   fg, bg       a name from the palette, "#rrggbb", one of the 16 names, or "default"
-        #                (the terminal's own); a slot that sets none takes the colors of `text`
+        # Each slot accepts these optional fields:
+        #   fg, bg       a palette name, "#rrggbb", one of the 16 names, or "default"
+        #                (the terminal's color); if omitted, the colors of `text` are used
         #   attrs        any of "bold", "dim", "underline", "reverse"
-        #   fg16, bg16   used instead where there are only 16 colors or 8; computed when left out
-        #   mono         used instead of attrs where there are no colors (NO_COLOR, vt100)
+        #   fg16, bg16   colors for terminals with only 16 or 8 colors; computed if omitted
+        #   mono         replaces attrs on terminals without color (NO_COLOR, vt100)
         #
-        # The 16 names: black red green yellow blue magenta cyan white, and each with bright- in front.
-        # A name with a dot falls back to the part before the dot, then to the base; write it in quotes.
+        # The 16 names are black, red, green, yellow, blue, magenta, cyan and white, each also with the
+        # prefix bright-. Quote a slot name that contains a dot. Such a slot falls back to the slot named
+        # before the dot, and then to the base theme.
         [slots]
-        text                = { fg = "ink", bg = "paper" }   # ordinary words, and the background of all
-        dim                 = {}   # what matters less: ages, ids, hints
-        heading             = {}   # column headings of tables
-        border              = {}   # frames and rules; 3:1 against the background is enough
-        "border.focus"      = {}   # the frame of the part that takes the keys
-        title               = {}   # titles in frames
+        text                = { fg = "ink", bg = "paper" }   # normal text and the screen background
+        dim                 = {}   # secondary text: ages, IDs, hints
+        heading             = {}   # table column headings
+        border              = {}   # borders and rules; a contrast of 3:1 is enough
+        "border.focus"      = {}   # the border of the focused pane
+        title               = {}   # pane titles
         key                 = {}   # keys in the hint bar: the "d"
-        "key.text"          = {}   # what a key does: the "drain"
-        accent              = {}   # a word that should stand out without meaning good or bad
+        "key.text"          = {}   # key descriptions: the "drain"
+        accent              = {}   # neutral emphasis
 
         cursor              = {}   # the row under the cursor
-        mark                = {}   # rows the user has marked
-        match               = {}   # what a search has found
-        input               = {}   # the field one types into
-        prompt              = {}   # the ":" or "/" before it
+        mark                = {}   # marked rows
+        match               = {}   # search matches
+        input               = {}   # input fields
+        prompt              = {}   # the ":" or "/" before an input field
 
         ok                  = {}   # running, ready, healthy
         progress            = {}   # starting, updating, joining
         warn                = {}   # degraded, late, close to a limit
         bad                 = {}   # failed, down, rejected
-        off                 = {}   # paused, drained, scaled to zero: on purpose
-        unknown             = {}   # stale, unreachable: nobody knows
-        added               = {}   # new in a difference or a preview
-        removed             = {}   # gone in a difference or a preview
+        off                 = {}   # intentionally off: paused, drained, scaled to zero
+        unknown             = {}   # unknown status: stale, unreachable
+        added               = {}   # additions in a diff or a preview
+        removed             = {}   # removals in a diff or a preview
 
         manager             = {}   # manager nodes
-        leader              = {}   # the manager that leads
+        leader              = {}   # the leader
 
-        log                 = {}   # what all log hues have in common
-        "log.a"             = {}   # eight hues that tell the tasks of one log apart
+        log                 = {}   # the style shared by all log colors
+        "log.a"             = {}   # eight colors that distinguish the tasks in a log
         "log.b"             = {}
         "log.c"             = {}
         "log.d"             = {}
@@ -69,8 +70,8 @@ extension BuiltInThemes {
         "log.g"             = {}
         "log.h"             = {}
 
-        banner              = {}   # what both banners have in common
-        "banner.training"   = {}   # the bar that says: this is a simulation
-        "banner.production" = {}   # the bar that says: this is real
+        banner              = {}   # the style shared by both banners
+        "banner.training"   = {}   # the banner of a simulated cluster
+        "banner.production" = {}   # the banner of a real cluster
         """# + "\n"
 }

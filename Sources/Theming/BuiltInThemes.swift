@@ -29,7 +29,7 @@ package enum BuiltInThemes {
                 rose   = "#ff9ac1"
 
                 [slots]
-                # A slot that names no color takes it from text.
+                # A slot without a color inherits it from the text slot.
                 text                = { fg = "ink", bg = "night", fg16 = "white", bg16 = "black" }
                 dim                 = { fg = "mist", fg16 = "white", mono = ["dim"] }
                 heading             = { fg = "sky", attrs = ["bold"], fg16 = "bright-blue" }
@@ -40,14 +40,14 @@ package enum BuiltInThemes {
                 "key.text"          = { fg = "mist", fg16 = "white", attrs = [], mono = [] }
                 accent              = { fg = "teal", fg16 = "bright-cyan", mono = ["bold"] }
 
-                # What the user does.
+                # Selection and input.
                 cursor              = { fg = "ink", bg = "#264f78", fg16 = "bright-white", bg16 = "blue", mono = ["reverse"] }
                 mark                = { fg = "amber", attrs = ["bold"], fg16 = "bright-yellow", mono = ["bold", "underline"] }
                 match               = { fg = "night", bg = "amber", fg16 = "black", bg16 = "yellow", mono = ["reverse", "bold"] }
                 input               = { fg = "snow", bg = "panel", fg16 = "bright-white", mono = ["underline"] }
                 prompt              = { fg = "amber", attrs = ["bold"], fg16 = "bright-yellow" }
 
-                # How things are.
+                # Statuses.
                 ok                  = { fg = "leaf", fg16 = "bright-green", mono = [] }
                 progress            = { fg = "sky", fg16 = "bright-blue", mono = ["bold"] }
                 warn                = { fg = "amber", fg16 = "bright-yellow", mono = ["underline"] }
@@ -60,7 +60,7 @@ package enum BuiltInThemes {
                 manager             = { fg = "violet", fg16 = "bright-magenta" }
                 leader              = { fg = "violet", attrs = ["bold"], fg16 = "bright-magenta" }
 
-                # Eight hues that tell the tasks of one log apart.
+                # Eight colors that distinguish the tasks in a log.
                 log                 = { mono = ["bold"] }
                 "log.a"             = { fg = "sky", fg16 = "bright-blue" }
                 "log.b"             = { fg = "leaf", fg16 = "bright-green" }
@@ -82,7 +82,7 @@ package enum BuiltInThemes {
                 base = "dark"
                 kind = "dark"
 
-                # White on black, pure hues, and every text pair at 7:1 or better.
+                # White on black with pure hues. All text has a contrast ratio of at least 7:1.
                 [palette]
                 ground = "#000000"
                 lines  = "#b0b0b0"
@@ -151,7 +151,7 @@ package enum BuiltInThemes {
                 rose   = "#a8246f"
 
                 [slots]
-                # A slot that names no color takes it from text.
+                # A slot without a color inherits it from the text slot.
                 text                = { fg = "ink", bg = "paper", fg16 = "black", bg16 = "white" }
                 dim                 = { fg = "smoke", fg16 = "bright-black", mono = ["dim"] }
                 heading             = { fg = "navy", attrs = ["bold"], fg16 = "blue" }
@@ -162,14 +162,14 @@ package enum BuiltInThemes {
                 "key.text"          = { fg = "smoke", fg16 = "black", attrs = [], mono = [] }
                 accent              = { fg = "teal", fg16 = "blue", mono = ["bold"] }
 
-                # What the user does.
+                # Selection and input.
                 cursor              = { fg = "#000000", bg = "#c5dafa", fg16 = "black", bg16 = "cyan", mono = ["reverse"] }
                 mark                = { fg = "brown", attrs = ["bold"], fg16 = "magenta", mono = ["bold", "underline"] }
                 match               = { fg = "#000000", bg = "#ffd873", fg16 = "black", bg16 = "yellow", mono = ["reverse", "bold"] }
                 input               = { fg = "#000000", bg = "panel", fg16 = "black", mono = ["underline"] }
                 prompt              = { fg = "brown", attrs = ["bold"], fg16 = "red" }
 
-                # How things are.
+                # Statuses.
                 ok                  = { fg = "leaf", fg16 = "green", mono = [] }
                 progress            = { fg = "navy", fg16 = "blue", mono = ["bold"] }
                 warn                = { fg = "brown", attrs = ["underline"], fg16 = "magenta", mono = ["underline"] }
@@ -182,7 +182,7 @@ package enum BuiltInThemes {
                 manager             = { fg = "violet", fg16 = "magenta" }
                 leader              = { fg = "violet", attrs = ["bold"], fg16 = "magenta" }
 
-                # Eight hues that tell the tasks of one log apart.
+                # Eight colors that distinguish the tasks in a log.
                 log                 = { mono = ["bold"] }
                 "log.a"             = { fg = "navy", fg16 = "blue" }
                 "log.b"             = { fg = "leaf", fg16 = "green" }
@@ -203,7 +203,7 @@ package enum BuiltInThemes {
                 name = "mono"
                 kind = "dark"
 
-                # No colors at all: bold, dim, underline and reverse say everything.
+                # No colors. Only bold, dim, underline and reverse are used.
                 [slots]
                 text                = { fg = "default", bg = "default" }
                 dim                 = { attrs = ["dim"] }
@@ -252,7 +252,7 @@ package enum BuiltInThemes {
                 ice      = "#88c0d0"
                 aurora-y = "#ebcb8b"
                 aurora-g = "#a3be8c"
-                # Lightened, where the palette's own hue is too close to its background.
+                # These colors are lightened, because the originals have too little contrast with the background.
                 blush    = "#e0939a"
                 orange   = "#dba08c"
                 purple   = "#c7a8c2"
@@ -304,7 +304,7 @@ package enum BuiltInThemes {
                 base = "dark"
                 kind = "dark"
 
-                # The terminal's own background and its own 16 colors, whatever the user has made of them.
+                # Uses the terminal's background and its 16 configured colors.
                 [slots]
                 text                = { fg = "default", bg = "default" }
                 dim                 = { fg = "white", attrs = ["dim"] }

@@ -40,7 +40,7 @@ static int open_pair(int columns, int rows, struct cpt_child *child) {
     return 0;
 }
 
-/* Between fork and exec: only what is safe after a signal. */
+/* Runs between fork and exec, so it may use only async-signal-safe calls. */
 static void become(
     const char *path, char *const arguments[], char *const environment[], const char *directory,
     int input, int output, int follower, int report) {

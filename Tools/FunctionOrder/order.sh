@@ -1,9 +1,10 @@
 #!/bin/bash
-# Prints the functions that a release build runs for the demo, some keys and some requests: order.sh PATH_TO_SKEP
+# Prints the functions that a release build runs during the demo, a few key presses and a few API requests.
+# Usage: order.sh PATH_TO_SKEP
 set -euo pipefail
 export LC_ALL=C.UTF-8
 skep=$(realpath "$1")
-[ "$(uname -m)" = x86_64 ] || { echo "the trace needs x86-64; its list serves all machines" >&2; exit 1; }
+[ "$(uname -m)" = x86_64 ] || { echo "tracing requires x86-64; the resulting list works on all architectures" >&2; exit 1; }
 work=$(mktemp -d)
 terminal() { tmux -u -S "$work/tmux" -f /dev/null "$@"; }
 trap 'terminal kill-server 2>/dev/null || true; rm -rf "$work"' EXIT
@@ -15,7 +16,7 @@ cut -d' ' -f1 "$work/names" | uniq > "$work/functions"
 # Waits for a command to succeed.
 await() {
     for _ in $(seq 600); do "$@" && return; sleep 0.1; done
-    echo "waited in vain for: $*" >&2
+    echo "timed out waiting for: $*" >&2
     exit 1
 }
 shows() { [[ $(terminal capture-pane -p) == *"$1"* ]]; }

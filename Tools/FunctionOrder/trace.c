@@ -1,7 +1,7 @@
-/* Preloaded into a program on x86-64: notes each of its functions that runs, once.
+/* Preloaded into an x86-64 program to record each function the first time that it runs.
  *
- * TRACE_FOLDER/functions has their addresses. Each begins with a breakpoint until it is reached; then its address is
- * added to TRACE_FOLDER/reached. */
+ * TRACE_FOLDER/functions lists the function addresses. Each function gets a breakpoint. When the
+ * breakpoint is hit, it is removed and its address is appended to TRACE_FOLDER/reached. */
 #define _GNU_SOURCE 1
 
 #include <dlfcn.h>
@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 static unsigned char *code;
-/* The bytes that breakpoints stand in for. */
+/* The original bytes that the breakpoints replaced. */
 static unsigned char *kept;
 static size_t length;
 static int reached;
@@ -44,7 +44,7 @@ static void note(int signal, siginfo_t *info, void *context)
     if (write(reached, line, sizeof line) < 0) _exit(1);
 }
 
-/* The program must neither let go of its code, nor take the signal over, nor block it. */
+/* Prevent the program from dropping its code pages, or from handling or blocking SIGTRAP. */
 
 int madvise(void *start, size_t count, int advice)
 {

@@ -1,5 +1,5 @@
-# The image gallery beside the numbers stack: laid over image-gallery/docker-compose.yml, it keeps
-# all ports but 80, which the numbers page has on every node.
+# Overrides image-gallery/docker-compose.yml to run alongside the numbers stack. It replaces port
+# 80, which numbers-web publishes on every node, and keeps the other ports.
 version: "3.7"
 
 services:

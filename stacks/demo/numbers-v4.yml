@@ -1,4 +1,4 @@
-# The update that is under way when the demo begins; laid over demo/numbers.yml.
+# The update that is in progress when the demo starts. Overrides demo/numbers.yml.
 version: "3.7"
 
 services:

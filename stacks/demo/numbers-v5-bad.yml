@@ -1,4 +1,4 @@
-# The update that fails and is taken back; laid over demo/numbers.yml.
+# An update that fails and is rolled back. Overrides demo/numbers.yml.
 version: "3.7"
 
 services:

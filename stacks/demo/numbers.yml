@@ -1,5 +1,5 @@
-# The numbers stack as the demo starts with it: as numbers/prod-full.yml, but watched for 10 s
-# instead of 60 s, so that an update comes to its end while someone looks on.
+# The demo's initial numbers stack. It is like numbers/prod-full.yml, but monitors updates for 10s
+# instead of 60s, so that an update finishes while you watch.
 version: "3.7"
 
 services:

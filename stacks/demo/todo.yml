@@ -1,5 +1,5 @@
-# The to-do list with its config and secret from files. Its database stays with its data, on a node
-# that is labelled storage=raid; the demo labels node2.
+# The to-do list, with its config and secret read from files. The database is pinned to its data on
+# a node labeled storage=raid. The demo adds that label to node2.
 version: "3.7"
 
 services:

@@ -1,4 +1,4 @@
-# Three services on one overlay network whose name does not depend on the stack's.
+# Three services on one overlay network, whose name is independent of the stack name.
 version: "3.7"
 
 services:

@@ -1,5 +1,5 @@
-# A first answer to the exercise, and not the right one: the picture service is missing, the
-# gallery goes by another name, and only one service has a limit. It loads and deploys all the same.
+# An incorrect first attempt at the exercise. The image service is missing, the gallery has a
+# different name, and only one service has resource limits. The file still loads and deploys.
 version: "3.7"
 
 services:

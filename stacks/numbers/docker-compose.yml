@@ -1,4 +1,4 @@
-# What holds everywhere. Everything else is laid over this file:
+# The base file for all environments. The other files override it:
 #   docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml config > stack.yml
 version: "3.7"
 

@@ -1,4 +1,4 @@
-# All of production in one file, so that no part of it can be forgotten.
+# All production settings in one file, so that none can be forgotten.
 version: "3.7"
 
 services:

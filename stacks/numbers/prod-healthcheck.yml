@@ -1,4 +1,4 @@
-# How the swarm finds out whether a replica is well.
+# Health checks, which Swarm uses to decide whether a replica is healthy.
 version: "3.7"
 
 services:

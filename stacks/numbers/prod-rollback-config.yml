@@ -1,4 +1,4 @@
-# Back as fast as possible: all at once, without watching, new ones first.
+# Rolls back as fast as possible: all replicas at once, start-first, without monitoring.
 version: "3.7"
 
 services:

@@ -1,4 +1,4 @@
-# Three replicas at a time, each watched for a minute; back to the old version if one fails.
+# Updates three replicas at a time, monitors each for a minute, and rolls back if one fails.
 version: "3.7"
 
 services:

@@ -1,4 +1,4 @@
-# Six replicas of the API; one page on each node, on the node's own port 80.
+# Six API replicas, and one web replica per node that is published on the node's port 80.
 version: "3.7"
 
 services:

@@ -1,4 +1,4 @@
-# Version 2 of both.
+# Version 2 of both services.
 version: "3.7"
 
 services:

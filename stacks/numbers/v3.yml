@@ -1,4 +1,4 @@
-# Version 3 of both.
+# Version 3 of both services.
 version: "3.7"
 
 services:

@@ -1,4 +1,4 @@
-# Version 5 of the API fails after a few requests: an update to it has to be taken back.
+# Version 5 of the API fails after a few requests, so an update to it must be rolled back.
 version: "3.7"
 
 services:

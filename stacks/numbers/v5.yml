@@ -1,4 +1,4 @@
-# Version 5 of both, with the setting that mends the API.
+# Version 5 of both services, with the setting that fixes the API.
 version: "3.7"
 
 services:

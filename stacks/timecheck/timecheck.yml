@@ -1,4 +1,4 @@
-# Writes the time into its log every few seconds.
+# Logs the time every few seconds.
 version: "3.7"
 
 services:

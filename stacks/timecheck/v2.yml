@@ -1,4 +1,4 @@
-# The same, one version on. Deploy it over the first to see a rolling update.
+# The next version of timecheck.yml. Deploy it over the first to see a rolling update.
 version: "3.7"
 
 services:

@@ -1,4 +1,4 @@
-# Two replicas, and a limit on what each may take of its node.
+# Two replicas, each with CPU and memory limits.
 version: "3.7"
 
 services:

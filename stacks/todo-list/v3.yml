@@ -1,4 +1,4 @@
-# Settings come from a config that was stored in the cluster before:
+# Reads its settings from a config, which you must create first:
 #   docker config create todo-list-config ./todo-list/configs/config.json
 version: "3.7"
 

@@ -1,4 +1,4 @@
-# What is confidential comes from a secret that was stored in the cluster before:
+# Reads its credentials from a secret, which you must create first:
 #   docker secret create todo-list-secret ./todo-list/secrets/secrets.json
 version: "3.7"
 

@@ -1,5 +1,5 @@
-# The list moves into a database, and the database stays with its volume: it runs only on nodes
-# with the label storage=raid (docker node update --label-add storage=raid NODE).
+# Stores the list in a database. To stay with its volume, the database runs only on nodes with the
+# label storage=raid (docker node update --label-add storage=raid NODE).
 version: "3.7"
 
 services:

@@ -1,5 +1,5 @@
-# The database gets a newer version; the new container finds the data of the old one, for the volume
-# is on the same node still.
+# Upgrades the database. The new container finds the existing data, because the volume is still on
+# the same node.
 version: "3.7"
 
 services:

@@ -1,9 +1,9 @@
 #ifndef CBUILD_H
 #define CBUILD_H
 
-/* What the program was built from; empty where nobody said so. */
+/* The commit that the program was built from, or an empty string if it is unknown. */
 const char *cb_commit(void);
-/* The commit's day, as 2026-12-31. */
+/* The commit date, such as 2026-12-31. */
 const char *cb_date(void);
 
 #endif

@@ -3,15 +3,15 @@
 
 #include <stdint.h>
 
-/* Keeps what is freed in few pools. To be called before there are other threads. */
+/* Limits the number of malloc arenas. Call this before starting other threads. */
 void cmem_use_few_pools(void);
-/* Bytes of this process that lie in memory now; 0 where nobody says. */
+/* The resident size of this process in bytes, or 0 if it is unavailable. */
 int64_t cmem_resident(void);
-/* Nanoseconds of processor time that this process has used. */
+/* The CPU time that this process has used, in nanoseconds. */
 int64_t cmem_processor_time(void);
 /*
- * Gives back to the system what is free, and lets go of the program's own code: the part that is still
- * in use is there again at once, from the system's cache of files.
+ * Returns free heap memory to the system and drops the program's resident code pages. Pages that
+ * are still in use are quickly reloaded from the page cache.
  */
 void cmem_release(void);
 

@@ -6,65 +6,68 @@
 #include <stdint.h>
 
 /*
- * The whole of ncurses that skep uses, behind plain functions: no macro, no variadic function and
- * no global variable of ncurses reaches Swift. All of `cn_…` is for one thread, except where it
- * says otherwise.
+ * Wraps the parts of ncurses that skep uses in plain functions, so that Swift sees no ncurses
+ * macros, variadic functions or globals. Call all `cn_…` functions from a single thread, unless
+ * noted otherwise.
  */
 
-/* ---- What the terminal is ---- */
+/* ---- Terminal capabilities ---- */
 
 typedef enum {
     CN_FINE = 0,
-    CN_UNKNOWN_TERMINAL, /* terminfo does not know this TERM */
-    CN_NO_DATABASE,      /* there is no terminfo at all */
-    CN_TOO_SIMPLE,       /* it cannot place its cursor */
+    CN_UNKNOWN_TERMINAL, /* terminfo has no entry for this TERM */
+    CN_NO_DATABASE,      /* no terminfo database was found */
+    CN_TOO_SIMPLE,       /* the terminal cannot position its cursor */
     CN_FAILED
 } cn_result;
 
 typedef struct {
-    int colors; /* as terminfo says; 0 for none */
-    bool direct; /* its color numbers are red, green and blue themselves */
+    int colors; /* the number of colors in terminfo, or 0 */
+    bool direct; /* color numbers are RGB values */
 } cn_description;
 
-/* Asks terminfo about `term`, and changes nothing. `terminfo` may stand in for TERMINFO, or be NULL. */
+/*
+ * Looks up `term` in terminfo without side effects. `terminfo` overrides TERMINFO unless it is
+ * NULL.
+ */
 cn_result cn_describe(const char *term, const char *terminfo, cn_description *description);
 
-/* Takes over the user's locale, or C.UTF-8 where that is plain C. True for UTF-8. */
+/* Selects the user's locale, or C.UTF-8 if that is plain C. Returns true if the result is UTF-8. */
 bool cn_use_utf8_locale(void);
 
-/* Columns of a character by the locale: 0, 1, 2, or -1 for one it does not know. */
+/* Returns the width of a character in the locale: 0, 1 or 2 columns, or -1 if it is unknown. */
 int cn_width(uint32_t scalar);
 
-/* The size the kernel knows; false when it knows none. */
+/* Gets the window size from the kernel. Returns false if the size is unknown. */
 bool cn_window_size(int *columns, int *rows);
 
-/* ---- A session ---- */
+/* ---- Sessions ---- */
 
-/* Starts ncurses on standard input and output. `terminfo` may stand in for TERMINFO, or be NULL. */
+/* Starts ncurses on stdin and stdout. `terminfo` overrides TERMINFO unless it is NULL. */
 cn_result cn_open(const char *term, const char *terminfo);
-/* Restores the terminal and forgets the session. */
+/* Restores the terminal and ends the session. */
 void cn_close(void);
-/* Restores the terminal for a while. */
+/* Restores the terminal temporarily. */
 void cn_leave(void);
-/* Takes the terminal again and draws everything anew. */
+/* Takes over the terminal again and redraws the whole screen. */
 void cn_enter(void);
-/* Tells ncurses of a new size. */
+/* Resizes the ncurses screen. */
 void cn_resize(int columns, int rows);
-/* Stops the process group as ^Z would; returns when the user has continued it. */
+/* Stops the process group, like ^Z. Returns when the user resumes it. */
 void cn_stop(void);
 
-/* Asks for reports of the mouse, where the terminal may know them, or for none. */
+/* Enables or disables mouse reporting, if the terminal supports it. */
 void cn_use_mouse(bool wanted);
-/* Names the window; NULL gives it back the name that it had. */
+/* Sets the window title. NULL restores the previous title. */
 void cn_use_title(const char *wanted);
-/* Writes a control string that ncurses need not know of. */
+/* Writes a control string directly, bypassing ncurses. */
 void cn_transmit(const char *text);
-/* Writes a frame that somebody else than ncurses has made. */
+/* Writes a frame that was rendered without ncurses. */
 void cn_transmit_bytes(const uint8_t *bytes, size_t count);
 
-/* Whether the terminal surely reads control sequences as xterm does. */
+/* Whether the terminal is known to support xterm's control sequences. */
 bool cn_reads_as_xterm(void);
-/* Whether what is erased takes the background that is drawn with. */
+/* Whether erasing fills cells with the current background color. */
 bool cn_erases_in_color(void);
 
 int cn_columns(void);
@@ -74,30 +77,30 @@ int cn_rows(void);
 
 enum { CN_BOLD = 1, CN_UNDERLINE = 2, CN_REVERSE = 4, CN_DIM = 8 };
 
-/* How many pairs there can be; 0 without colors. */
+/* The maximum number of color pairs, or 0 without color support. */
 int cn_pair_limit(void);
-/* Whether -1 stands for the terminal's own colors. */
+/* Whether -1 selects the terminal's default colors. */
 bool cn_has_default_colors(void);
 bool cn_define_pair(int pair, int foreground, int background);
 
-/* Puts one character with its marks (at most 5 scalars). */
+/* Draws one character with its combining marks (at most 5 scalars). */
 void cn_put(
     int row, int column, const uint32_t *scalars, int count, unsigned attributes, int pair);
-/* A character without marks that takes one column. */
+/* A single-column character without combining marks. */
 typedef struct {
     uint32_t scalar;
     uint32_t attributes;
     int32_t pair;
 } cn_cell;
-/* Puts neighbouring characters at once. */
+/* Draws a run of adjacent characters. */
 void cn_put_run(int row, int column, const cn_cell *cells, int count);
-/* What blanks look like, so that the rest of a line can be erased rather than written. */
+/* Sets the style of blanks, so that the rest of a line can be erased instead of written. */
 void cn_set_background(unsigned attributes, int pair);
 void cn_show_cursor(int row, int column);
 void cn_hide_cursor(void);
-/* Forgets what the terminal shows: the next flush draws all. */
+/* Discards the known screen contents, so that the next flush redraws everything. */
 void cn_forget(void);
-/* Sends what has changed. */
+/* Writes the pending changes to the terminal. */
 void cn_flush(void);
 /* ---- Keys ---- */
 
@@ -108,39 +111,39 @@ typedef enum {
     CN_KEY_HOME, CN_KEY_END, CN_KEY_PAGE_UP, CN_KEY_PAGE_DOWN,
     CN_KEY_ENTER, CN_KEY_BACK_TAB, CN_KEY_BACKSPACE, CN_KEY_DELETE, CN_KEY_INSERT,
     CN_KEY_PASTE_BEGIN, CN_KEY_PASTE_END,
-    CN_KEY_MOUSE, /* the bytes of the report follow, up to an M or m */
+    CN_KEY_MOUSE, /* followed by the bytes of the report, up to an M or m */
     CN_KEY_OTHER,
-    CN_KEY_FUNCTION = 100 /* and the number of the key */
+    CN_KEY_FUNCTION = 100 /* plus the number of the function key */
 } cn_key;
 
 typedef enum { CN_NOTHING = 0, CN_BYTE, CN_KEY } cn_input_kind;
 
 /*
- * The next waiting input: a byte in `value`, or a `cn_key`. Waits only for the rest of an escape
- * sequence, and not long. Bytes rather than characters, since ncurses loses a character that
- * arrives in two parts.
+ * Reads the next pending input into `value`, as a byte or a `cn_key`. Waits only briefly, for the
+ * rest of an escape sequence. It returns bytes instead of characters because ncurses drops a
+ * character that arrives in two parts.
  */
 cn_input_kind cn_read(int32_t *value);
-/* Whether standard input has ended: it promises something and has nothing. */
+/* Whether stdin is at end of file, which means that it is readable but has no data. */
 bool cn_input_ended(void);
 
-/* ---- Guard: the terminal comes back whatever happens ---- */
+/* ---- Guard: restores the terminal on any exit ---- */
 
 /*
- * Makes a pipe that wakes the terminal thread, and installs the signal handlers. Window changes
- * write 'W' to it, continuation 'C', a stop from outside 'Z'. Answers the end to poll, or -1.
+ * Creates a pipe that wakes the terminal thread, and installs the signal handlers. SIGWINCH writes
+ * 'W' to the pipe, SIGCONT 'C' and SIGTSTP 'Z'. Returns the descriptor to poll, or -1.
  */
 int cn_guard_install(void);
-/* Gives the signals back to whom they were, and closes the pipe. */
+/* Restores the previous signal handlers and closes the pipe. */
 void cn_guard_remove(void);
-/* Wakes the terminal thread. Any thread. */
+/* Wakes the terminal thread. Safe to call from any thread. */
 void cn_ring(void);
 
 /* ---- Threads ---- */
 
-/* Runs `body(context)` on a thread of its own; there is one at a time. */
+/* Runs `body(context)` on a new thread. Only one such thread can exist at a time. */
 bool cn_thread_start(void (*body)(void *), void *context);
-/* Waits for it to end; does nothing on that very thread. */
+/* Waits for that thread to exit. Does nothing when called on the thread itself. */
 void cn_thread_join(void);
 
 #endif

@@ -2,13 +2,13 @@
 #define CSTREAMS_H
 
 /*
- * Looks after the three streams that a program is started with, by itself: nobody has to call it.
+ * Protects the three standard streams automatically. There is nothing to call.
  *
- * Where the caller has closed one, the next file to be opened would get its number, and what is printed
- * would go there: into a cluster's journal, or to an engine. So its place is taken before anything else
- * runs, by a file that refuses what is written as a closed one does.
+ * If the caller closed a stream, the next opened file would get its descriptor, and output could
+ * end up in a cluster's journal or an engine connection. So before anything else runs, the
+ * descriptor is filled with a file that rejects writes, as a closed descriptor does.
  *
- * At the end, output that has not arrived, on a full disk say, makes a failure of the program.
+ * At exit, the program fails if its output could not be written, for example on a full disk.
  */
 
 #endif

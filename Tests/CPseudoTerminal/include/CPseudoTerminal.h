@@ -5,44 +5,44 @@
 #include <sys/types.h>
 #include <termios.h>
 
-/// A program in a pseudo-terminal of its own.
+/// A program running in its own pseudo-terminal.
 struct cpt_child {
     pid_t pid;
-    /// The terminal's far side: what the program writes comes out here.
+    /// The leader side of the terminal, from which the program's output is read.
     int leader;
-    /// The near side, kept open as the shell would keep it, so that its settings outlive the program.
+    /// The follower side. It stays open, as in a shell, so that its settings outlive the program.
     int follower;
-    /// The terminal's settings before the program began.
+    /// The terminal's settings before the program started.
     struct termios before;
 };
 
 /// Starts a program as the leader of a session on a new terminal.
 ///
-/// `input` and `output`, where not -1, take the place of the terminal as standard input and
-/// output. Returns 0, or the errno of what failed, the program's start included.
+/// `input` and `output` replace the terminal as stdin and stdout unless they are -1. Returns 0, or
+/// the errno of the step that failed, including the exec.
 int cpt_start(
     const char *path, char *const arguments[], char *const environment[], const char *directory,
     int columns, int rows, int input, int output, struct cpt_child *child);
 
-/// Tells the terminal its size; the program gets SIGWINCH.
+/// Sets the terminal size. The program receives SIGWINCH.
 int cpt_resize(int leader, int columns, int rows);
 
-/// The size the terminal has.
+/// Gets the terminal size.
 int cpt_size(int leader, int *columns, int *rows);
 
-/// The foreground process group of the terminal; -1 when there is none.
+/// Returns the terminal's foreground process group, or -1 if there is none.
 pid_t cpt_foreground(int leader);
 
-/// Waits for a child: 0 while it runs, 1 when it has ended; `status` as of `waitpid`.
+/// Waits for a child. Returns 0 if it is running and 1 if it exited. `waitpid` sets `status`.
 int cpt_wait(pid_t pid, int blocking, int *status);
 
-/// What `status` says: the exit code, or minus the signal's number.
+/// Decodes `status` into the exit code or the negated signal number.
 int cpt_ending(int status);
 
-/// How many columns libc gives to a character: 0, 1 or 2; 1 for what it does not know.
+/// Returns a character's width according to libc: 0, 1 or 2 columns, or 1 if it is unknown.
 int cpt_width(uint32_t scalar);
 
-/// The time of a clock that never jumps, in nanoseconds.
+/// Returns the monotonic time in nanoseconds.
 int64_t cpt_now(void);
 
 #endif

@@ -3,21 +3,21 @@
 
 #include <stdint.h>
 
-/// Bytes that are allocated and not freed; 0 where the C library cannot say.
+/// The bytes currently allocated, or 0 if the C library cannot report them.
 int64_t cm_live_bytes(void);
 
-/// Gives freed memory back to the system, as far as the C library can.
+/// Returns freed memory to the system, if the C library supports it.
 void cm_trim(void);
 
-/// CPU nanoseconds of this process, all threads.
+/// CPU nanoseconds of all threads of this process.
 int64_t cm_process_cpu(void);
 
 /// CPU nanoseconds of the calling thread.
 int64_t cm_thread_cpu(void);
 
-/// Puts a pseudo-terminal in place of standard input and output.
+/// Replaces stdin and stdout with a pseudo-terminal.
 ///
-/// Returns its far side, or -1; `output` gets the standard output that was.
+/// Returns the leader side, or -1 on failure. `output` receives the original stdout.
 int cm_take_terminal(int columns, int rows, int *output);
 
 #endif

@@ -4,7 +4,7 @@ import SwarmStore
 
 /// Resolves the names in a scenario to the IDs in a `World`.
 struct NameBindings {
-    /// The past versions of each service by name, oldest first.
+    /// The earlier versions of each service by name, oldest first.
     private var versions: [String: [UInt64]] = [:]
 
     /// Returns the request for a step, or `nil` if the step names an object that does not exist.

@@ -5,8 +5,8 @@
 extension StackTexts {
     static let demo = [
         "stacks/demo/image-gallery.yml": ###"""
-# The image gallery beside the numbers stack: laid over image-gallery/docker-compose.yml, it keeps
-# all ports but 80, which the numbers page has on every node.
+# Overrides image-gallery/docker-compose.yml to run alongside the numbers stack. It replaces port
+# 80, which numbers-web publishes on every node, and keeps the other ports.
 version: "3.7"
 
 services:
@@ -15,7 +15,7 @@ services:
       - 8010:80
 """###,
         "stacks/demo/numbers-v4.yml": ###"""
-# The update that is under way when the demo begins; laid over demo/numbers.yml.
+# The update that is in progress when the demo starts. Overrides demo/numbers.yml.
 version: "3.7"
 
 services:
@@ -26,7 +26,7 @@ services:
     image: diamol/numbers-web:v4
 """###,
         "stacks/demo/numbers-v5-bad.yml": ###"""
-# The update that fails and is taken back; laid over demo/numbers.yml.
+# An update that fails and is rolled back. Overrides demo/numbers.yml.
 version: "3.7"
 
 services:
@@ -34,8 +34,8 @@ services:
     image: diamol/numbers-api:v5
 """###,
         "stacks/demo/numbers.yml": ###"""
-# The numbers stack as the demo starts with it: as numbers/prod-full.yml, but watched for 10 s
-# instead of 60 s, so that an update comes to its end while someone looks on.
+# The demo's initial numbers stack. It is like numbers/prod-full.yml, but monitors updates for 10s
+# instead of 60s, so that an update finishes while you watch.
 version: "3.7"
 
 services:
@@ -88,8 +88,8 @@ networks:
     name: numbers-prod
 """###,
         "stacks/demo/todo.yml": ###"""
-# The to-do list with its config and secret from files. Its database stays with its data, on a node
-# that is labelled storage=raid; the demo labels node2.
+# The to-do list, with its config and secret read from files. The database is pinned to its data on
+# a node labeled storage=raid. The demo adds that label to node2.
 version: "3.7"
 
 services:

@@ -5,7 +5,7 @@
 extension StackTexts {
     static let imagegallery = [
         "stacks/image-gallery/docker-compose.yml": ###"""
-# Three services on one overlay network whose name does not depend on the stack's.
+# Three services on one overlay network, whose name is independent of the stack name.
 version: "3.7"
 
 services:
@@ -51,8 +51,8 @@ networks:
     name: image-gallery-prod
 """###,
         "stacks/image-gallery/exercise.yml": ###"""
-# A first answer to the exercise, and not the right one: the picture service is missing, the
-# gallery goes by another name, and only one service has a limit. It loads and deploys all the same.
+# An incorrect first attempt at the exercise. The image service is missing, the gallery has a
+# different name, and only one service has resource limits. The file still loads and deploys.
 version: "3.7"
 
 services:

@@ -5,7 +5,7 @@
 extension StackTexts {
     static let numbers = [
         "stacks/numbers/docker-compose.yml": ###"""
-# What holds everywhere. Everything else is laid over this file:
+# The base file for all environments. The other files override it:
 #   docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml config > stack.yml
 version: "3.7"
 
@@ -26,7 +26,7 @@ networks:
   app-net:
 """###,
         "stacks/numbers/prod-full.yml": ###"""
-# All of production in one file, so that no part of it can be forgotten.
+# All production settings in one file, so that none can be forgotten.
 version: "3.7"
 
 services:
@@ -76,7 +76,7 @@ networks:
     name: numbers-prod
 """###,
         "stacks/numbers/prod-healthcheck.yml": ###"""
-# How the swarm finds out whether a replica is well.
+# Health checks, which Swarm uses to decide whether a replica is healthy.
 version: "3.7"
 
 services:
@@ -96,7 +96,7 @@ services:
       start_period: 30s
 """###,
         "stacks/numbers/prod-rollback-config.yml": ###"""
-# Back as fast as possible: all at once, without watching, new ones first.
+# Rolls back as fast as possible: all replicas at once, start-first, without monitoring.
 version: "3.7"
 
 services:
@@ -109,7 +109,7 @@ services:
         order: start-first
 """###,
         "stacks/numbers/prod-update-config.yml": ###"""
-# Three replicas at a time, each watched for a minute; back to the old version if one fails.
+# Updates three replicas at a time, monitors each for a minute, and rolls back if one fails.
 version: "3.7"
 
 services:
@@ -122,7 +122,7 @@ services:
         order: start-first
 """###,
         "stacks/numbers/prod.yml": ###"""
-# Six replicas of the API; one page on each node, on the node's own port 80.
+# Six API replicas, and one web replica per node that is published on the node's port 80.
 version: "3.7"
 
 services:
@@ -151,7 +151,7 @@ networks:
     name: numbers-prod
 """###,
         "stacks/numbers/v2.yml": ###"""
-# Version 2 of both.
+# Version 2 of both services.
 version: "3.7"
 
 services:
@@ -162,7 +162,7 @@ services:
     image: diamol/numbers-web:v2
 """###,
         "stacks/numbers/v3.yml": ###"""
-# Version 3 of both.
+# Version 3 of both services.
 version: "3.7"
 
 services:
@@ -173,7 +173,7 @@ services:
     image: diamol/numbers-web:v3
 """###,
         "stacks/numbers/v5-bad.yml": ###"""
-# Version 5 of the API fails after a few requests: an update to it has to be taken back.
+# Version 5 of the API fails after a few requests, so an update to it must be rolled back.
 version: "3.7"
 
 services:
@@ -184,7 +184,7 @@ services:
     image: diamol/numbers-web:v5
 """###,
         "stacks/numbers/v5.yml": ###"""
-# Version 5 of both, with the setting that mends the API.
+# Version 5 of both services, with the setting that fixes the API.
 version: "3.7"
 
 services:

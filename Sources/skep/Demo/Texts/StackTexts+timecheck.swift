@@ -5,7 +5,7 @@
 extension StackTexts {
     static let timecheck = [
         "stacks/timecheck/timecheck.yml": ###"""
-# Writes the time into its log every few seconds.
+# Logs the time every few seconds.
 version: "3.7"
 
 services:
@@ -15,7 +15,7 @@ services:
       replicas: 1
 """###,
         "stacks/timecheck/v2.yml": ###"""
-# The same, one version on. Deploy it over the first to see a rolling update.
+# The next version of timecheck.yml. Deploy it over the first to see a rolling update.
 version: "3.7"
 
 services:

@@ -37,7 +37,7 @@ services:
       - 8080:80
 """###,
         "stacks/todo-list/v2.yml": ###"""
-# Two replicas, and a limit on what each may take of its node.
+# Two replicas, each with CPU and memory limits.
 version: "3.7"
 
 services:
@@ -53,7 +53,7 @@ services:
           memory: 100M
 """###,
         "stacks/todo-list/v3.yml": ###"""
-# Settings come from a config that was stored in the cluster before:
+# Reads its settings from a config, which you must create first:
 #   docker config create todo-list-config ./todo-list/configs/config.json
 version: "3.7"
 
@@ -82,7 +82,7 @@ networks:
   todo-net:
 """###,
         "stacks/todo-list/v4.yml": ###"""
-# What is confidential comes from a secret that was stored in the cluster before:
+# Reads its credentials from a secret, which you must create first:
 #   docker secret create todo-list-secret ./todo-list/secrets/secrets.json
 version: "3.7"
 
@@ -118,8 +118,8 @@ networks:
   todo-net:
 """###,
         "stacks/todo-list/v5.yml": ###"""
-# The list moves into a database, and the database stays with its volume: it runs only on nodes
-# with the label storage=raid (docker node update --label-add storage=raid NODE).
+# Stores the list in a database. To stay with its volume, the database runs only on nodes with the
+# label storage=raid (docker node update --label-add storage=raid NODE).
 version: "3.7"
 
 services:
@@ -170,8 +170,8 @@ volumes:
   todo-db-data:
 """###,
         "stacks/todo-list/v6.yml": ###"""
-# The database gets a newer version; the new container finds the data of the old one, for the volume
-# is on the same node still.
+# Upgrades the database. The new container finds the existing data, because the volume is still on
+# the same node.
 version: "3.7"
 
 services:
