@@ -3,7 +3,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// A store and the agents, with the test in the place of everybody else.
+/// Runs the agents against a store, with the test standing in for the other controllers.
 struct AgentsDriver {
     struct Step: Hashable {
         var moment: Moment
@@ -20,9 +20,9 @@ struct AgentsDriver {
     var agents: Agents
     var now = Moment.zero
     var random = SeededGenerator(seed: 7)
-    /// Every report that was written, in order.
+    /// Every task status report written to the store, in order.
     private(set) var steps: [Step] = []
-    /// Every state a node was seen in.
+    /// Every node status that was observed.
     private(set) var nodeStates: [(moment: Moment, node: NodeID, status: NodeStatus)] = []
 
     init(_ catalog: ImageCatalog = .testing, seed: UInt64 = 1, preloadsImages: Bool = true) {
@@ -32,7 +32,7 @@ struct AgentsDriver {
 
     // MARK: Time
 
-    /// Lets the machine and the store settle at this instant.
+    /// Runs the agents until the store stops changing, without advancing time.
     mutating func settle() {
         store.now = now
         repeat {
@@ -45,7 +45,7 @@ struct AgentsDriver {
         } while !store.changes.isEmpty
     }
 
-    /// Goes from deadline to deadline until `duration` has passed.
+    /// Advances from deadline to deadline until `duration` has passed.
     mutating func advance(_ duration: Duration) {
         settle()
         let end = now + duration
@@ -69,7 +69,9 @@ struct AgentsDriver {
 
     // MARK: Objects
 
-    /// Adds a node that is ready; with `state` unknown it registers by itself.
+    /// Adds a node, ready by default.
+    ///
+    /// If `state` is unknown, the node registers itself.
     mutating func addNode(
         _ name: String = "node1",
         role: NodeRole = .worker,
@@ -88,7 +90,9 @@ struct AgentsDriver {
         return id
     }
 
-    /// A service of one container; `change` may say more about it.
+    /// Returns a service for the image.
+    ///
+    /// `change` customizes the container spec.
     mutating func service(
         _ image: String,
         change: (inout ContainerSpec) -> Void = { _ in },
@@ -124,7 +128,7 @@ struct AgentsDriver {
         return id
     }
 
-    /// Assigns one task of an image; the shortest way to a container.
+    /// Assigns one task of the image to the node, as a shortcut for starting a container.
     mutating func run(_ image: String, on node: NodeID) -> TaskID {
         let service = service(image)
         return assign(service, to: node)
@@ -135,12 +139,12 @@ struct AgentsDriver {
         store.raiseDesired(of: task, to: state)
     }
 
-    // MARK: What came of it
+    // MARK: Results
 
     func task(_ id: TaskID) -> SwarmTask? { store.task(id) }
     func state(_ id: TaskID) -> TaskState? { store.task(id)?.state }
 
-    /// The states a task was reported in, in order, its creation included.
+    /// Returns the states reported for a task in order, including its initial state.
     func states(of id: TaskID) -> [TaskState] {
         var states: [TaskState] = []
         for step in steps where step.task == id && states.last != step.status.state {
@@ -149,7 +153,7 @@ struct AgentsDriver {
         return states
     }
 
-    /// Seconds from one moment to the first report of a state.
+    /// Returns the seconds from `start` to the first report of `state`.
     func seconds(from start: Moment, to state: TaskState, of id: TaskID) -> Double? {
         steps.first { $0.task == id && $0.status.state == state && $0.moment >= start }
             .map { Double(($0.moment - start).nanoseconds) / 1e9 }
@@ -157,7 +161,7 @@ struct AgentsDriver {
 }
 
 extension ImageCatalog {
-    /// Images that do one thing each.
+    /// Test images that each have a single behavior.
     static let testing = ImageCatalog(entries: [
         entry("plain") { _ in },
         entry("polite") { $0.stopExitCode = 0 },

@@ -28,7 +28,7 @@ import Testing
         ("shop/any:no-such-thing", .rejected, "No such image: shop/any:no-such-thing"),
         ("shop/any:does-not-exist", .rejected, "No such image: shop/any:does-not-exist"),
     ])
-    func `the tag of an unknown image says what it does`(
+    func `the tag of an unknown image selects its behavior`(
         image: String,
         state: TaskState,
         error: String
@@ -38,7 +38,7 @@ import Testing
         #expect(last?.status.error == error)
     }
 
-    @Test func `a slow image starts for fifteen seconds, a stubborn one is killed`() {
+    @Test func `a slow image takes 15 seconds to start and a stubborn image is killed`() {
         var driver = AgentsDriver(ImageCatalog())
         let node = driver.addNode()
         let slow = driver.run("any:slow", on: node)
@@ -50,7 +50,7 @@ import Testing
         #expect(driver.task(stubborn)?.status.container?.exitCode == 137)
     }
 
-    @Test func `an image without a tag is the latest one, also in the error`() {
+    @Test func `an image without a tag defaults to latest, including in the error message`() {
         var driver = AgentsDriver(
             ImageCatalog(entries: [
                 ImageEntry(
@@ -73,7 +73,7 @@ import Testing
         ("a*b*c", "axxbyyc", true), ("a*b*c", "acb", false), ("latest", "latest", true),
         ("aa*aa", "aaa", false),
     ])
-    func `a tag pattern matches`(pattern: String, tag: String, matches: Bool) {
+    func `matches tags against a pattern`(pattern: String, tag: String, matches: Bool) {
         let entry = ImageEntry(
             repository: "tested",
             tags: [TaggedImage(pattern: pattern, profile: ImageProfile())]
@@ -86,7 +86,7 @@ import Testing
         (["sleep", "3"], 3.0, 0), (["sh", "-c", "sleep 1; exit 7"], 1, 7), (["false"], 0, 1),
         (["/bin/sh", "-c", "sleep 2 && sleep 1 && true"], 3, 0),
     ])
-    func `a command that waits and exits does so`(words: [String], seconds: Double, code: Int) {
+    func `simulates commands that sleep and exit`(words: [String], seconds: Double, code: Int) {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("plain") { $0.args = words }
@@ -107,7 +107,7 @@ import Testing
         ["sh", "-c", "while true; do sleep 1; done"],
         ["sleep", "infinity"], ["sh", "-c", "exec app"],
     ])
-    func `a command that is more than that is left to the image`(words: [String]) {
+    func `uses the image's behavior for any other command`(words: [String]) {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("plain") { $0.command = words }

@@ -6,7 +6,9 @@ import SwarmStore
 import Testing
 
 @Suite struct DeterminismTests {
-    /// A story with a bit of everything; `midway` may look at the driver, or replace it.
+    /// Runs a scenario that covers many behaviors.
+    ///
+    /// `midway` can inspect or replace the driver.
     private func story(
         seed: UInt64,
         midway: (inout AgentsDriver) -> Void = { _ in }
@@ -48,7 +50,7 @@ import Testing
         driver.steps.map { "\($0)" } + driver.nodeStates.map { "\($0)" }
     }
 
-    @Test func `the same story gives the same reports, to the letter`() {
+    @Test func `the same scenario produces identical reports`() {
         let one = story(seed: 5)
         let other = story(seed: 5)
         #expect(transcript(one) == transcript(other))
@@ -65,14 +67,14 @@ import Testing
         }
     }
 
-    @Test func `equal machines are saved as equal bytes`() {
+    @Test func `equal agents encode to equal bytes`() {
         var copies: [Data] = []
         for _ in 0..<2 { _ = story(seed: 8) { copies.append(saved($0.agents)) } }
         #expect(copies[0] == copies[1])
         #expect(copies[0].count > 10_000)
     }
 
-    @Test func `a machine that was saved and loaded goes on as if nothing had happened`() {
+    @Test func `agents behave the same after being saved and loaded`() {
         let untouched = story(seed: 9)
         let reloaded = story(seed: 9) { driver in
             do {
@@ -82,7 +84,7 @@ import Testing
         #expect(transcript(untouched) == transcript(reloaded))
     }
 
-    @Test func `a copy goes its own way and leaves the original alone`() {
+    @Test func `running a copy does not affect the original`() {
         var original = story(seed: 3)
         let before = transcript(original)
         var copy = original
@@ -96,7 +98,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...20)
-    func `LIF-9 whatever happens, states only grow and every container ends up reported`(
+    func `LIF-9 task states only advance and every container is eventually reported`(
         seed: UInt64
     ) {
         let driver = story(seed: seed)

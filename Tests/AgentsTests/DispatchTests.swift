@@ -5,7 +5,7 @@ import Testing
 
 @testable import Agents
 
-/// What passes between the dispatcher and the agents, as far as it shows.
+/// Tests the observable messages between the dispatcher and the agents.
 @Suite struct DispatchTests {
     private func runningTask(_ image: String = "plain") -> (AgentsDriver, NodeID, TaskID) {
         var driver = AgentsDriver()
@@ -19,7 +19,7 @@ import Testing
         driver.agents.sessionSlot(of: node).flatMap { driver.agents.sessions[$0]?.pending } ?? []
     }
 
-    @Test func `DIS-8 an agent that registers too often has to wait`() {
+    @Test func `DIS-8 rate-limits an agent that registers too often`() {
         var driver = AgentsDriver()
         let node = driver.addNode(state: .unknown)
         driver.advance(.seconds(1))
@@ -41,7 +41,7 @@ import Testing
         #expect(flap() < .seconds(4), "a long rest starts the count anew")
     }
 
-    @Test func `DIS-23 reports of tasks that are gone are passed over`() {
+    @Test func `DIS-23 ignores reports for tasks that no longer exist`() {
         var (driver, node, id) = runningTask()
         driver.agents.disconnect(node, now: driver.now)
         let removed = driver.agents.removeContainer(of: id, now: driver.now)
@@ -56,7 +56,7 @@ import Testing
         #expect(driver.task(id) == nil)
     }
 
-    @Test func `DIS-32 a change of the status alone is not sent back`() throws {
+    @Test func `DIS-32 does not send a status-only change back to the agent`() throws {
         var (driver, node, id) = runningTask()
         var task = try #require(driver.task(id))
         var status = task.status
@@ -72,7 +72,7 @@ import Testing
         #expect(pending(driver, node) == [id])
     }
 
-    @Test func `DIS-32 what is not assigned yet is not sent`() throws {
+    @Test func `DIS-32 does not send a task that is not yet assigned`() throws {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("plain")
@@ -92,7 +92,7 @@ import Testing
         #expect(driver.state(task.id) == .running)
     }
 
-    @Test func `DIS-30 AGT-5 what was deleted in the silence is torn down on return`() {
+    @Test func `DIS-30 AGT-5 tears down tasks deleted during a disconnect when the node returns`() {
         var (driver, node, id) = runningTask()
         driver.agents.disconnect(node, now: driver.now)
         driver.advance(.seconds(1))
@@ -105,7 +105,7 @@ import Testing
         #expect(driver.agents.containers(on: node, now: driver.now).isEmpty)
     }
 
-    @Test func `DIS-38 a task to be removed is stopped when its node is back`() {
+    @Test func `DIS-38 stops a task marked for removal when its node returns`() {
         var (driver, node, id) = runningTask()
         driver.agents.disconnect(node, now: driver.now)
         driver.desire(.remove, of: id)
@@ -117,7 +117,7 @@ import Testing
         #expect(driver.agents.containers(on: node, now: driver.now).isEmpty)
     }
 
-    @Test func `AGT-6 of many reports that could not be sent only the newest is`() {
+    @Test func `AGT-6 sends only the newest of several undelivered reports`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let id = driver.run("crashing", on: node)
@@ -132,7 +132,7 @@ import Testing
         #expect(driver.task(id)?.milestones.running != nil, "what it went through is not lost")
     }
 
-    @Test func `AGT-22 a running task completes though it is wanted running`() {
+    @Test func `AGT-22 a task can complete while its desired state is running`() {
         var (driver, _, id) = runningTask("finishing")
         driver.advance(.seconds(5))
         #expect(driver.task(id)?.desiredState == .running)
@@ -142,7 +142,7 @@ import Testing
         #expect(driver.state(id) == .complete)
     }
 
-    @Test func `AGT-23 what was begun before the machine failed is done again, once`() {
+    @Test func `AGT-23 repeats a step exactly once if a power failure interrupted it`() {
         var driver = AgentsDriver(preloadsImages: false)
         let node = driver.addNode()
         let id = driver.run("plain", on: node)

@@ -4,7 +4,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Secrets and configs go where they are used, and no further.
+/// Secrets and configs are delivered only to the nodes that use them.
 @Suite struct FileDeliveryTests {
     private func secret(_ name: String, in driver: inout AgentsDriver) -> Secret {
         let secret = Secret(
@@ -27,7 +27,7 @@ import Testing
         }
     }
 
-    @Test func `DIS-33 SEC-7 a node has the secrets of its live tasks and no other`() {
+    @Test func `DIS-33 SEC-7 a node holds only the secrets of its live tasks`() {
         var driver = AgentsDriver()
         let nodes = [driver.addNode("node1"), driver.addNode("node2"), driver.addNode("node3")]
         let (one, other) = (secret("one", in: &driver), secret("other", in: &driver))
@@ -78,7 +78,7 @@ import Testing
         )
     }
 
-    @Test func `DIS-33 a config is held like a secret`() {
+    @Test func `DIS-33 delivers configs in the same way as secrets`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let config = Config(

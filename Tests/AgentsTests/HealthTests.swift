@@ -36,7 +36,7 @@ import Testing
         #expect(driver.states(of: quick).suffix(2) == [.starting, .running])
     }
 
-    @Test func `AGT-26 one that is never healthy fails 9 to 10 s after it was assigned`() {
+    @Test func `AGT-26 a task that never becomes healthy fails 9 to 10 s after assignment`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let config = check()
@@ -53,7 +53,7 @@ import Testing
         #expect(!driver.states(of: id).contains(.running))
     }
 
-    @Test func `two good probes, then failure: unhealthy after two more`() throws {
+    @Test func `becomes unhealthy after two successful probes and two failed probes`() throws {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let config = check()
@@ -71,7 +71,7 @@ import Testing
         #expect(driver.state(well) == .running)
     }
 
-    @Test func `one that ends with 0 when it is stopped as unhealthy is complete, without error`() {
+    @Test func `an unhealthy task that exits with 0 when stopped completes without an error`() {
         var profile = ImageProfile()
         profile.stopExitCode = 0
         profile.health.isNeverHealthy = true
@@ -86,7 +86,7 @@ import Testing
         #expect(driver.task(id)?.status.error == "")
     }
 
-    @Test func `requests that are sent wear an application out`() throws {
+    @Test func `explicit requests count toward an application's failure threshold`() throws {
         var profile = ImageProfile()
         profile.health.failure = .afterRequests(100)
         profile.healthCheck = ImageHealthCheck(test: ["CMD", "check"])
@@ -109,7 +109,7 @@ import Testing
         #expect(driver.state(id) == .failed)
     }
 
-    @Test func `what nobody in particular asks counts too`() {
+    @Test func `background requests count toward the failure threshold`() {
         var profile = ImageProfile()
         profile.requestsPerSecond = 10
         profile.health.failure = .afterRequests(200)
@@ -122,7 +122,7 @@ import Testing
         #expect((18...24).contains(driver.seconds(from: .zero, to: .failed, of: id) ?? 0))
     }
 
-    @Test func `a healthy container costs nothing: no deadline waits for it`() {
+    @Test func `a healthy container schedules no deadline`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         _ = driver.run("checked", on: node)
@@ -131,7 +131,7 @@ import Testing
         #expect(driver.agents.nextDeadline == nil)
     }
 
-    /// The engine's own loop, probe by probe.
+    /// A reference implementation of the engine's health check loop that runs every probe.
     private func oracle(
         _ config: HealthConfig,
         _ behavior: HealthBehavior,
@@ -167,7 +167,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...150)
-    func `AGT-26 what is worked out is what the engine's loop would find`(seed: UInt64) throws {
+    func `AGT-26 the computed health matches the engine's probe loop`(seed: UInt64) throws {
         var chance = SeededGenerator(seed: seed)
         func pick(_ range: ClosedRange<Int>) -> Int {
             range.lowerBound + Int(chance.next() % UInt64(range.count))

@@ -5,7 +5,9 @@ import SwarmStore
 import Testing
 
 @Suite struct LifecycleTests {
-    @Test func `AGT-20 a task goes from assigned to running by legal steps only`() throws {
+    @Test func `AGT-20 a task moves from assigned to running through valid transitions only`()
+        throws
+    {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let id = driver.run("plain", on: node)
@@ -21,7 +23,7 @@ import Testing
         #expect((task.status.container?.pid ?? 0) > 0)
     }
 
-    @Test func `DIS-31 create to running takes from 0.6 to 4.3 seconds, also for ten on a node`() {
+    @Test func `DIS-31 a task starts within 0.6 to 4.3 seconds, even with ten on one node`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("plain")
@@ -33,7 +35,7 @@ import Testing
         }
     }
 
-    @Test func `LIF-6 every state has its message`() {
+    @Test func `LIF-6 reports the expected message for each state`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("finishing")
@@ -53,7 +55,7 @@ import Testing
         )
     }
 
-    @Test func `DIS-6 reports are written on a beat of 100 ms and stamped by the manager`() {
+    @Test func `DIS-6 reports are batched every 100 ms and timestamped by the manager`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let id = driver.run("plain", on: node)
@@ -65,7 +67,7 @@ import Testing
         }
     }
 
-    @Test func `LIF-9 a task wanted ready holds there, and goes on when it is wanted running`() {
+    @Test func `LIF-9 a task waits in ready until its desired state is running`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("plain")
@@ -80,7 +82,7 @@ import Testing
         #expect((driver.seconds(from: asked, to: .running, of: id) ?? 9) < 1)
     }
 
-    @Test func `AGT-28 an image that does not exist is rejected in the engine's words`() throws {
+    @Test func `AGT-28 rejects a missing image with the engine's error message`() throws {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let id = driver.run("plain:nope", on: node)
@@ -95,7 +97,7 @@ import Testing
         #expect(driver.task(unnamed)?.status.error == "No such image: anything:bad")
     }
 
-    @Test func `AGT-27 a process that ends by itself is failed with its code, or complete`() {
+    @Test func `AGT-27 a task fails with its process's exit code, or completes on exit code 0`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let crashed = driver.run("crashing", on: node)
@@ -110,7 +112,7 @@ import Testing
         #expect(driver.task(finished)?.status.error == "")
     }
 
-    @Test func `a command of waiting and exiting is understood`() {
+    @Test func `simulates a shell command that sleeps and exits`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("plain") { $0.command = ["sh", "-c", "sleep 1; exit 7"] }
@@ -119,7 +121,7 @@ import Testing
         #expect(driver.task(id)?.status.error == "task: non-zero exit (7)")
     }
 
-    @Test func `milestones are kept though several steps are told at once`() throws {
+    @Test func `keeps milestones when several steps are reported at once`() throws {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("plain")
@@ -134,7 +136,7 @@ import Testing
         }
     }
 
-    @Test func `AGT-31 host-mode ports that are bound are reported, an open one is chosen`() throws
+    @Test func `AGT-31 reports bound host-mode ports and picks a port if none is specified`() throws
     {
         var driver = AgentsDriver()
         let node = driver.addNode()
@@ -152,7 +154,7 @@ import Testing
         #expect((32_768..<60_768).contains(bound[1].publishedPort))
     }
 
-    @Test func `DIS-35 a secret that is gone fails the start, with the engine's text`() throws {
+    @Test func `DIS-35 a missing secret fails the start with the engine's error message`() throws {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let secret = SecretID(using: &driver.random)
@@ -170,7 +172,7 @@ import Testing
         #expect(status.container?.exitCode == 128)
     }
 
-    @Test func `AGT-30 a named volume comes into being on its node, once, and stays`() {
+    @Test func `AGT-30 creates a named volume once on its node and keeps it`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("plain") {
@@ -187,7 +189,7 @@ import Testing
         #expect(driver.store.volumes.count == 1)
     }
 
-    @Test func `an image is pulled once a node, and creation waits for it`() {
+    @Test func `pulls an image once per node, before creating the container`() {
         var driver = AgentsDriver(preloadsImages: false)
         let node = driver.addNode()
         let first = driver.run("plain", on: node)
@@ -200,7 +202,7 @@ import Testing
         #expect(slow > 1.1 && quick < 1.2)
     }
 
-    @Test func `ten thousand reports at once are written on the beat, once each`() {
+    @Test func `writes 12,000 simultaneous reports in batches, each exactly once`() {
         var driver = AgentsDriver()
         let nodes = (1...200).map { driver.addNode("node\($0)") }
         let service = driver.service("plain")
@@ -213,7 +215,7 @@ import Testing
         #expect(driver.store.taskTally.running == 12_000)
     }
 
-    @Test func `deadlines are whole beats, and steps in between keep their own moments`() {
+    @Test func `deadlines fall on 100 ms ticks while steps keep their exact times`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         driver.advance(.milliseconds(77))

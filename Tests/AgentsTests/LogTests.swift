@@ -46,7 +46,7 @@ import Testing
         )
     }
 
-    @Test func `a line names its task, node, environment and image`() {
+    @Test func `a log line can include the task, node, environment and image`() {
         let line: LogTemplate =
             "{{.Task.Slot}} on {{.Node.Hostname}}: {{.Env.GREETING}} {{.Env.COLOR}} {{.Env.X|none}} {{tag}}"
         let (driver, task, node) = driver([LogRule(trigger: .start(after: .zero), lines: [line])])
@@ -56,7 +56,7 @@ import Testing
         #expect(found.first?.moment == driver.task(task)?.milestones.running)
     }
 
-    @Test func `times are told by the wall, in UTC`() {
+    @Test func `formats timestamps as real time in UTC`() {
         var (driver, task, node) = driver([
             LogRule(trigger: .start(after: .zero), lines: ["{{time dd/MMM/yyyy HH:mm.ss}}"])
         ])
@@ -64,7 +64,7 @@ import Testing
         #expect(lines(driver, task, node).map(\.text) == ["23/Nov/2025 02:10.11"])
     }
 
-    @Test func `periodic lines keep to their range, for ever`() {
+    @Test func `periodic lines stay within their interval range indefinitely`() {
         let rule = LogRule(
             trigger: .every(DurationRange(.seconds(5), .seconds(7)), after: .zero),
             lines: ["tick"]
@@ -77,7 +77,7 @@ import Testing
         #expect(Set(gaps).count > 100)
     }
 
-    @Test func `pieces put together are the whole, wherever they are cut`() {
+    @Test func `adjacent time ranges add up to the full log, wherever it is split`() {
         let rules = [
             LogRule(trigger: .start(after: .seconds(1)), lines: ["a", "b"], burst: 3),
             LogRule(
@@ -111,7 +111,7 @@ import Testing
         #expect(lines(driver, task, node, to: end, limit: 0).isEmpty)
     }
 
-    @Test func `the next moment leads from line to line`() throws {
+    @Test func `the next log time steps from line to line`() throws {
         let rules = [
             LogRule(trigger: .start(after: .zero), lines: ["a", "b"]),
             LogRule(
@@ -132,7 +132,7 @@ import Testing
         #expect(moments.count > 25)
     }
 
-    @Test func `the newest thousand of a container that has run for years come at once`() {
+    @Test func `quickly returns the last 1,000 lines of a container that has run for years`() {
         let rule = LogRule(
             trigger: .every(DurationRange(.milliseconds(5), .milliseconds(9)), after: .zero),
             lines: ["{{counter}} {{hex 16}}"]
@@ -147,7 +147,7 @@ import Testing
         #expect(time < .seconds(1))
     }
 
-    @Test func `a burst is as many lines as it says`() {
+    @Test func `a burst produces the specified number of lines`() {
         let rule = LogRule(
             trigger: .start(after: .zero),
             lines: ["line {{counter}}"],
@@ -160,7 +160,7 @@ import Testing
         #expect(found.last?.text == "line 100000")
     }
 
-    @Test func `a process that is stopped says goodbye, one that is killed does not`() {
+    @Test func `a stopped process logs its shutdown lines and a killed process does not`() {
         let rules = [
             LogRule(
                 trigger: .every(DurationRange(.seconds(1), .seconds(1)), after: .zero),
@@ -184,7 +184,7 @@ import Testing
         )
     }
 
-    @Test func `a process that ended out of sight writes no more`() throws {
+    @Test func `a process that exits on a disconnected node stops logging`() throws {
         let rule = LogRule(
             trigger: .every(DurationRange(.seconds(1), .seconds(1)), after: .zero),
             lines: ["x"]
@@ -200,7 +200,7 @@ import Testing
         #expect(driver.agents.nextLogMoment(of: task, after: driver.now) == nil)
     }
 
-    @Test func `nothing is written on a machine that is off`() {
+    @Test func `a powered-off node writes no logs`() {
         let rule = LogRule(
             trigger: .every(DurationRange(.seconds(1), .seconds(1)), after: .zero),
             lines: ["x"]
@@ -218,7 +218,7 @@ import Testing
         #expect(lines(driver, id, node) == silent)
     }
 
-    @Test func `requests of an application that fails show it`() {
+    @Test func `request logs show the error status of a failing application`() {
         let rule = LogRule(
             trigger: .request(paths: ["/health"]),
             lines: ["{{.Request.Path}} {{.Request.Status}}"]
@@ -239,7 +239,7 @@ import Testing
         "{{nothing}}", "{{time}}", "{{number 9}}", "{{number 9-1}}", "{{hex 0}}", "{{.Env.}}", "{{",
         "{{}}", "{{.Task.Color}}",
     ])
-    func `a template that means nothing is refused`(source: String) {
+    func `rejects an invalid template`(source: String) {
         #expect(throws: LogTemplateError.self) { try LogTemplate(source) }
     }
 }

@@ -4,7 +4,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Signals and ports.
+/// Tests stop signals and host-mode ports.
 @Suite struct NodeDetailTests {
     @Test(arguments: [
         ("", "plain", Int32(143)), ("SIGTERM", "plain", 143), ("SIGINT", "plain", 130),
@@ -12,7 +12,7 @@ import Testing
         ("SIGKILL", "plain", 137), ("9", "polite", 137), ("kill", "stubborn", 137),
         ("SIGNONE", "plain", 143),
     ])
-    func `AGT-29 the stop signal decides what a process dies of`(
+    func `AGT-29 the stop signal determines the exit code`(
         signal: String,
         image: String,
         code: Int32
@@ -30,7 +30,7 @@ import Testing
         #expect((driver.seconds(from: asked, to: .shutdown, of: id) ?? 9) < 1.7)
     }
 
-    @Test func `AGT-31 ports that are left open are never bound twice on a node`() {
+    @Test func `AGT-31 never binds an automatically chosen port twice on a node`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let open = [UInt32(80), 81].map {

@@ -9,7 +9,7 @@ import Testing
         driver.store.node(node)?.status
     }
 
-    @Test func `DIS-5 a node that joins is ready within 0.2 s, with an address`() throws {
+    @Test func `DIS-5 a joining node is ready and has an address within 0.2 s`() throws {
         var driver = AgentsDriver()
         let node = driver.addNode(state: .unknown)
         driver.advance(.milliseconds(200))
@@ -19,8 +19,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...30)
-    func `DIS-2 DIS-10 a silent node is down three periods after its last beat`(seed: UInt64) throws
-    {
+    func `DIS-2 DIS-10 a node is down three periods after its last heartbeat`(seed: UInt64) throws {
         var driver = AgentsDriver(seed: seed)
         let node = driver.addNode()
         driver.advance(.milliseconds(1_234))
@@ -30,11 +29,12 @@ import Testing
         let down = try #require(driver.nodeStates.last)
         #expect(down.status.state == .down && down.status.message == "heartbeat failure")
         let silence = Double((down.moment - off).nanoseconds) / 1e9
-        // Three times 4.5 to 5.5 s, less the time since the last beat; written on the next tick.
+        // Three periods of 4.5 to 5.5 s, minus the time since the last heartbeat. The status is
+        // written on the next tick.
         #expect((9...16.6).contains(silence))
     }
 
-    @Test func `AGT-4 while a node is off its tasks keep their last report`() throws {
+    @Test func `AGT-4 tasks keep their last reported state while their node is off`() throws {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let id = driver.run("plain", on: node)
@@ -56,7 +56,7 @@ import Testing
         #expect((0.2...3.7).contains(Double((ready.moment - on).nanoseconds) / 1e9))
     }
 
-    @Test func `(g) DIS-21 a node back within two seconds was never down, but its tasks failed`() {
+    @Test func `(g) DIS-21 a node that restarts within 2 s is never down, but its tasks fail`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let id = driver.run("plain", on: node)
@@ -74,7 +74,7 @@ import Testing
         #expect(driver.state(held) == .running)
     }
 
-    @Test func `(g) AGT-4 a cut link leaves the containers running; they stop when it heals`() {
+    @Test func `(g) AGT-4 containers survive a partition and are shut down only after it heals`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let stays = driver.run("plain", on: node)
@@ -100,7 +100,7 @@ import Testing
         #expect(driver.state(ends) == .complete)
     }
 
-    @Test func `DIS-30 tasks that were assigned in the silence start when the node is back`() {
+    @Test func `DIS-30 tasks assigned to an unreachable node start when the node returns`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         driver.agents.powerOff(node, now: driver.now)
@@ -113,7 +113,7 @@ import Testing
         #expect(driver.state(id) == .running)
     }
 
-    @Test func `(g) a node that leaves is missed like one that died, and never comes back`() {
+    @Test func `(g) a node that leaves times out like a dead node and never returns`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         driver.advance(.seconds(1))
@@ -127,8 +127,7 @@ import Testing
         #expect(state(driver, node)?.state == .down)
     }
 
-    @Test func `DIS-3 a new leader makes every node unknown; the living register, managers first`()
-    {
+    @Test func `DIS-3 a new leader marks nodes unknown and live nodes register, managers first`() {
         var driver = AgentsDriver()
         let manager = driver.addNode("node1", role: .manager)
         let worker = driver.addNode("node2")
@@ -162,7 +161,7 @@ import Testing
     }
 
     @Test
-    func `AGT-3 without a dispatcher containers run on, and their reports are delivered later`() {
+    func `AGT-3 containers keep running without a dispatcher and report later`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("plain") { $0.command = ["sh", "-c", "sleep 10; exit 4"] }
@@ -180,7 +179,7 @@ import Testing
         #expect(task?.status.appliedAt == .zero + .seconds(33))
     }
 
-    @Test func `LIF-20 a node down for a day orphans its tasks`() {
+    @Test func `LIF-20 orphans the tasks of a node that is down for a day`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let id = driver.run("plain", on: node)
@@ -195,7 +194,7 @@ import Testing
         #expect(driver.state(id) == .orphaned)
     }
 
-    @Test func `DIS-4 registration cancels the orphaning`() {
+    @Test func `DIS-4 registration cancels the orphaning timer`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let id = driver.run("plain", on: node)
@@ -207,7 +206,7 @@ import Testing
         #expect(driver.state(id) == .running)
     }
 
-    @Test func `DIS-1 the heartbeat period of the cluster holds from the next silence on`() throws {
+    @Test func `DIS-1 a changed heartbeat period applies to the next outage`() throws {
         var driver = AgentsDriver()
         let node = driver.addNode()
         var cluster = driver.store.cluster
@@ -221,7 +220,7 @@ import Testing
         #expect(state(driver, node)?.state == .down)
     }
 
-    @Test func `a node that is removed takes its containers along`() {
+    @Test func `removing a node removes its containers`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let id = driver.run("plain", on: node)
@@ -232,7 +231,7 @@ import Testing
         #expect(driver.agents.nextDeadline == nil)
     }
 
-    @Test func `a new node is not missed for the silence of one that was removed`() {
+    @Test func `a new node does not inherit the heartbeat timeout of a removed node`() {
         var driver = AgentsDriver()
         let old = driver.addNode("old", state: .unknown)
         driver.advance(.seconds(1))

@@ -14,7 +14,7 @@ import Testing
         return (driver, ids, driver.now)
     }
 
-    @Test func `AGT-29 desired shutdown takes 1.1 to 1.7 s for an application that ends at once`() {
+    @Test func `AGT-29 shutdown takes 1.1 to 1.7 s for an application that exits immediately`() {
         var (driver, ids, asked) = running("plain", count: 20)
         for id in ids {
             driver.desire(.shutdown, of: id)
@@ -31,7 +31,7 @@ import Testing
         }
     }
 
-    @Test func `while it stops it is running still, with exit code -1`() throws {
+    @Test func `a stopping task is still reported as running, with exit code -1`() throws {
         var (driver, ids, asked) = running("plain")
         driver.desire(.shutdown, of: ids[0])
         driver.advance(.seconds(3))
@@ -43,7 +43,7 @@ import Testing
         #expect(between.moment <= asked + .milliseconds(300))
     }
 
-    @Test func `AGT-29 a process that does not end is killed after the grace period`() {
+    @Test func `AGT-29 kills a process that does not exit within the grace period`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("stubborn") { $0.stopGracePeriod = .seconds(4) }
@@ -59,7 +59,7 @@ import Testing
         #expect(driver.task(id)?.status.container?.exitCode == 137)
     }
 
-    @Test func `LIF-8 for desired remove the last report is shutdown`() {
+    @Test func `LIF-8 a task with desired state remove last reports shutdown`() {
         var (driver, ids, asked) = running("plain")
         driver.desire(.remove, of: ids[0])
         driver.advance(.seconds(3))
@@ -67,7 +67,7 @@ import Testing
         #expect((driver.seconds(from: asked, to: .shutdown, of: ids[0]) ?? 9) < 1.7)
     }
 
-    @Test func `AGT-21 what never ran is shut down at once`() {
+    @Test func `AGT-21 shuts down a task that never ran immediately`() {
         var driver = AgentsDriver()
         let node = driver.addNode()
         let service = driver.service("plain")
@@ -93,7 +93,7 @@ import Testing
         #expect(shutdowns.count == 1)
     }
 
-    @Test func `DIS-37 a deleted task's container goes without a report`() {
+    @Test func `DIS-37 removes the container of a deleted task without a report`() {
         var (driver, ids, _) = running("plain")
         driver.store.beginTransaction()
         driver.store.remove(ids[0])
@@ -101,7 +101,7 @@ import Testing
         #expect(driver.agents.container(of: ids[0], now: driver.now) == nil)
     }
 
-    @Test func `a container removed by hand fails its task with 137 within 0.2 s`() {
+    @Test func `manually removing a container fails its task with 137 within 0.2 s`() {
         var (driver, ids, asked) = running("plain")
         let wasThere = driver.agents.removeContainer(of: ids[0], now: driver.now)
         #expect(wasThere)
@@ -116,7 +116,7 @@ import Testing
         #expect(!isThere)
     }
 
-    @Test func `a container stopped by hand fails with the application's code, or completes`() {
+    @Test func `manually stopping a container fails or completes its task by exit code`() {
         var (driver, ids, _) = running("plain")
         let node = driver.task(ids[0])?.nodeID
         let polite = driver.run("polite", on: node ?? driver.addNode())
@@ -128,7 +128,7 @@ import Testing
         #expect(driver.state(polite) == .complete)
     }
 
-    @Test func `LIF-10 a report for a task that is dead already is dropped`() throws {
+    @Test func `LIF-10 drops a report for a task that is already in a terminal state`() throws {
         var (driver, ids, _) = running("plain")
         var task = try #require(driver.task(ids[0]))
         _ = task.observe(

@@ -5,7 +5,7 @@ import SwarmStore
 import Testing
 
 @Suite struct NetworkTests {
-    @Test func `ALC-20 the first networks get 10.0.0.0 and 10.0.1.0 with 24 bits`() throws {
+    @Test func `ALC-20 the first networks get 10.0.0.0/24 and 10.0.1.0/24`() throws {
         var stage = Stage(withIngress: true)
         let ids = ["a", "b"].map { stage.addNetwork($0) }
         stage.settle()
@@ -16,7 +16,7 @@ import Testing
         #expect(subnets.map(\.gateway) == ["10.0.1.1", "10.0.2.1"])
     }
 
-    @Test func `ALC-20 a subnet that came back is not given out again at once`() throws {
+    @Test func `ALC-20 does not immediately reuse a released subnet`() throws {
         var stage = Stage()
         let first = stage.addNetwork("a")
         stage.settle()
@@ -26,7 +26,7 @@ import Testing
         #expect(stage.store.network(second)?.subnets.first?.subnet == "10.0.1.0/24")
     }
 
-    @Test func `ALC-20 the cluster's own pool and size are used`() throws {
+    @Test func `ALC-20 uses the cluster's address pool and subnet size`() throws {
         var stage = Stage()
         var cluster = stage.store.cluster
         cluster.spec.defaultAddressPool = ["172.30.0.0/25", "192.168.8.0/24"]
@@ -41,13 +41,14 @@ import Testing
                 "192.168.8.128/26", "192.168.8.192/26", nil,
             ]
         )
-        // ALC-27: what is exhausted is tried again when something comes back.
+        // ALC-27: An allocation that failed on an exhausted pool is retried when a subnet is
+        // released.
         stage.store.remove(ids[2])
         stage.settle()
         #expect(stage.store.network(ids[6])?.subnets.first?.subnet == "192.168.8.0/26")
     }
 
-    @Test func `ALC-21 a user's subnet, range and gateway are kept, and others keep clear of it`() {
+    @Test func `ALC-21 keeps a custom subnet, range and gateway, and avoids overlapping them`() {
         var stage = Stage()
         let own = stage.addNetwork("own") {
             $0.subnets = [Subnet(subnet: "10.0.0.0/23", range: "10.0.1.0/28", gateway: "10.0.1.7")]
@@ -65,7 +66,7 @@ import Testing
         #expect(stage.virtualIPs(of: service) == ["10.0.1.0/23"])
     }
 
-    @Test func `ALC-21 addresses go out one after the other in CIDR form`() throws {
+    @Test func `ALC-21 allocates addresses sequentially in CIDR notation`() throws {
         var stage = Stage()
         let network = stage.addNetwork("a")
         let service = stage.addService(networks: [network])
@@ -80,7 +81,7 @@ import Testing
         #expect(stage.addresses(of: next) == ["10.0.0.6/24"])
     }
 
-    @Test func `ALC-22 VXLAN ids count from 4096, or are as the driver's option says`() {
+    @Test func `ALC-22 VXLAN IDs start at 4096 unless the driver option sets them`() {
         var stage = Stage()
         let first = stage.addNetwork("a")
         let fixed = stage.addNetwork("b") {
@@ -110,15 +111,14 @@ import Testing
         )
     }
 
-    @Test func `ALC-24 every node has a load balancer on ingress, and where its tasks are`() throws
-    {
+    @Test func `ALC-24 a node has a load balancer on ingress and on its tasks' networks`() throws {
         var stage = Stage(withIngress: true)
         let nodes = [stage.addNode(), stage.addNode()]
         let network = stage.addNetwork("a")
         let service = stage.addService(networks: [network])
         stage.settle()
         let ingress = try #require(stage.store.ingressNetwork?.id)
-        // Those that are there when the network is allocated come by id.
+        // Nodes that already exist when the network is allocated get their addresses in ID order.
         #expect(
             nodes.sorted().map { stage.allocator.loadBalancer(of: $0, on: ingress) }
                 == ["10.0.0.2/24", "10.0.0.3/24"]
@@ -144,7 +144,8 @@ import Testing
         #expect(stage.allocator.loadBalancer(of: joined, on: ingress) == "10.0.0.4/24")
     }
 
-    @Test func `ALC-25 there is one ingress network, and a new one after it is gone`() throws {
+    @Test func `ALC-25 allocates a second ingress network only after the first is removed`() throws
+    {
         var stage = Stage(withIngress: true)
         let node = stage.addNode()
         stage.settle()
@@ -159,13 +160,14 @@ import Testing
         #expect(stage.allocator.loadBalancer(of: node, on: second) != nil)
     }
 
-    @Test func `ALC-27 tasks without an address stay new until one comes back`() {
+    @Test func `ALC-27 tasks without an address stay new until an address is released`() {
         var stage = Stage()
         let network = stage.addNetwork("tiny") { $0.subnets = [Subnet(subnet: "10.9.0.0/29")] }
         let service = stage.addService(networks: [network])
         let tasks = stage.addTasks(6, of: service)
         stage.settle()
-        // Eight addresses less network, broadcast, gateway and the service's own.
+        // Eight addresses, minus the network, broadcast and gateway addresses and the service's
+        // VIP.
         #expect(
             tasks.map { stage.state(of: $0) } == [
                 .pending, .pending, .pending, .pending, .new, .new,
@@ -182,7 +184,7 @@ import Testing
         #expect(stage.state(of: tasks[5]) == .new)
     }
 
-    @Test func `ALC-7 what failed is tried again every five minutes`() {
+    @Test func `ALC-7 retries failed allocations every five minutes`() {
         var stage = Stage()
         #expect(stage.allocator.nextDeadline == nil)
         let network = stage.addNetwork("tiny") { $0.subnets = [Subnet(subnet: "10.9.0.0/29")] }

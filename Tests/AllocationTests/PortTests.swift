@@ -5,7 +5,7 @@ import SwarmStore
 import Testing
 
 @Suite struct PortTests {
-    /// The ports of one service after a row of specs.
+    /// Returns the published ports of one service after each spec is applied in turn.
     private func published(_ specs: [PortConfig]...) -> [[UInt32]] {
         var stage = Stage(withIngress: true)
         let service = stage.addService(ports: specs.first)
@@ -19,25 +19,25 @@ import Testing
         return results
     }
 
-    @Test func `ALC-40 host-mode ports are copied through, 0 as well`() {
+    @Test func `ALC-40 copies host-mode ports unchanged, including 0`() {
         #expect(published([.host(8080), .host()]) == [[8080, 0]])
     }
 
-    @Test func `ALC-40 a changed host-mode port is taken over, the others stay`() {
+    @Test func `ALC-40 applies a changed host-mode port and keeps the other ports`() {
         #expect(
             published([.tcp(), .host(80, to: 80)], [.tcp(), .host(81, to: 80)])
                 == [[30_000, 80], [30_000, 81]]
         )
     }
 
-    @Test func `ALC-41 automatic ports count from 30000, for each protocol`() {
+    @Test func `ALC-41 automatic ports start at 30000 for each protocol`() {
         #expect(
             published([.tcp(to: 1), .tcp(to: 2), .udp(to: 1), .udp(to: 2)])
                 == [[30_000, 30_001, 30_000, 30_001]]
         )
     }
 
-    @Test func `ALC-41 automatic ports go up to 32767 and begin again where some are free`() {
+    @Test func `ALC-41 automatic ports go up to 32767, then wrap around to free ports`() {
         var stage = Stage()
         stage.addNetwork("ingress") {
             $0.ingress = true
@@ -53,7 +53,7 @@ import Testing
         #expect(stage.ports(of: late) == [30_005])
     }
 
-    @Test func `ALC-41 a port that came back is not given out again at once`() {
+    @Test func `ALC-41 does not immediately reuse a released port`() {
         var stage = Stage(withIngress: true)
         let first = stage.addService("a", ports: [.tcp()])
         stage.settle()
@@ -63,12 +63,12 @@ import Testing
         #expect(stage.ports(of: second) == [30_001])
     }
 
-    @Test func `ALC-42 a chosen port in the automatic range is not given out`() {
+    @Test func `ALC-42 skips an explicitly published port in the automatic range`() {
         #expect(published([.tcp(30_000, to: 1), .tcp(to: 2)]) == [[30_000, 30_001]])
         #expect(published([.tcp(to: 2), .tcp(30_000, to: 1)]) == [[30_001, 30_000]])
     }
 
-    @Test func `ALC-43 an automatic port stays as long as the number of ports does`() {
+    @Test func `ALC-43 keeps an automatic port while the number of ports is unchanged`() {
         #expect(
             published(
                 [.tcp(to: 80)],
@@ -79,7 +79,7 @@ import Testing
         )
     }
 
-    @Test func `ALC-43 a port is recognised by name, protocol and target`() {
+    @Test func `ALC-43 identifies a port by name, protocol and target`() {
         #expect(
             published([.tcp(to: 80, name: "a")], [.tcp(to: 80, name: "b")]) == [[30_000], [30_001]]
         )
@@ -87,7 +87,7 @@ import Testing
         #expect(published([.tcp(to: 80)], [.udp(to: 80)]) == [[30_000], [30_000]])
     }
 
-    @Test func `ALC-43 entries with a number claim theirs before automatic ones`() {
+    @Test func `ALC-43 matches explicit ports before automatic ports`() {
         let first: [PortConfig] = [.tcp(to: 80), .tcp(9000, to: 80)]
         #expect(published(first, [.tcp(9000, to: 80), .tcp(to: 80)]).last == [30_000, 9000])
         #expect(published(first, [.tcp(to: 80), .tcp(9001, to: 80)]).last == [9001, 30_000])
@@ -95,7 +95,7 @@ import Testing
         #expect(published(first, [.tcp(to: 80), .tcp(30_000, to: 80)]).last == [30_000, 9000])
     }
 
-    @Test func `ALC-44 a removed port is free, a changed one frees the old and takes the new`() {
+    @Test func `ALC-44 removing or changing a port releases the old number`() {
         var stage = Stage(withIngress: true)
         let service = stage.addService("a", ports: [.tcp(80, to: 1), .tcp(81, to: 2)])
         stage.settle()
@@ -107,14 +107,14 @@ import Testing
         #expect(others.map { stage.ports(of: $0) } == [[80], [81], nil])
     }
 
-    @Test func `ALC-44 two ports can be exchanged in one update`() {
+    @Test func `ALC-44 two ports can be swapped in one update`() {
         #expect(
             published([.tcp(80, to: 1), .tcp(81, to: 2)], [.tcp(81, to: 1), .tcp(80, to: 2)])
                 == [[80, 81], [81, 80]]
         )
     }
 
-    @Test func `ALC-45 a service whose new port is taken keeps what it has and waits`() {
+    @Test func `ALC-45 a service whose new port is in use keeps its old port and waits`() {
         var stage = Stage(withIngress: true)
         let holder = stage.addService("holder", ports: [.tcp(80)])
         let service = stage.addService("web", ports: [.tcp(81)])
@@ -133,7 +133,7 @@ import Testing
         #expect(stage.state(of: task) == .pending)
     }
 
-    @Test func `ALC-47 a new allocator gives the same numbers`() {
+    @Test func `ALC-47 a restored allocator keeps the same port numbers`() {
         var stage = Stage(withIngress: true)
         let ids = (0..<5).map {
             stage.addService("s\($0)", ports: [.tcp(), .udp(), .tcp(900 + UInt32($0))])
@@ -160,7 +160,7 @@ import Testing
             + "'\(name)' (\(id)) as \(kind)"
     }
 
-    /// ALC-46 as a table: what there is, what is asked for, and how it is refused.
+    /// ALC-46 as a table: the existing port, the requested port and the conflict in the error.
     @Test(
         arguments: [
             (PortConfig.tcp(80), PortConfig.tcp(80), "an ingress port"),
@@ -170,7 +170,7 @@ import Testing
             (.tcp(80), .tcp(), nil),
         ] as [(PortConfig, PortConfig, String?)]
     )
-    func `ALC-46 a port of another service is refused unless both are in host mode`(
+    func `ALC-46 rejects another service's port unless both ports are in host mode`(
         existing: PortConfig,
         wanted: PortConfig,
         kind: String?
@@ -186,7 +186,7 @@ import Testing
         if kind != nil { #expect(conflict?.status == 400) }
     }
 
-    @Test func `ALC-46 a port that was allocated counts, the service's own does not`() {
+    @Test func `ALC-46 an automatic port conflicts with other services, but not with its own`() {
         var stage = Stage(withIngress: true)
         let id = stage.addService("auto", ports: [.tcp()])
         stage.settle()

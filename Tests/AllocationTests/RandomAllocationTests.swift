@@ -4,10 +4,12 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Random services, networks and tasks; the seed of a failure is its argument.
+/// Tests random services, networks and tasks.
+///
+/// The argument of a failing test is its seed.
 @Suite struct RandomAllocationTests {
     @Test(arguments: UInt64(1)...40)
-    func `nothing is given out twice, and nothing that can be had is withheld`(seed: UInt64) {
+    func `never allocates a resource twice or withholds an available one`(seed: UInt64) {
         var life = RandomLife(seed: seed)
         for _ in 0..<60 {
             life.happen()
@@ -17,7 +19,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...20)
-    func `an allocator that was saved and restored goes on as if nothing had been`(
+    func `an allocator behaves the same after being saved and restored`(
         seed: UInt64
     ) throws {
         var life = RandomLife(seed: seed)
@@ -42,7 +44,9 @@ import Testing
     }
 }
 
-/// A cluster to which random things happen, with little room, so that allocations fail.
+/// A cluster that undergoes random changes.
+///
+/// Its address pool is small so that allocations fail.
 private struct RandomLife {
     var stage: Stage
     private var nodes: [NodeID] = []
@@ -99,7 +103,7 @@ private struct RandomLife {
         stage.addNetwork("n\(created)") { if isLocal { $0.driver = DriverSpec(name: "bridge") } }
     }
 
-    /// Networks in use are never removed (the control API sees to that).
+    /// Networks in use are never removed, because the control API prevents it.
     private mutating func removeNetwork() {
         let used =
             stage.store.services.flatMap { $0.spec.task.networks.map(\.target) }
@@ -108,7 +112,7 @@ private struct RandomLife {
         if let network = any(free) { stage.store.remove(network.id) }
     }
 
-    /// Its tasks end with it.
+    /// Removes the service and its tasks.
     private mutating func remove(_ service: Service) {
         for task in stage.store.tasks(of: service.id) { stage.store.remove(task.id) }
         stage.store.remove(service.id)
@@ -146,7 +150,7 @@ extension RandomLife {
         checkReadyServices()
     }
 
-    /// No port and no address is anybody else's.
+    /// Checks that no port or address is allocated twice.
     private func checkUnique() {
         let ports = stage.store.services.flatMap { $0.endpoint?.ports ?? [] }
             .filter { $0.publishMode == .ingress }
@@ -166,7 +170,8 @@ extension RandomLife {
         #expect(Set(subnets).count == subnets.count)
     }
 
-    /// A service that asks for ports nobody else has, on networks with room, has them.
+    /// Checks that a service gets its requested ports if no port conflict or full network can
+    /// prevent it.
     private func checkReadyServices() {
         for service in stage.store.services where service.spec.task.networks.isEmpty {
             let wanted = (service.spec.endpoint?.ports ?? [])

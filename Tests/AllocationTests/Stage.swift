@@ -3,7 +3,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// A store with an allocator that follows it, in virtual time.
+/// A store and an allocator that observes it, in virtual time.
 struct Stage {
     var store: Store
     var allocator = Allocator()
@@ -17,7 +17,7 @@ struct Stage {
         if withIngress { addNetwork("ingress") { $0.ingress = true } }
     }
 
-    /// Lets store and allocator follow each other until both rest.
+    /// Runs the allocator until the store stops changing.
     mutating func settle() {
         store.now = now
         repeat {
@@ -27,7 +27,7 @@ struct Stage {
         } while !store.changes.isEmpty
     }
 
-    /// Lets time pass up to the allocator's next deadline, and settles.
+    /// Advances to the allocator's next deadline, then runs the allocator until it is idle.
     mutating func passDeadline() {
         guard let deadline = allocator.nextDeadline else { return }
         now = deadline
@@ -36,7 +36,7 @@ struct Stage {
     }
 }
 
-// MARK: - Building
+// MARK: - Setup
 
 extension Stage {
     @discardableResult
@@ -115,7 +115,7 @@ extension Stage {
     }
 }
 
-// MARK: - Looking
+// MARK: - Inspection
 
 extension Stage {
     func state(of task: TaskID) -> TaskState? { store.task(task)?.state }
@@ -134,7 +134,9 @@ extension Stage {
 }
 
 extension PortConfig {
-    /// An ingress port; 0 = any.
+    /// Returns an ingress port.
+    ///
+    /// A published port of 0 is assigned automatically.
     static func tcp(_ published: UInt32 = 0, to target: UInt32 = 80, name: String = "")
         -> PortConfig
     {

@@ -4,9 +4,9 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// What a new leader's allocator does first.
+/// Tests how the allocator starts on a new leader.
 @Suite struct StartTests {
-    @Test func `ALC-6 nothing new takes an address that somebody has`() throws {
+    @Test func `ALC-6 new objects never take an address that is already in use`() throws {
         var stage = Stage(withIngress: true)
         let network = stage.addNetwork("app")
         let node = stage.addNode()
@@ -18,7 +18,8 @@ import Testing
         stage.assign(task, to: node)
         stage.settle()
         let taken = try #require(stage.virtualIPs(of: old)) + stage.addresses(of: task)
-        // These came while nobody led, and are looked at first: their ids are lower.
+        // These services were created while there was no leader. Their IDs are lower, so they are
+        // processed first.
         var hurried: [ServiceID] = []
         while hurried.count < 3 {
             let id = stage.addService("new", ports: [.tcp()], networks: [network])

@@ -5,7 +5,7 @@ import SwarmStore
 import Testing
 
 @Suite struct TaskAllocationTests {
-    @Test func `ALC-4 a task that needs nothing goes to pending at once`() throws {
+    @Test func `ALC-4 a task that needs no resources becomes pending immediately`() throws {
         var stage = Stage()
         stage.now = .zero + .seconds(3)
         let id = stage.addTask(of: stage.addService())
@@ -29,7 +29,7 @@ import Testing
         #expect(endpoint.spec == stage.store.service(service)?.spec.endpoint)
     }
 
-    @Test func `ALC-3 the ingress network comes first, then those of the spec`() throws {
+    @Test func `ALC-3 attaches the ingress network before the networks in the spec`() throws {
         var stage = Stage(withIngress: true)
         let networks = ["a", "b"].map { stage.addNetwork($0) }
         let service = stage.addService(ports: [.tcp(80)], networks: networks)
@@ -41,7 +41,7 @@ import Testing
         #expect(attachments.map(\.addresses.count) == [1, 1, 1])
     }
 
-    @Test func `ALC-5 a service with host-mode ports only does not use ingress`() throws {
+    @Test func `ALC-5 a service with only host-mode ports does not use ingress`() throws {
         var stage = Stage(withIngress: true)
         let service = stage.addService(ports: [.host(8080)])
         let id = stage.addTask(of: service)
@@ -66,7 +66,7 @@ import Testing
         #expect(tasks.map { stage.state(of: $0) } == [.pending, .pending])
     }
 
-    @Test func `ALC-1 tasks of a service that is gone are let go`() {
+    @Test func `ALC-1 ignores the tasks of a service that no longer exists`() {
         var stage = Stage()
         let service = stage.addService()
         let task = stage.addTask(of: service)
@@ -100,7 +100,8 @@ import Testing
         #expect(stage.allocator.loadBalancer(of: node, on: network) != nil)
     }
 
-    @Test func `ALC-8 an address comes back when a task dies or goes, but only once`() throws {
+    @Test func `ALC-8 releases an address only once when a task fails and is then deleted`() throws
+    {
         var stage = Stage()
         let network = stage.addNetwork("tiny") { $0.subnets = [Subnet(subnet: "10.9.0.0/29")] }
         let service = stage.addService(networks: [network])
@@ -111,7 +112,7 @@ import Testing
         let heir = stage.addTask(of: service)
         stage.settle()
         #expect(stage.addresses(of: heir) == stage.addresses(of: tasks[0]))
-        // The dead task goes; its address is its heir's by now.
+        // Delete the failed task. Its address now belongs to its replacement.
         stage.store.remove(tasks[0])
         let late = stage.addTask(of: service)
         stage.settle()

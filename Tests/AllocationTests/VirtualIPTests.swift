@@ -5,7 +5,9 @@ import SwarmStore
 import Testing
 
 @Suite struct VirtualIPTests {
-    @Test func `ALC-30 one address per network, and one on ingress if a port needs it`() throws {
+    @Test func `ALC-30 allocates one VIP per network, plus one on ingress if a port needs it`()
+        throws
+    {
         var stage = Stage(withIngress: true)
         let networks = ["a", "b"].map { stage.addNetwork($0) }
         let service = stage.addService(ports: [.tcp(80)], networks: networks)
@@ -18,7 +20,7 @@ import Testing
         )
     }
 
-    @Test func `ALC-30 mode dnsrr has none, and frees those there were`() {
+    @Test func `ALC-30 switching to dnsrr mode releases all VIPs`() {
         var stage = Stage()
         let network = stage.addNetwork("tiny") { $0.subnets = [Subnet(subnet: "10.9.0.0/29")] }
         let service = stage.addService(ports: [], networks: [network])
@@ -32,7 +34,7 @@ import Testing
         #expect(Set(tasks.flatMap { stage.addresses(of: $0) }).contains("10.9.0.2/29"))
     }
 
-    @Test func `ALC-30 a dnsrr service without ports has no endpoint at all`() {
+    @Test func `ALC-30 a dnsrr service without ports has no endpoint`() {
         var stage = Stage()
         let network = stage.addNetwork("a")
         let service = stage.addService(ports: [], mode: .dnsrr, networks: [network])
@@ -42,7 +44,7 @@ import Testing
         #expect(stage.addresses(of: task) == ["10.0.0.2/24"])
     }
 
-    @Test func `ALC-31 a network that is added or removed changes just its own address`() {
+    @Test func `ALC-31 adding or removing a network changes only that network's VIP`() {
         var stage = Stage()
         let networks = ["a", "b", "c"].map { stage.addNetwork($0) }
         let service = stage.addService(ports: [], networks: [networks[0], networks[1]])
@@ -57,7 +59,7 @@ import Testing
         #expect(stage.virtualIPs(of: service) == [])
     }
 
-    @Test func `ALC-31 the address on ingress goes with the last ingress port`() {
+    @Test func `ALC-31 releases the ingress VIP when the last ingress port is removed`() {
         var stage = Stage(withIngress: true)
         let network = stage.addNetwork("a")
         let service = stage.addService(ports: [.tcp(80)], networks: [network])
@@ -86,7 +88,7 @@ import Testing
         #expect(before?.virtualIPs.count == 2)
     }
 
-    @Test func `ALC-25 without an ingress network a service with ingress ports waits for one`() {
+    @Test func `ALC-25 a service with ingress ports waits until an ingress network exists`() {
         var stage = Stage()
         let service = stage.addService(ports: [.tcp(80)])
         let task = stage.addTask(of: service)

@@ -6,9 +6,9 @@ import TerminalKit
 import Testing
 import Theming
 
-/// Recordings as asciinema plays them.
+/// Tests the recording format that asciinema plays.
 struct AsciicastTests {
-    @Test func `the header is an object with what the format wants`() throws {
+    @Test func `the header is a JSON object with the required fields`() throws {
         var cast = Asciicast(columns: 120, rows: 40)
         cast.title = "A \"story\"\u{1B}"
         cast.timestamp = 1_700_000_000
@@ -24,7 +24,7 @@ struct AsciicastTests {
         #expect(tree?["title"] as? String == "A \"story\"\u{1B}")
     }
 
-    @Test func `an event is a time, a letter and a text, whatever is in it`() throws {
+    @Test func `encodes an event as a time, a type code and escaped text`() throws {
         let text = "\u{1B}[1m\"日本\\\r\n\u{7F}"
         let line = Asciicast.line(.output(text), at: .milliseconds(61_005))
         #expect(line.hasPrefix("[61.005000, \"o\", "))
@@ -39,7 +39,7 @@ struct AsciicastTests {
         #expect(Asciicast.line(.marker("now"), at: .seconds(-3)) == "[0.000000, \"m\", \"now\"]\n")
     }
 
-    @Test func `a character that comes in parts is written once it is whole`() {
+    @Test func `buffers a split multibyte character until it is complete`() {
         var pieces = TextPieces()
         let bytes = Array("aé日😀z".utf8)
         var text = ""
@@ -52,7 +52,7 @@ struct AsciicastTests {
         #expect(pieces.feed([0xFF, UInt8(ascii: "a"), UInt8(ascii: "b")]).hasSuffix("ab"))
     }
 
-    @Test func `frames in ink look on a terminal as the grids do`() throws {
+    @Test func `ANSI frames reproduce their grids on a terminal`() throws {
         let theme = try ThemeLibrary().theme(named: "dark")
         var ink = ANSIWriter(theme: theme)
         var screen = TerminalPicture(columns: 20, rows: 4)

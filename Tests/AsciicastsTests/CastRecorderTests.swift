@@ -3,9 +3,9 @@ import JourneyKit
 import TerminalKit
 import Testing
 
-/// Scripts that are recorded, with their captions.
+/// Tests the recording of scripts with captions.
 struct CastRecorderTests {
-    /// What a player would show at the end.
+    /// Returns the screen that a player would show at the end of the recording.
     private func played(_ recorder: CastRecorder, columns: Int, rows: Int) throws -> TerminalPicture
     {
         var picture = TerminalPicture(columns: columns, rows: rows)
@@ -21,7 +21,7 @@ struct CastRecorderTests {
         return picture
     }
 
-    @Test func `the caption is below the screen, wherever what was written was cut`() throws {
+    @Test func `the caption appears below the screen however the output is split`() throws {
         let output = Array("\u{1B}[2J\u{1B}[2;3H\u{1B}[1mhé日\u{1B}(B\u{1B}[0m\u{1B}[1;1Htop".utf8)
         for size in 1...output.count {
             let recorder = CastRecorder(title: "Title", idle: 2)
@@ -39,7 +39,7 @@ struct CastRecorderTests {
         }
     }
 
-    @Test func `a caption has time to be read, and its chapter`() {
+    @Test func `a caption gets reading time and a chapter marker`() {
         let recorder = CastRecorder(title: "Title", idle: 2)
         recorder.began(columns: 20, rows: 3)
         let start = recorder.length

@@ -54,13 +54,13 @@ private func sample(seed: UInt64) -> Outer {
 
 @Suite struct PackedTests {
     @Test(arguments: UInt64(1)...20)
-    func `a value comes back`(seed: UInt64) throws {
+    func `a value survives a round trip`(seed: UInt64) throws {
         let value = sample(seed: seed)
         let bytes = try BinaryCoder.encode(value)
         #expect(try BinaryCoder.decode(Outer.self, from: bytes) == value)
     }
 
-    @Test func `equal values give equal bytes, in whatever order they were built`() throws {
+    @Test func `equal values encode to equal bytes regardless of insertion order`() throws {
         let value = sample(seed: 3)
         var other = value
         other.texts = [:]
@@ -70,22 +70,22 @@ private func sample(seed: UInt64) -> Outer {
         #expect(try BinaryCoder.encode(other) == BinaryCoder.encode(value))
     }
 
-    @Test func `the bytes are the same in every process and every version`() throws {
-        // A change of the form must raise the version in its first bytes.
+    @Test func `the encoding is stable across processes and versions`() throws {
+        // A format change must increment the version in the header.
         let bytes = try BinaryCoder.encode(Inner(name: "n", numbers: [1, -2], ratio: 0.5))
         let expected: [UInt8] =
             [0x73, 0x6B, 0x65, 0x70, 1]  // "skep", version 1
-            + [4, 4, 0x6E, 0x61, 0x6D, 0x65, 1, 0x6E]  // 4 texts: "name", "n",
+            + [4, 4, 0x6E, 0x61, 0x6D, 0x65, 1, 0x6E]  // 4 strings: "name", "n",
             + [7, 0x6E, 0x75, 0x6D, 0x62, 0x65, 0x72, 0x73]  // "numbers",
             + [5, 0x72, 0x61, 0x74, 0x69, 0x6F]  // "ratio"
-            + [0]  // nothing shared
+            + [0]  // no shared values
             + [11, 17, 0, 0, 0, 0x80, 0x81]  // map: "name": "n",
             + [0x82, 10, 3, 0, 0, 0, 0x41, 3, 3]  // "numbers": [1, -2],
             + [0x83, 6, 0, 0, 0, 0x3F]  // "ratio": 0.5
         #expect(bytes == expected)
     }
 
-    @Test func `what is shared is kept once, and shared again afterwards`() throws {
+    @Test func `stores a shared value once and restores the sharing on decode`() throws {
         let value = sample(seed: 1)
         let decoded = try BinaryCoder.decode(Outer.self, from: BinaryCoder.encode(value))
         #expect(Set(decoded.shared.map { ObjectIdentifier($0) }).count == 5)
@@ -97,7 +97,7 @@ private func sample(seed: UInt64) -> Outer {
         #expect(growth == 999 * 2)
     }
 
-    @Test func `fields may come and go`() throws {
+    @Test func `tolerates added and removed fields`() throws {
         struct Old: Codable {
             var name: String
             var gone: [Int]
@@ -110,7 +110,7 @@ private func sample(seed: UInt64) -> Outer {
         #expect(try BinaryCoder.decode(New.self, from: bytes) == New(added: nil, name: "a"))
     }
 
-    @Test func `containers may be nested by hand`() throws {
+    @Test func `supports manually nested containers`() throws {
         struct ByHand: Encodable {
             enum Keys: String, CodingKey { case list, map, after, parent }
             func encode(to encoder: any Encoder) throws {
@@ -133,7 +133,7 @@ private func sample(seed: UInt64) -> Outer {
         )
     }
 
-    @Test func `a choice that was tried in vain can be tried again`() throws {
+    @Test func `a value can be decoded as another type after a failed attempt`() throws {
         struct Either: Codable, Equatable {
             var texts: [String] = []
             init(from decoder: any Decoder) throws {
@@ -152,7 +152,7 @@ private func sample(seed: UInt64) -> Outer {
     }
 
     @Test(arguments: UInt64(1)...4)
-    func `damaged bytes are refused or read as something, never more`(seed: UInt64) throws {
+    func `corrupt bytes either decode or throw a decoding error`(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let whole = try BinaryCoder.encode(sample(seed: 1))
         for _ in 0..<150 {
@@ -171,7 +171,7 @@ private func sample(seed: UInt64) -> Outer {
         }
     }
 
-    @Test func `anything that is not packed is refused`() {
+    @Test func `rejects data that is not in the binary format`() {
         for bytes in [[], [1, 2, 3], Array("skep".utf8), Array("skep".utf8) + [9, 0, 0, 0]] {
             #expect(throws: DecodingError.self) { try BinaryCoder.decode(Int.self, from: bytes) }
         }
@@ -188,7 +188,7 @@ private func sample(seed: UInt64) -> Outer {
         var parent: Inner?
     }
 
-    @Test func `fields keep their order, dictionaries are sorted`() throws {
+    @Test func `keeps field order and sorts dictionary keys`() throws {
         let row = Row(zebra: "a/b", apple: ["b": 2, "a": 1])
         #expect(
             try OrderedJSON.compact(row)
@@ -210,7 +210,7 @@ private func sample(seed: UInt64) -> Outer {
         )
     }
 
-    @Test func `texts are escaped as Go escapes them`() throws {
+    @Test func `escapes strings the way Go does`() throws {
         let text = "\"\\\n\r\t\u{1}\u{1F}é日<&>\u{7F}"
         #expect(try OrderedJSON.compact([text]) == #"["\"\\\n\r\t\u0001\u001fé日<&>"# + "\u{7F}\"]")
     }
@@ -221,7 +221,8 @@ private func sample(seed: UInt64) -> Outer {
         var after = "x"
     }
 
-    @Test func `many values, sharing or not, are as one after the other`() throws {
+    @Test func `batch encoding matches individual encoding, with or without shared values`() throws
+    {
         let shared = Shared(["a", "b\""])
         let holders = [shared, Shared([]), shared].map { Holder(shared: $0) }
         let texts = try OrderedJSON.pieces(holders).map { String(decoding: $0, as: UTF8.self) }
@@ -239,7 +240,7 @@ private func sample(seed: UInt64) -> Outer {
         )
     }
 
-    @Test func `infinite numbers are refused`() {
+    @Test func `rejects infinite numbers and NaN`() {
         #expect(throws: EncodingError.self) { try OrderedJSON.compact([Double.infinity]) }
         #expect(throws: EncodingError.self) { try OrderedJSON.pieces([1, Double.infinity]) }
         #expect(throws: EncodingError.self) { try OrderedJSON.compact([Float.nan]) }

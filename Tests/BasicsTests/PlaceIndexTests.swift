@@ -2,9 +2,11 @@ import Basics
 import Testing
 
 struct PlaceIndexTests {
-    /// Against a dictionary, with a seed that a failure names.
+    /// Compares the index with a dictionary.
+    ///
+    /// A failure reports its seed.
     @Test(arguments: [1, 2, 3] as [UInt64])
-    func `an index of places finds what a dictionary finds`(seed: UInt64) {
+    func `the index returns the same results as a dictionary`(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var index = ObjectIndex()
         var model: [TaskID: Int] = [:]
@@ -30,7 +32,7 @@ struct PlaceIndexTests {
         #expect(strangers.allSatisfy { index.place(of: $0.digits) { _ in false } == nil })
     }
 
-    @Test func `a copied index keeps what it had when the other one changes`() {
+    @Test func `a copy of the index is unaffected by changes to the original`() {
         var random = SeededGenerator(seed: 4)
         let ids = (0..<1_000).map { _ in NodeID(using: &random) }
         var index = ObjectIndex()
@@ -44,8 +46,8 @@ struct PlaceIndexTests {
         }
     }
 
-    /// Identifiers as tests write them, one after the other.
-    @Test func `identifiers in a row are found, and asked about once each`() throws {
+    /// Uses sequential IDs, as test fixtures do.
+    @Test func `finds sequential IDs with about one comparison each`() throws {
         var index = ObjectIndex()
         let ids = try (0..<5_000).map { number in
             let digits = String(number, radix: 36)

@@ -14,7 +14,7 @@ import Testing
         #expect(line.runs.isEmpty)
     }
 
-    @Test func `colours become runs and leave the text clean`() {
+    @Test func `converts color sequences to runs and strips them from the text`() {
         let line = StyledText(sanitizing: "\u{1B}[1;31mERR\u{1B}[0m 日本 \u{1B}[92mok")
         #expect(line.text == "ERR 日本 ok")
         #expect(
@@ -26,7 +26,7 @@ import Testing
         #expect(line.pieces.map(\.text) == ["ERR", " 日本 ", "ok"])
     }
 
-    @Test func `every other sequence stays visible and harmless`() {
+    @Test func `shows all other escape sequences as harmless text`() {
         #expect(StyledText(sanitizing: "\u{1B}[2J\u{1B}[31mx").text == "·[2Jx")
         #expect(StyledText(sanitizing: "\u{1B}]0;title\u{07}").text == "·]0;title·")
         #expect(StyledText(sanitizing: "\u{1B}[?25l").text == "·[?25l")
@@ -34,7 +34,7 @@ import Testing
         #expect(StyledText(sanitizing: "\u{1B}[31").text == "·[31")
     }
 
-    @Test func `an endless sequence is not a colour`() {
+    @Test func `does not treat an overlong sequence as a color`() {
         let long = "\u{1B}[" + String(repeating: "1;", count: 100) + "m"
         #expect(StyledText(sanitizing: long).runs.isEmpty)
     }
@@ -45,17 +45,17 @@ import Testing
             ("38;2;0;0;0", 16), ("38;2;255;255;255", 231), ("97", 15), ("34", 4),
         ]
     )
-    func `extended colours come down to 256`(parameters: String, index: UInt8) {
+    func `maps extended colors to the 256-color palette`(parameters: String, index: UInt8) {
         let line = StyledText(sanitizing: "\u{1B}[\(parameters)mx")
         #expect(line.runs.first?.style.foreground == index)
     }
 
     @Test(arguments: ["38", "38;5", "38;2;1;2", "38;9;1", "5", "999", "38;5;999"])
-    func `broken or unknown parameters change nothing`(parameters: String) {
+    func `ignores malformed or unknown parameters`(parameters: String) {
         #expect(StyledText(sanitizing: "\u{1B}[\(parameters)mx").runs.isEmpty)
     }
 
-    @Test func `attributes go on and off one by one`() {
+    @Test func `enables and disables attributes individually`() {
         let line = StyledText(
             sanitizing: "\u{1B}[1;2;4;7;45mx\u{1B}[22my\u{1B}[24mz\u{1B}[27mw\u{1B}[49mv"
         )
@@ -68,7 +68,7 @@ import Testing
         #expect(styles.last == .plain)
     }
 
-    @Test func `the pieces are the whole text`() {
+    @Test func `the pieces join to form the full text`() {
         var generator = SeededGenerator(seed: 20)
         let parts = [
             "a", "日", "\u{1B}[31m", "\u{1B}[0m", "\u{1B}[2K", "e\u{301}", "\t", "🇩🇪", "\r\n",

@@ -2,7 +2,7 @@ import Basics
 import Testing
 
 @Suite struct SafeTextTests {
-    @Test func `plain text stays as it is`() {
+    @Test func `leaves plain text unchanged`() {
         let text = SafeText(sanitizing: "web.1 ~ 3/3")
         #expect(text.string == "web.1 ~ 3/3")
         #expect(text.isASCII)
@@ -27,7 +27,7 @@ import Testing
             ("a\u{10FFFF}b", "a·b"),
         ]
     )
-    func `nothing that steers or hides gets through`(raw: String, shown: String) {
+    func `replaces control and invisible characters`(raw: String, shown: String) {
         #expect(SafeText(sanitizing: raw).string == shown)
     }
 
@@ -46,44 +46,44 @@ import Testing
         #expect(kept.count >= scalars.count)
     }
 
-    @Test func `a joiner stays between emoji and nowhere else`() {
+    @Test func `keeps a zero-width joiner only between emoji`() {
         #expect(SafeText(sanitizing: "👩‍💻").string == "👩‍💻")
         #expect(SafeText(sanitizing: "a\u{200D}b").string == "ab")
         #expect(SafeText(sanitizing: "\u{200D}").string == "·")
     }
 
-    @Test func `variation selectors are dropped because terminals disagree about them`() {
+    @Test func `drops variation selectors because terminals render them inconsistently`() {
         #expect(SafeText(sanitizing: "❤\u{FE0F}!").string == "❤!")
     }
 
-    @Test func `a mark without a base stands on a dotted circle`() {
+    @Test func `shows a combining mark without a base on a dotted circle`() {
         #expect(SafeText(sanitizing: "\u{301}x").string == "\u{25CC}\u{301}x")
         #expect(SafeText(sanitizing: "\u{1B}\u{301}").string == "·\u{25CC}\u{301}")
     }
 
-    @Test func `a letter keeps its marks up to a limit`() {
+    @Test func `limits the number of combining marks on a letter`() {
         #expect(SafeText(sanitizing: "e\u{301}").string == "e\u{301}")
         let heap = "e" + String(repeating: "\u{301}", count: 1_000)
         #expect(SafeText(sanitizing: heap).string.unicodeScalars.count == 8)
     }
 
-    @Test func `tabs become spaces up to the next stop`() {
+    @Test func `expands tabs to the next tab stop`() {
         #expect(SafeText(sanitizing: "ab\tc\td").string == "ab      c       d")
     }
 
-    @Test func `line ends become a space inside and go away at the end`() {
+    @Test func `replaces inner line breaks with a space and drops trailing line breaks`() {
         #expect(SafeText(sanitizing: "one\ntwo\r\nthree\n\n").string == "one two three")
         #expect(SafeText(sanitizing: "50 %\r60 %\r").string == "50 % 60 %")
     }
 
-    @Test func `invalid UTF-8 is marked, never trusted`() {
+    @Test func `replaces invalid UTF-8 with the replacement character`() {
         #expect(SafeText(decoding: [0x61, 0xFF, 0x62]).string == "a\u{FFFD}b")
         #expect(SafeText(decoding: [0xC0, 0x9B]).string == "\u{FFFD}\u{FFFD}")
         #expect(SafeText(decoding: [0xED, 0xA0, 0x80]).string.allSatisfy { $0 == "\u{FFFD}" })
         #expect(SafeText(decoding: [0x1B, 0x5D, 0x30, 0x3B]).string == "·]0;")
     }
 
-    @Test func `texts are put together and cut`() {
+    @Test func `concatenates and slices text`() {
         var text: SafeText = "a"
         text += "日"
         #expect(text + "b" == "a日b")
@@ -95,7 +95,7 @@ import Testing
         #expect(SafeText("ab").repeated(2) == "abab")
     }
 
-    @Test func `the replacement can be chosen`() {
+    @Test func `accepts a custom replacement character`() {
         #expect(SafeText(sanitizing: "a\u{1B}", replacement: "?").string == "a?")
     }
 }

@@ -16,7 +16,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...300)
-    func `a walk meets the characters that Unicode sees`(seed: UInt64) {
+    func `a walk yields the same grapheme clusters as Unicode`(seed: UInt64) {
         var generator = SeededGenerator(seed: seed)
         let pieces = [
             "a", "Z ", "é", "e\u{301}", "\u{301}", "日", "한", "\u{1112}", "\u{1161}", "\u{11AB}",
@@ -30,7 +30,7 @@ import Testing
         #expect(characters(of: part) == Array(part), "seed \(seed)")
     }
 
-    @Test func `no two scalars that stand alone join`() {
+    @Test func `standalone scalars never combine with each other`() {
         let alone = (UInt32(0)...0xFFFF).compactMap { Unicode.Scalar($0) }.filter(\.standsAlone)
         #expect(alone.count > 20_000)
         let text = String(String.UnicodeScalarView(alone))
@@ -38,7 +38,7 @@ import Testing
         #expect(SafeText(sanitizing: text).string == text)
     }
 
-    @Test func `a walk ends when it is told to`() {
+    @Test func `a walk stops when the callback returns false`() {
         var steps = 0
         TextWalk.walk("日本語") { _ in
             steps += 1

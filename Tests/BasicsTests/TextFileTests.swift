@@ -12,7 +12,7 @@ import Testing
         }
     }
 
-    @Test func `a text is the same in every encoding`() throws {
+    @Test func `decodes the same text from every encoding`() throws {
         let text = Self.text
         #expect(try TextFile.text(of: Array(text.utf8)) == text)
         #expect(try TextFile.text(of: [0xEF, 0xBB, 0xBF] + text.utf8) == text)
@@ -21,7 +21,7 @@ import Testing
         #expect(try TextFile.text(of: []) == "")
     }
 
-    @Test func `what is no text is told with its line`() {
+    @Test func `reports invalid text with its line number`() {
         #expect(throws: TextFile.Problem(encoding: .utf8, line: 3)) {
             try TextFile.text(of: Array("a\nb\n".utf8) + [0xFC])
         }
@@ -42,7 +42,7 @@ import Testing
         ("a: 'x\u{A0}'\u{A0}\nb:\u{A0}it's\u{A0}so", "a: 'x\u{A0}' \nb: it's so"),
         ("a: \"open\u{A0}\nb:\u{A0}c", "a: \"open\u{A0}\nb: c"),
     ])
-    func `odd spaces of settings are plain ones outside of quotes`(
+    func `normalizes unusual spaces outside quotes in settings files`(
         written: String,
         meant: String
     ) throws {

@@ -11,7 +11,7 @@ import Testing
         ("1969-12-31T23:59:59.5Z", -500_000_000),
         ("1900-01-01T00:00:00Z", -2_208_988_800_000_000_000),
     ])
-    func `a time is printed and read as the engine has it`(_ text: String, _ nanoseconds: Int64) {
+    func `formats and parses timestamps as the engine does`(_ text: String, _ nanoseconds: Int64) {
         let time = WallTime(nanoseconds: nanoseconds)
         #expect(time.rfc3339 == text)
         #expect(WallTime(rfc3339: text) == time)
@@ -23,7 +23,7 @@ import Testing
         ("2026-11-23 04:10:33z", "2026-11-23T04:10:33Z"),
         ("2026-11-23T04:10:33.1234567899Z", "2026-11-23T04:10:33.123456789Z"),
     ])
-    func `other forms of the same time are understood`(_ text: String, _ plain: String) {
+    func `parses alternative forms of the same timestamp`(_ text: String, _ plain: String) {
         #expect(WallTime(rfc3339: text)?.rfc3339 == plain)
     }
 
@@ -32,11 +32,11 @@ import Testing
         "2026-11-23T04:10:33", "2026-11-23T04:10:33.Z", "2026-11-23T04:10:33Zx",
         "0001-01-01T00:00:00Z", "9999-12-31T23:59:59Z", "２026-11-23T04:10:33Z",
     ])
-    func `what is no time, or does not fit, is refused`(_ text: String) {
+    func `rejects invalid and out-of-range timestamps`(_ text: String) {
         #expect(WallTime(rfc3339: text) == nil)
     }
 
-    @Test func `every day of four centuries comes back`() {
+    @Test func `every day of four centuries survives a round trip`() {
         let day: Int64 = 86_400_000_000_000
         let odd = (-97_000...97_000).filter { number in
             let time = WallTime(nanoseconds: Int64(number) * day + 1)
@@ -45,7 +45,7 @@ import Testing
         #expect(odd == [])
     }
 
-    @Test func `base 64 comes back, whatever the length`() {
+    @Test func `Base64 data of any length survives a round trip`() {
         var random = SeededGenerator(seed: 7)
         for length in 0..<200 {
             let bytes = (0..<length).map { _ in UInt8(truncatingIfNeeded: random.next()) }

@@ -10,18 +10,17 @@ import Testing
             ("│", 1), ("…", 1), ("\u{301}", 0), ("ａ", 2), ("ﾊ", 1), ("§", 1), ("कि", 2),
         ] as [(Character, Int)]
     )
-    func `a character takes as many columns as terminals give it`(character: Character, width: Int)
-    {
+    func `a character's width matches its width in terminals`(character: Character, width: Int) {
         #expect(DisplayWidth.of(character) == width)
     }
 
-    @Test func `text is as wide as its characters together`() {
+    @Test func `the width of a text is the sum of its character widths`() {
         #expect(SafeText("web").width == 3)
         #expect(SafeText("日本 é").width == 6)
         #expect(SafeText().width == 0)
     }
 
-    @Test func `text that is too long ends in an ellipsis`() {
+    @Test func `truncates long text with an ellipsis`() {
         #expect(SafeText("production").truncated(toWidth: 6) == "produ…")
         #expect(SafeText("web").truncated(toWidth: 3) == "web")
         #expect(SafeText("日本語").truncated(toWidth: 5) == "日本…")
@@ -31,7 +30,7 @@ import Testing
         #expect(SafeText("web").truncated(toWidth: -1) == "")
     }
 
-    @Test func `padding makes text exactly as wide as its field`() {
+    @Test func `pads text to the exact field width`() {
         #expect(SafeText("日").padded(toWidth: 4) == "日  ")
         #expect(SafeText("12").padded(toWidth: 5, alignment: .trailing) == "   12")
         #expect(SafeText("ab").padded(toWidth: 5, alignment: .center) == " ab  ")
@@ -39,7 +38,7 @@ import Testing
         #expect(SafeText("日本語").padded(toWidth: 4).width == 4)
     }
 
-    @Test func `wrapped text breaks between words and inside long ones`() {
+    @Test func `wraps text between words and splits overlong words`() {
         let text: SafeText = "drain node2 日本日本 now"
         #expect(text.wrapped(toWidth: 6) == ["drain", "node2", "日本日", "本 now"])
         #expect(SafeText().wrapped(toWidth: 6) == [""])

@@ -3,14 +3,14 @@ import Cells
 import Testing
 
 @Suite struct GridDiffTests {
-    @Test func `equal grids have no difference`() {
+    @Test func `equal grids have an empty diff`() {
         var grid = Grid(columns: 20, rows: 5)
         grid.write("web", row: 1)
         #expect(GridDiff(from: grid, to: grid).isEmpty)
         #expect(!GridDiff(from: nil, to: grid).isEmpty)
     }
 
-    @Test func `one changed cell is one run`() {
+    @Test func `adjacent changed cells form one run`() {
         let old = Grid(columns: 20, rows: 5)
         var new = old
         new.write("ab", row: 3, column: 4)
@@ -19,7 +19,7 @@ import Testing
         #expect(GridDiff(from: old, to: new).cursorMoved)
     }
 
-    @Test func `a change of style alone is a difference`() {
+    @Test func `detects a style-only change`() {
         var old = Grid(columns: 6, rows: 1)
         old.write("a日b", row: 0)
         var new = old
@@ -27,14 +27,14 @@ import Testing
         #expect(GridDiff(from: old, to: new).runs == [.init(row: 0, columns: 1..<3)])
     }
 
-    @Test func `another size makes everything new`() {
+    @Test func `a size change marks every cell as changed`() {
         let diff = GridDiff(from: Grid(columns: 3, rows: 2), to: Grid(columns: 4, rows: 2))
         #expect(diff.runs == [.init(row: 0, columns: 0..<4), .init(row: 1, columns: 0..<4)])
         #expect(GridDiff(from: nil, to: Grid(columns: 0, rows: 5)).runs.isEmpty)
     }
 
     @Test(arguments: UInt64(1)...60)
-    func `under random edits a grid stays whole and a diff brings the old one up to date`(
+    func `random edits keep a grid valid and its diff updates the old grid`(
         seed: UInt64
     ) {
         var generator = SeededGenerator(seed: seed)
@@ -70,7 +70,7 @@ import Testing
         return result
     }
 
-    /// Places where a wide glyph lacks its second half, or a second half its glyph.
+    /// Returns the positions where a wide glyph lacks its continuation cell, or the reverse.
     private func brokenGlyphs(in grid: Grid) -> [Position] {
         var broken: [Position] = []
         for row in 0..<grid.rows {
@@ -86,7 +86,7 @@ import Testing
     }
 }
 
-/// One of the things a screen does to a grid.
+/// A random drawing operation on a grid.
 private enum RandomEdit {
     static func apply(to grid: inout Grid, using generator: inout SeededGenerator) {
         let row = Int.random(in: -1...grid.rows, using: &generator)

@@ -7,7 +7,7 @@ import Testing
         #expect(MemoryLayout<Cell>.stride == 16)
     }
 
-    @Test func `the picture shows glyphs and slots`() {
+    @Test func `the rendering shows glyphs and style roles`() {
         var grid = Grid(columns: 14, rows: 3)
         grid.write("SERVICE  TASKS", row: 0, slot: .heading)
         grid.write(SafeText(sanitizing: "日本\u{1B}[2J"), row: 1, slot: .warn)
@@ -28,14 +28,14 @@ import Testing
         )
     }
 
-    @Test func `slot letters and names are unique`() {
+    @Test func `style role letters and names are unique`() {
         #expect(Set(StyleRole.allCases.map(\.letter)).count == StyleRole.allCases.count)
         #expect(Set(StyleRole.allCases.map(\.name)).count == StyleRole.allCases.count)
         for slot in StyleRole.allCases { #expect(StyleRole(name: slot.name) == slot) }
         #expect(StyleRole(name: "borderFocus") == nil)
     }
 
-    @Test func `a wide glyph owns the cell behind it`() {
+    @Test func `a wide glyph also occupies the next cell`() {
         var grid = Grid(columns: 6, rows: 1)
         let end = grid.write("a日b", row: 0)
         #expect(end == 4)
@@ -45,14 +45,14 @@ import Testing
     }
 
     @Test(arguments: [(0, "x 本"), (1, " x本"), (2, "日x"), (3, "日 x")] as [(Int, String)])
-    func `whoever overwrites half of a wide glyph blanks the other`(column: Int, left: String) {
+    func `overwriting half of a wide glyph blanks the other half`(column: Int, left: String) {
         var grid = Grid(columns: 4, rows: 1)
         grid.write("日本", row: 0)
         grid.write("x", row: 0, column: column)
         #expect(grid.text == left)
     }
 
-    @Test func `a wide glyph blanks the halves on both its sides`() {
+    @Test func `a wide glyph blanks the partial glyphs on both sides`() {
         var grid = Grid(columns: 4, rows: 1)
         grid.write("日本", row: 0)
         grid.write("語", row: 0, column: 1)
@@ -60,7 +60,7 @@ import Testing
         #expect(!grid[0, 3].isContinuation)
     }
 
-    @Test func `what does not fit is clipped`() {
+    @Test func `clips text that does not fit`() {
         var grid = Grid(columns: 5, rows: 2)
         #expect(grid.write("abcdefgh", row: 0) == 8)
         #expect(grid.write("x", row: 7) == 1)
@@ -70,7 +70,7 @@ import Testing
         #expect(grid.write("zz", row: 1, column: 99) == 101)
     }
 
-    @Test func `text may begin left of its clip`() {
+    @Test func `text can start to the left of the clip rectangle`() {
         var grid = Grid(columns: 6, rows: 2)
         let clip = Rect(row: 0, column: 1, rows: 2, columns: 4)
         grid.write("0123456789", row: 0, column: -2, in: clip)
@@ -78,7 +78,7 @@ import Testing
         #expect(grid.text == " 3456\n  本")
     }
 
-    @Test func `a wide glyph that half fits leaves a blank in its style`() {
+    @Test func `a half-clipped wide glyph leaves a blank cell in its style`() {
         var grid = Grid(columns: 3, rows: 1)
         grid.write("a日本", row: 0, slot: .warn)
         #expect(grid.text == "a日")
@@ -89,7 +89,7 @@ import Testing
         #expect(grid[0, 3].character == " ")
     }
 
-    @Test func `clusters keep what a terminal can show`() {
+    @Test func `grapheme clusters keep the scalars that a terminal can show`() {
         var grid = Grid(columns: 12, rows: 1)
         grid.write("👨‍👩‍👧‍👦", row: 0)
         grid.write("e\u{301}", row: 0, column: 2)
@@ -100,7 +100,7 @@ import Testing
         #expect(grid[0, 4].isContinuation)
     }
 
-    @Test func `program colours go over the slot`() {
+    @Test func `a program's ANSI colors override the style role`() {
         var grid = Grid(columns: 10, rows: 1)
         grid.write(StyledText(sanitizing: "a\u{1B}[1;31mb\u{1B}[48;5;7mc"), row: 0, slot: .logA)
         #expect(grid[0, 0].foreground == nil)
@@ -114,7 +114,7 @@ import Testing
         #expect(grid[0, 1].character == "b")
     }
 
-    @Test func `restyling without a slot only adds attributes`() {
+    @Test func `restyling without a style role only adds attributes`() {
         var grid = Grid(columns: 3, rows: 1)
         grid.write("abc", row: 0, slot: .ok)
         grid.restyle(Rect(row: 0, column: 1, rows: 1, columns: 9), slot: nil, attributes: .reverse)
@@ -123,7 +123,7 @@ import Testing
         #expect(grid[0, 2].slot == .ok)
     }
 
-    @Test func `a box has a frame, a title and its own inside`() {
+    @Test func `a box draws its border and title and leaves the interior unchanged`() {
         var grid = Grid(columns: 14, rows: 4)
         grid.fill(grid.bounds, slot: .text, glyph: ".")
         grid.box(Rect(row: 0, column: 0, rows: 3, columns: 12), title: "Services", focused: true)
@@ -142,7 +142,7 @@ import Testing
         )
     }
 
-    @Test func `a box in too little room draws what fits`() {
+    @Test func `a box is clipped when the grid is too small`() {
         for rows in 0...3 {
             for columns in 0...7 {
                 var grid = Grid(columns: columns, rows: rows)
@@ -153,7 +153,7 @@ import Testing
         }
     }
 
-    @Test func `a copied grid does not leave halves behind`() {
+    @Test func `drawing one grid onto another leaves no half glyphs`() {
         var small = Grid(columns: 4, rows: 1)
         small.write("日本", row: 0)
         var grid = Grid(columns: 6, rows: 1)

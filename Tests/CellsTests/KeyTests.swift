@@ -12,16 +12,16 @@ import Testing
             ("^", .character("^")), ("^\\", .control("\\")), ("shift-up", .shiftUp),
         ] as [(String, Key)]
     )
-    func `a key is read by its name`(name: String, key: Key) {
+    func `parses a key from its name`(name: String, key: Key) {
         #expect(Key(named: name) == key)
     }
 
     @Test(arguments: ["", "^", "nope", "^1", "f0", "f99", "<>", "ctrl-", "shift-1"])
-    func `an unknown name is no key`(name: String) {
+    func `rejects an unknown key name`(name: String) {
         #expect(name == "^" ? Key(named: name) == .character("^") : Key(named: name) == nil)
     }
 
-    @Test func `every key reads back from what it prints`() {
+    @Test func `every key can be parsed from its description`() {
         var keys: [Key] = [
             .enter, .escape, .tab, .backTab, .backspace, .delete, .insert, .up, .down, .left,
             .right,
@@ -33,7 +33,7 @@ import Testing
         for key in keys { #expect(Key(named: key.description) == key, "\(key)") }
     }
 
-    @Test func `typed keys are read in order`() {
+    @Test func `parses a key sequence in order`() {
         #expect(
             Key.sequence("jj<enter>^d:q<esc>")
                 == [

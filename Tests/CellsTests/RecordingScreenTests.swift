@@ -2,7 +2,7 @@ import Cells
 import Testing
 
 @Suite struct RecordingScreenTests {
-    @Test func `it keeps frames and hands out what the test sends`() async {
+    @Test func `records frames and delivers the events that the test sends`() async {
         let screen = RecordingScreen(size: Size(columns: 10, rows: 2))
         screen.show(Grid(size: screen.size))
         #expect(screen.type("q<enter>"))

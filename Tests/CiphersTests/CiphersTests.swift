@@ -9,7 +9,7 @@ import Testing
     }
 
     /// FIPS 180-2, appendix B.1 and B.2.
-    @Test func `digests are those of the standard`() {
+    @Test func `digests match the standard's test vectors`() {
         let abc = "ba7816bf 8f01cfea 414140de 5dae2223 b00361a3 96177a9c b410ff61 f20015ad"
         #expect(SHA256.digest(of: Array("abc".utf8)) == bytes(abc))
         #expect(SHA256.digest(of: Array("a".utf8), [], Array("bc".utf8)) == bytes(abc))
@@ -18,8 +18,8 @@ import Testing
         #expect(SHA256.digest(of: Array(text.utf8)) == bytes(long))
     }
 
-    /// Test case 16 of the specification of GCM (McGrew, Viega), sealed by somebody else.
-    @Test func `what others sealed opens`() throws {
+    /// Test case 16 of the GCM specification (McGrew, Viega), encrypted by another implementation.
+    @Test func `decrypts ciphertext from another implementation`() throws {
         let key = "feffe9928665731c6d6a8f9467308308feffe9928665731c6d6a8f9467308308"
         let plain = """
             d9313225f88406e5a55909c5aff5269a86a7a9531534f7da2e4c303d8a318a72
@@ -36,7 +36,7 @@ import Testing
         #expect(try cipher.open(bytes(nonce + text + tag), for: purpose) == bytes(plain))
     }
 
-    @Test func `only the key and the purpose open a text, and only as it was`() throws {
+    @Test func `decryption requires the same key and purpose and unmodified ciphertext`() throws {
         let cipher = AESGCM(key: AESGCM.newKey())
         let purpose = Array("a secret".utf8)
         for count in [0, 1, 16, 10_000] {
@@ -60,7 +60,7 @@ import Testing
     }
 
     /// RFC 8032, 7.1, test 2.
-    @Test func `signatures are those of the standard`() {
+    @Test func `signatures match the standard's test vectors`() {
         let seed = bytes("4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb")
         let key = bytes("3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c")
         let signature = """

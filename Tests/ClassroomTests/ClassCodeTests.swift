@@ -10,7 +10,7 @@ import Testing
         secret: SHA256.digest(of: [2])
     )
 
-    @Test func `a code is read however it is grouped`() throws {
+    @Test func `parses a class code regardless of grouping and case`() throws {
         let text = Self.code.description
         #expect(text.count == 44)
         #expect(ClassCode(text) == Self.code)
@@ -19,7 +19,7 @@ import Testing
         #expect(!Self.code.isTrainers(SHA256.digest(of: [2])))
     }
 
-    @Test func `a wrong letter is found without asking anybody`() {
+    @Test func `detects a mistyped character offline`() {
         let letters = Array(Self.code.description)
         for index in letters.indices where letters[index] != "-" {
             var changed = letters
@@ -31,14 +31,14 @@ import Testing
         #expect(ClassCode("") == nil)
     }
 
-    @Test func `a class keeps its code, and another one has another`() throws {
+    @Test func `each class has its own stable code`() throws {
         let (one, other) = (try ScratchFolder("class"), try ScratchFolder("class"))
         let first = try ClassKey(in: ClassFolder(path: one.path)).code
         #expect(try ClassKey(in: ClassFolder(path: one.path)).code == first)
         #expect(try ClassKey(in: ClassFolder(path: other.path)).code != first)
     }
 
-    @Test func `learners are told an address that leads to the trainer's machine`() {
+    @Test func `gives learners an address at which the trainer's machine is reachable`() {
         let devices = [
             ("lo", "127.0.0.1"), ("docker0", "172.17.0.1"), ("eth0", "fe80::1"),
             ("eth0", "192.168.1.5"), ("eth0", "2001:db8::5"),
@@ -50,7 +50,7 @@ import Testing
         #expect(ClassInvitation.reachableHost("::", among: []) == nil)
     }
 
-    @Test func `a key that is none is named`() throws {
+    @Test func `reports the path of an invalid key file`() throws {
         let folder = try ScratchFolder("class")
         let path = folder.path + "/class.pem"
         try "nothing".write(toFile: path)

@@ -7,15 +7,15 @@ import Testing
 
 @testable import Classroom
 
-/// A trainer and learners who have nothing but a port of loopback in common.
+/// Tests a trainer and learners that share only a loopback port.
 @Suite struct ClassGateTests {
-    @Test func `a learner appears as those of this machine do, and is gone after leaving`()
+    @Test func `a remote learner is listed like a local learner until leaving`()
         async throws
     {
         let trainer = try await TestClass()
         let mina = try TestLearner("mina", in: trainer.invitation)
         #expect(await eventually { mina.link.news() == .joined })
-        // Nobody is shown who has no lesson open.
+        // A learner with no open lesson is not listed.
         #expect(trainer.folder.learners().isEmpty)
         try mina.reach(2)
         #expect(await eventually { trainer.learner("mina")?.step == 2 })
@@ -27,7 +27,9 @@ import Testing
         await trainer.gate.stop()
     }
 
-    @Test func `the trainer sends everybody on, but not those who come later`() async throws {
+    @Test func `the trainer can send all learners to a step, except those who join later`()
+        async throws
+    {
         let trainer = try await TestClass()
         let mina = try TestLearner("mina", in: trainer.invitation)
         try mina.reach(1)
@@ -38,14 +40,14 @@ import Testing
         let joon = try TestLearner("joon", in: trainer.invitation)
         try joon.reach(0)
         #expect(await eventually { trainer.learner("joon") != nil })
-        // The second thing that is heard of the trainer is no news, either.
+        // The second message from the trainer does not move the late learner either.
         try joon.reach(2)
         #expect(await eventually { trainer.learner("joon")?.step == 2 })
         #expect(joon.folder.summons() == nil)
         await trainer.gate.stop()
     }
 
-    @Test func `connections to a learner's clusters go the way round, each to its own`()
+    @Test func `relays each connection to the matching cluster of the learner`()
         async throws
     {
         let trainer = try await TestClass()
@@ -74,12 +76,12 @@ import Testing
         #expect(replies.count == 20)
         try await first.close()
         try await second.close()
-        // Who is not there any more is no riddle: the connection ends.
+        // If the cluster no longer exists, the connection closes instead of hanging.
         #expect(try await reply(at: one, to: ["hello"]) == nil)
         await trainer.gate.stop()
     }
 
-    @Test func `a name belongs to who has it`() async throws {
+    @Test func `rejects a learner name that is already in use`() async throws {
         let trainer = try await TestClass()
         let mina = try TestLearner("mina", in: trainer.invitation)
         try mina.reach(1)
@@ -94,7 +96,9 @@ import Testing
         await trainer.gate.stop()
     }
 
-    @Test func `learners go on without their trainer, and are seen again`() async throws {
+    @Test func `learners continue without the trainer and reappear when the trainer returns`()
+        async throws
+    {
         let trainer = try await TestClass()
         let mina = try TestLearner("mina", in: trainer.invitation)
         try mina.reach(1)
@@ -104,7 +108,7 @@ import Testing
         #expect(trainer.folder.learners().isEmpty)
         #expect(await eventually { mina.link.news() == .unreachable })
         try mina.reach(3)
-        // The next day, in the same folder.
+        // The trainer restarts the class in the same directory.
         let next = try await TestClass(in: trainer.place, port: trainer.invitation.port)
         #expect(next.invitation == trainer.invitation)
         #expect(await eventually { next.learner("mina")?.step == 3 })
@@ -112,7 +116,7 @@ import Testing
         await next.gate.stop()
     }
 
-    @Test func `a learner who vanishes without a word is gone after a while`() async throws {
+    @Test func `removes a silent learner after a timeout`() async throws {
         let trainer = try await TestClass(silence: .seconds(5))
         let wire = try await trainer.guest("mina", seat: "a")
         defer { wire.close() }
@@ -122,7 +126,7 @@ import Testing
         await trainer.gate.stop()
     }
 
-    @Test func `a console that is open on a learner's cluster finds it again`() async throws {
+    @Test func `an open console can reconnect to a returning learner's cluster`() async throws {
         let trainer = try await TestClass()
         func door(of name: String, seat: String) async throws -> String {
             let wire = try await trainer.guest(name, seat: seat)
@@ -134,14 +138,14 @@ import Testing
         let first = try await door(of: "mina", seat: "a")
         #expect(try await door(of: "joon", seat: "b") != first)
         #expect(try await door(of: "mina", seat: "a") == first)
-        // Somebody else, whatever the name.
+        // A different seat is a different learner, even with the same name.
         #expect(try await door(of: "mina", seat: "c") != first)
         await trainer.gate.stop()
     }
 
-    @Test func `nobody else gets in`() async throws {
+    @Test func `rejects clients without the class code`() async throws {
         let (trainer, elsewhere) = (try await TestClass(), try await TestClass())
-        // With the code of another class: the trainer's certificate is another one.
+        // The learner uses another class's code, so the trainer's certificate does not match.
         let lost = ClassInvitation(
             host: "127.0.0.1",
             port: trainer.invitation.port,
@@ -168,7 +172,7 @@ import Testing
         ["skep-class-1", "SECRET", "join", "../mina", "seat"],
         ["skep-class-1", "SECRET", "join", "mina"],
     ])
-    func `whatever else is said at the port ends the connection`(words: [String]) async throws {
+    func `closes the connection on any other message`(words: [String]) async throws {
         let trainer = try await TestClass()
         let secret = trainer.invitation.code.secret
         let wire = try await trainer.stranger()
@@ -178,7 +182,7 @@ import Testing
         await trainer.gate.stop()
     }
 
-    @Test func `what a killed trainer left is taken away`() async throws {
+    @Test func `cleans up the files left by a killed trainer`() async throws {
         let place = try ScratchFolder("class")
         let folder = ClassFolder(path: place.path)
         for (name, socket) in [("mina", "mina.3.sock"), ("joon", "joon-7.sock")] {

@@ -15,7 +15,9 @@ extension String {
     }
 }
 
-/// Looks until something is so; `false` when it never is.
+/// Polls until the condition is true.
+///
+/// Returns `false` on timeout.
 func eventually(_ isSo: () async -> Bool) async -> Bool {
     for _ in 0..<1_000 {
         if await isSo() { return true }
@@ -24,7 +26,7 @@ func eventually(_ isSo: () async -> Bool) async -> Bool {
     return false
 }
 
-/// A trainer's class on a port of loopback.
+/// A trainer's class that listens on a loopback port.
 struct TestClass {
     let place: ScratchFolder
     let folder: ClassFolder
@@ -46,7 +48,7 @@ struct TestClass {
         folder.learners().first { $0.name == name }
     }
 
-    /// Somebody who speaks TLS, and says what is told.
+    /// Opens a TLS connection to the class and sends the given words.
     func stranger(_ words: String...) async throws -> Wire {
         let context = try TLSContext(
             .client(verifies: false),
@@ -66,8 +68,9 @@ struct TestClass {
         return wire
     }
 
-    /// Somebody who was let in and has told a place once; tries again as learners do, where a busy machine was too
-    /// slow for a greeting.
+    /// Returns a connection that has joined the class and reported its position once.
+    ///
+    /// Like a real learner, it retries if the handshake times out on a busy machine.
     func guest(_ name: String, seat: String) async throws -> Wire {
         for _ in 0..<20 {
             let secret = invitation.code.secret
@@ -83,7 +86,7 @@ struct TestClass {
     }
 }
 
-/// A learner on another machine, as far as the class can see.
+/// A learner that appears to the class to be on another machine.
 final class TestLearner: Sendable {
     let place: ScratchFolder
     let folder: ClassFolder
@@ -116,7 +119,9 @@ final class TestLearner: Sendable {
 
     func leave() { membership.cancel() }
 
-    /// Answers at a socket of the learner's with a word and what was said.
+    /// Starts an echo server on one of the learner's sockets.
+    ///
+    /// Its output starts with `word`.
     func answer(at socket: String, with word: String) async throws -> any Channel {
         try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .childChannelInitializer { channel in
@@ -130,7 +135,7 @@ final class TestLearner: Sendable {
     deinit { membership.cancel() }
 }
 
-/// Repeats what it is told, after a word of its own.
+/// Sends a fixed word, then echoes its input.
 private final class Parrot: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
@@ -148,7 +153,7 @@ private final class Parrot: ChannelInboundHandler {
     }
 }
 
-/// What comes back from a unix socket to a line.
+/// Sends a line to a Unix socket and returns the response.
 func reply(at path: String, to words: [String]) async throws -> [String]? {
     let wire = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
         .channelOption(ChannelOptions.autoRead, value: false)

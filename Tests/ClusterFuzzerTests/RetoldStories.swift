@@ -4,10 +4,11 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Stories in which Swarm does what looks wrong at first; the watches must know why it is right.
+/// Scenarios in which correct Swarm behavior looks like a bug, and which the invariant checks must
+/// accept.
 ///
-/// Each asserts that what it is about came to pass, so that a story that has become another one by a
-/// change of chance is noticed.
+/// Each test asserts that its situation actually occurred, so it fails if a change in the random
+/// sequence alters the scenario.
 @Suite struct RetoldStories {
     private static func told(
         seed: UInt64 = 1,
@@ -35,10 +36,11 @@ import Testing
         return ServicePlan(spec: spec)
     }
 
-    /// What the old leader could not write any more, the new one finds: the node is down, and all
-    /// services are to be looked at, at one instant.
+    /// The new leader finds the changes that the old leader could not write.
+    ///
+    /// At the same instant, the node is down and every service needs reconciling.
     @Test(arguments: [1, 2, 4, 5] as [UInt64])
-    func `REP-11 a new leader updates a place whose old task was seen after the new one`(
+    func `REP-11 a new leader updates a slot whose old task was seen after the new task`(
         seed: UInt64
     ) {
         let web = Self.service("steady:v1", mode: .replicated(replicas: 4)) { spec in
@@ -66,9 +68,11 @@ import Testing
         #expect(isUpdatedTwice, "seed \(seed): nothing was given up and made again")
     }
 
-    /// The rollback leaves a task of the update that found no room, and an update is begun for it
-    /// that stops; who reads only then finds the old spec and a status that tells of no rollback.
-    @Test func `UPD-35 a rollback that nobody read before another update stopped is explained`() {
+    /// The rollback leaves behind an unschedulable task from the update.
+    ///
+    /// That task triggers another update, which pauses. A client that reads only then sees the old
+    /// spec and a status that does not mention a rollback.
+    @Test func `UPD-35 accepts a rollback that was not observed before another update paused`() {
         let nodes = [
             MachinePlan(name: "n1", role: .manager), MachinePlan(name: "n2", role: .worker),
             MachinePlan(name: "n3", role: .worker, cores: 1),
@@ -104,7 +108,7 @@ import Testing
         #expect(service?.spec.task.resources.reservations.nanoCPUs == 0)
     }
 
-    @Test func `VAL-29 a job whose network goes while it is asked for waits at rest`() {
+    @Test func `VAL-29 a job whose network is removed during its creation waits idle`() {
         var job = Self.service(
             "brief:v1",
             mode: .replicatedJob(maxConcurrent: 1, totalCompletions: 2)

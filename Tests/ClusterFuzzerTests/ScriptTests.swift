@@ -2,10 +2,10 @@ import Basics
 import ClusterFuzzer
 import Testing
 
-/// A story survives being written to a file.
+/// Tests that a scenario can be saved to a file.
 @Suite struct ScriptTests {
     @Test(arguments: 20...24 as ClosedRange<UInt64>)
-    func `a story is read as it was written`(seed: UInt64) throws {
+    func `a scenario survives a round trip`(seed: UInt64) throws {
         let story = Scenario(seed: seed, steps: 60)
         let bytes = try BinaryCoder.encode(story)
         #expect(try BinaryCoder.decode(Scenario.self, from: bytes) == story, "seed \(seed)")

@@ -2,10 +2,12 @@ import ClusterFuzzer
 import SwarmStore
 import Testing
 
-/// Random lives of whole clusters; `make simulate` tells many more of them.
+/// Tests random scenarios on whole clusters.
+///
+/// `make simulate` runs many more.
 @Suite struct SimulatorTests {
     @Test(arguments: 1...10 as ClosedRange<UInt64>)
-    func `a random story breaks no rule`(seed: UInt64) {
+    func `a random scenario violates no invariant`(seed: UInt64) {
         let told = ScenarioRun(seed: seed, steps: 20)
         #expect(told.violation?.line == nil, "seed \(seed)")
         #expect(told.instants > 20)
@@ -16,7 +18,7 @@ import Testing
         #expect(ScenarioRun(operationsSeed: seed, steps: 30).violation?.line == nil)
     }
 
-    @Test func `the same seed tells the same story, and another one another`() {
+    @Test func `equal seeds give the same scenario and different seeds do not`() {
         var worlds: [[UInt8]?] = []
         for seed in [3, 3, 4] as [UInt64] {
             var simulator = Simulator(Scenario(seed: seed, steps: 10))
@@ -28,14 +30,16 @@ import Testing
         #expect(worlds[0] != worlds[2])
     }
 
-    @Test func `a shorter story is the beginning of a longer one`() {
+    @Test func `a shorter scenario is a prefix of a longer one`() {
         let short = Scenario(seed: 11, steps: 7)
         let long = Scenario(seed: 11, steps: 30)
         #expect(short.nodes == long.nodes)
         #expect(short.steps == Array(long.steps.prefix(7)))
     }
 
-    /// Bugs that are found within a few seeds; `make simulate-flaws` plants all there are.
+    /// Bugs that are detected within a few seeds.
+    ///
+    /// `make simulate-flaws` injects every bug.
     private static let plain: [Flaw] = [
         .ignoresReservations, .ignoresConstraints, .ignoresParallelism, .stopsOldTaskEarly,
         .noRestartDelay, .lowersDesiredState, .keepsTasksOfRemoved, .givesPortTwice,
@@ -44,14 +48,14 @@ import Testing
     ]
 
     @Test(arguments: plain)
-    func `a planted bug is found`(flaw: Flaw) {
+    func `detects an injected bug`(flaw: Flaw) {
         let found = (1...20 as ClosedRange<UInt64>).contains { seed in
             ScenarioRun(seed: seed, steps: 40, flaw: flaw).violation != nil
         }
         #expect(found, "\(flaw.rawValue)")
     }
 
-    @Test func `what somebody else finds wrong is told in few steps`() {
+    @Test func `shrinks a scenario that fails a custom predicate to a few steps`() {
         let story = Scenario(seed: 5, steps: 40)
         let isMending: (ScenarioStep) -> Bool = { step in
             if case .mendLinks = step.action { true } else { false }
@@ -64,7 +68,7 @@ import Testing
         #expect(short.nodes.count == 1)
     }
 
-    @Test func `what breaks a rule is told in few steps`() throws {
+    @Test func `shrinks a scenario that violates an invariant to a few steps`() throws {
         let flaw = Flaw.ignoresConstraints
         let long = try #require(
             (1...20 as ClosedRange<UInt64>).lazy

@@ -4,7 +4,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// What the docker command line makes of a swarm.
+/// Tests how the Docker CLI presents a swarm.
 @Suite struct CommandLineTests {
     private var random = SeededGenerator(seed: 21)
     private var store: Store
@@ -50,7 +50,8 @@ import Testing
         return task
     }
 
-    @Test mutating func `LIF-60 rows are named naturally, the newest of each place first`() {
+    @Test mutating func `LIF-60 sorts rows naturally by name, with each slot's newest task first`()
+    {
         let web = service("web")
         let agent = service("agent", mode: .global)
         let node = NodeID(using: &random)
@@ -67,7 +68,7 @@ import Testing
         #expect(rows.map(\.isHistory) == [false, false, true, false])
     }
 
-    @Test func `LIF-60 states, errors and ports in words`() {
+    @Test func `LIF-60 formats states, errors and ports`() {
         #expect(
             CommandLineWords.currentState(.running, since: .seconds(300))
                 == "Running 5 minutes ago"
@@ -95,11 +96,11 @@ import Testing
         (48 * 3_600, "2 days"), (14 * 86_400, "2 weeks"), (60 * 86_400, "2 months"),
         (730 * 86_400, "2 years"),
     ])
-    func `LIF-60 durations are in one unit`(seconds: Int, words: String) {
+    func `LIF-60 formats durations in a single unit`(seconds: Int, words: String) {
         #expect(CommandLineWords.humanDuration(.seconds(seconds)) == words)
     }
 
-    @Test mutating func `LIF-61 all tasks that are kept are listed`() {
+    @Test mutating func `LIF-61 lists all retained tasks`() {
         let web = service("web")
         let states: [(TaskState, TaskState)] = [
             (.running, .running), (.failed, .shutdown), (.rejected, .shutdown),
@@ -112,7 +113,7 @@ import Testing
         #expect(store.tasks(keptBy: filters).count == 4)
     }
 
-    @Test func `LIF-62 replicas, their limit, and what a job has completed`() {
+    @Test func `LIF-62 shows replica counts, the per-node limit and job completions`() {
         func text(
             _ mode: ServiceMode,
             _ counts: EngineServiceCounts,
@@ -134,7 +135,8 @@ import Testing
         #expect(text(.globalJob, job) == "1/2 (4/6 completed)")
     }
 
-    @Test mutating func `LIF-63 a command waits for the whole monitor period without a drop`()
+    @Test
+    mutating func `LIF-63 a command waits until replicas stay up for the whole monitor period`()
         throws
     {
         let web = service("web")
@@ -158,7 +160,7 @@ import Testing
         #expect(watch.look(at: web.id, in: store, now: at(12)) == .converged)
     }
 
-    @Test mutating func `LIF-63 tasks on nodes that are down, and old ones, do not count`() throws {
+    @Test mutating func `LIF-63 does not count outdated tasks or tasks on down nodes`() throws {
         let web = service("web", mode: .replicated(replicas: 1))
         let node = Node(
             id: NodeID(using: &random),

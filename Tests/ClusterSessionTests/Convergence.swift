@@ -2,37 +2,37 @@ package import Basics
 import SwarmModel
 package import SwarmStore
 
-/// How a command that waits finds out that a service is as it should be.
+/// Decides whether a service has converged, for a command that waits for it.
 ///
-/// Whoever waits looks every ``interval`` and tells it what there is.
+/// The caller polls every ``interval`` and passes in the current state.
 ///
 /// - Source: LIF-63.
 package struct Convergence: Sendable {
-    /// The time between two looks.
+    /// The polling interval.
     package static let interval = Duration.milliseconds(200)
 
     package enum Verdict: Hashable, Sendable {
-        /// Not all that should run do.
+        /// Some of the desired tasks are not running.
         case waiting(running: Int, wanted: Int)
-        /// All run; for how long they must still do so.
+        /// All tasks are running, and must keep running for the given duration.
         case verifying(Duration)
         case converged
-        /// The update or rollback stopped by itself, with its message.
+        /// The update or rollback paused itself, with the given message.
         case paused(String)
     }
 
-    /// Since when all has been well.
+    /// The time since which all tasks have been running.
     private var since: Moment?
 
     package init() {}
 
-    /// Looks at a service.
+    /// Checks the progress of a service.
     ///
     /// - Parameters:
-    ///   - id: the service; one that is gone waits for ever.
-    ///   - store: the cluster now.
-    ///   - now: the cluster's time.
-    /// - Returns: how far it is.
+    ///   - id: the service. A service that no longer exists never converges.
+    ///   - store: the current cluster state.
+    ///   - now: the current cluster time.
+    /// - Returns: the convergence status.
     package mutating func look(at id: ServiceID, in store: Store, now: Moment) -> Verdict {
         guard let service = store.service(id) else { return .waiting(running: 0, wanted: 0) }
         switch service.updateStatus?.state {
@@ -55,10 +55,10 @@ package struct Convergence: Sendable {
 
     private func message(of service: Service) -> String { service.updateStatus?.message ?? "" }
 
-    /// How many of a service's places are as they should be, and how many there should be.
+    /// Returns the number of converged slots and the desired number of slots.
     ///
-    /// Only tasks that are up to date and not on a node that is down count; of the tasks in one
-    /// place the one that is wanted least, then the one that has come least far.
+    /// Only up-to-date tasks count, and only if their node is not down. Within a slot, the task
+    /// with the lowest desired state counts, with ties going to the lowest current state.
     private static func progress(of service: Service, in store: Store) -> (Int, Int) {
         var filters = TaskFilters()
         filters.services = [service.id]

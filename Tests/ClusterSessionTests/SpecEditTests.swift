@@ -1,10 +1,10 @@
 import ClusterSession
 import Testing
 
-/// Specs that came back from an editor.
+/// Tests specs that were edited in an external editor.
 struct SpecEditTests {
     @Test(arguments: ["{\n}", "{\n}\n", "{\n}\r\n", "{\n}\n\n"])
-    func `how the last line ends is no change`(text: String) {
+    func `ignores a change in trailing line breaks`(text: String) {
         #expect(SpecEdit(before: "{\n}", edited: text).after == "{\n}")
         #expect(SpecEdit(before: "{\n}", edited: "\n").after.isEmpty)
     }

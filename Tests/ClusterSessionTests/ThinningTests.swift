@@ -5,7 +5,7 @@ import SwarmStore
 import Testing
 
 @Suite struct ThinningTests {
-    @Test func `the moments of a day lie wider apart the longer ago they are`() throws {
+    @Test func `the gaps between a day's snapshots grow with their age`() throws {
         var moments: [Moment] = []
         for second in 0..<86_400 {
             moments.append(.zero + .seconds(second))
@@ -20,12 +20,12 @@ import Testing
         for (earlier, later) in zip(moments, moments.dropFirst()) {
             let gap = (later - earlier).nanoseconds
             let age = (last - earlier).nanoseconds
-            // Half an hour of the last hour would be too much, of the last day it is fine.
+            // A half-hour gap is too long within the last hour, but acceptable within the last day.
             #expect(gap <= max(2_000_000_000, age / 2), "\(earlier) to \(later)")
         }
     }
 
-    @Test func `of a huge cluster no moment is kept that shares little with the next`() {
+    @Test func `drops a huge cluster's snapshot if it shares little with the next one`() {
         var random = SeededGenerator(seed: 1)
         let spec = ServiceSpec(
             name: "web",
@@ -54,11 +54,11 @@ import Testing
         #expect(keep(at: 3) == [0, 3])
     }
 
-    @Test func `the beginning and the present stay`() {
+    @Test func `always keeps the first and the latest snapshot`() {
         let moment = Moment.zero
         #expect(Thinning.leastMissed(of: []) == nil)
         #expect(Thinning.leastMissed(of: [moment, moment + .seconds(1)]) == nil)
-        // A clock that stands still.
+        // The clock does not advance.
         #expect(Thinning.leastMissed(of: [moment, moment, moment]) == 1)
         let moments = [0, 10, 20, 21, 30].map { moment + .seconds($0) }
         #expect(Thinning.leastMissed(of: moments) == 1)

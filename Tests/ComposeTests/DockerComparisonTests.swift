@@ -5,14 +5,14 @@ import ProgramKit
 import SwarmModel
 import Testing
 
-/// The docker command of this machine, asked for the same files.
+/// Compares skep with the installed `docker` command on the same files.
 @Suite(
     .serialized,
     .enabled(if: Installed.path(of: "docker") != nil, "SKIPPED: docker is not installed")
 )
 struct DockerComparisonTests {
     @Test(arguments: StackCases.names)
-    func `docker still sends what was recorded`(name: String) async throws {
+    func `docker still sends the recorded requests`(name: String) async throws {
         let (sent, said) = try await StandInEngine().deploy(
             StackCases.files(of: name),
             StackCases.environment(of: name)
@@ -21,7 +21,7 @@ struct DockerComparisonTests {
         #expect(answer.saysTheSame(as: try StackCases.recorded(name)), "\(answer)")
     }
 
-    /// Values that one reader or another takes for something else.
+    /// Values that different parsers interpret differently.
     private static let values = [
         "1", "-0", "007", "0o17", "0x1F", "1_000", "1e3", "1.50", ".5", "5.", "1e400", "~", "yes",
         "true", "2024-01-31", "2024-02-31", "1:30", "\"a b\"", "''", "<<", "a#b", "a #b",
@@ -41,7 +41,7 @@ struct DockerComparisonTests {
     ]
 
     @Test(arguments: UInt64(1)...30)
-    func `what docker makes of odd values, or refuses, so does skep`(seed: UInt64) async throws {
+    func `skep accepts and rejects unusual values as docker does`(seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
         let folder = try ScratchFolder("stack")
         var files: [String] = []

@@ -3,7 +3,7 @@ import Compose
 import SwarmModel
 import Testing
 
-/// By the rules of `docker compose`.
+/// Loads the text with the rules of `docker compose`.
 private func load(
     _ text: String,
     environment: [String: String] = [:],
@@ -48,14 +48,14 @@ private func refusal(
         ("${S}:80${S:-x}", "sss:80sss"), ("${U:-${S:?no}}", "sss"), ("${S:-${U:?no}}", "sss"),
         ("", ""), ("$s", ""),
     ])
-    func `templates give what docker compose makes of them`(template: String, expected: String) {
+    func `interpolates templates as docker compose does`(template: String, expected: String) {
         #expect(result(template) == expected)
     }
 
     @Test(arguments: [
         "${", "${}", "${S", "${1}", "${S:=x}", "${S B}", "${é}", "${S/-x}", "${U:-${S}", "${U-${}",
     ])
-    func `malformed templates are refused`(template: String) {
+    func `rejects malformed templates`(template: String) {
         #expect(
             result(template)
                 == "a.yml:4: invalid interpolation format for services.web.command[0]: "
@@ -63,7 +63,7 @@ private func refusal(
         )
     }
 
-    @Test func `a required variable that is missing is named with its reason`() {
+    @Test func `reports a missing required variable with its message`() {
         #expect(
             result("${U:?set it}")
                 == "a.yml:4: error while interpolating services.web.command[0]: "
@@ -73,12 +73,12 @@ private func refusal(
         #expect(result("${E:?${S}}").hasSuffix("required variable E is missing a value: sss"))
     }
 
-    @Test func `defaults within defaults end somewhere`() {
+    @Test func `limits the nesting depth of defaults`() {
         let nested = String(repeating: "${U:-", count: 200) + String(repeating: "}", count: 200)
         #expect(result(nested).contains("invalid interpolation format"))
     }
 
-    @Test func `variables cannot blow a file up`() throws {
+    @Test func `limits the size of a file after interpolation`() throws {
         let big = String(repeating: "x", count: 100_000)
         let many = String(repeating: "$B", count: 100)
         #expect(
@@ -92,7 +92,7 @@ private func refusal(
         #expect(error?.message.hasSuffix("longer than 4194304 characters") == true)
     }
 
-    @Test func `keys are not touched, and unset variables are told once`() throws {
+    @Test func `does not interpolate keys and warns once per unset variable`() throws {
         let stack = try load(
             service("labels: {$S: $S}\nhostname: $A$B\nuser: $A"),
             environment: Self.environment
@@ -106,7 +106,7 @@ private func refusal(
         )
     }
 
-    @Test func `a text that stands for a number or a boolean is read as such afterwards`() throws {
+    @Test func `parses interpolated strings as numbers or booleans where needed`() throws {
         let stack = try load(
             service("tty: ${T}\ndeploy:\n  replicas: \"${N:-3}\"\nports:\n  - \"${P}:80\""),
             environment: ["T": "yes", "P": "8080"]
@@ -121,7 +121,7 @@ private func refusal(
     }
 
     @Test(arguments: UInt64(1)...50)
-    func `text without a dollar sign is not changed`(seed: UInt64) throws {
+    func `leaves text without a dollar sign unchanged`(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let alphabet = Array("abc {}:-?+.'\\/_#")
         let length = Int.random(in: 0...40, using: &random)
@@ -131,7 +131,7 @@ private func refusal(
 }
 
 @Suite struct EnvironmentFileTests {
-    @Test func `the .env file knows comments, quotes, export and variables`() throws {
+    @Test func `the .env file supports comments, quotes, export and variables`() throws {
         let dotEnv = """
             # comment
             A=1 # two
@@ -162,7 +162,7 @@ private func refusal(
         )
     }
 
-    @Test func `the environment goes before the .env file`() throws {
+    @Test func `the environment overrides the .env file`() throws {
         let stack = try load(
             service("hostname: $H-$I"),
             environment: ["H": "outside"],
@@ -178,12 +178,12 @@ private func refusal(
         ("A=${", ".env:1: invalid variable in \"${\""),
         ("A=${B:?why}", ".env:1: required variable B is missing a value: why"),
     ])
-    func `faults of the .env file have a line`(text: String, expected: String) {
+    func `errors in the .env file include the line number`(text: String, expected: String) {
         let error = #expect(throws: ComposeError.self) { try load(service(""), dotEnv: text) }
         #expect(error?.message == expected)
     }
 
-    @Test func `env_file gives values, environment goes over them, what is empty looks outside`()
+    @Test func `environment overrides env_file, and empty values come from the host`()
         throws
     {
         let stack = try load(
@@ -201,7 +201,7 @@ private func refusal(
         )
     }
 
-    @Test func `an env_file that is missing or wrong is named`() {
+    @Test func `reports a missing or invalid env_file by name`() {
         #expect(
             refusal(service("env_file: no.env"))
                 == "a.yml:4: open /project/no.env: no such file or directory"

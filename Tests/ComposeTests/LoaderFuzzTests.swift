@@ -3,14 +3,14 @@ import Compose
 import SwarmModel
 import Testing
 
-/// Random damage never crashes the loader: it gives a stack or says what is wrong.
+/// Checks that random corruption never crashes the loader, which must return a stack or an error.
 @Suite struct LoaderFuzzTests {
     private static let samples = [
         "todo-list/v5.yml", "numbers/prod-full.yml", "image-gallery/docker-compose.yml",
         "demo/numbers.yml",
     ]
 
-    /// Pieces that mean something to YAML, Compose or the interpolation.
+    /// Fragments that have a special meaning in YAML, Compose or interpolation.
     private static let pieces = [
         ":", "- ", "[", "]", "{", "}", "*a", "&a ", "<<: *a\n", "!reset ", "!override ", "${", "$$",
         "${A:-", "}", "\"", "'", "|\n", "\n", "\n  ", "\t", "#", "? ", "---\n", "null", "0x1F",
@@ -20,7 +20,7 @@ import Testing
     ]
 
     @Test(arguments: UInt64(1)...150)
-    func `random edits give a stack or a reason`(seed: UInt64) throws {
+    func `random edits produce a stack or an error`(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let path = Self.samples[Int(seed) % Self.samples.count]
         let clean = try Repository.bytes("stacks/\(path)")

@@ -3,7 +3,7 @@ import Compose
 import Foundation
 import SwarmModel
 
-/// The texts as the files `a.yml`, `b.yml` and so on, in the folder `/project`.
+/// Returns the texts as the files `a.yml`, `b.yml` and so on, in the directory `/project`.
 private func input(
     _ texts: [String],
     rules: StackRules,
@@ -19,7 +19,7 @@ private func input(
     )
 }
 
-/// Loads texts by the rules of `docker stack deploy`, if no others are named.
+/// Loads the texts, by default with the rules of `docker stack deploy`.
 func load(
     _ texts: String...,
     rules: StackRules = .stack,
@@ -36,12 +36,12 @@ func load(
     }
 }
 
-/// The one file that texts amount to by the rules of `docker compose`.
+/// Returns the single file that results from merging the texts as `docker compose` does.
 func config(_ texts: String...) throws(ComposeError) -> String {
     try ComposeLoader.config(input(texts, rules: .compose, environment: [:], dotEnv: nil))
 }
 
-/// The message with which the texts are refused; says so if they are not.
+/// Returns the error message for the texts, or "it is accepted" if they load.
 func refusal(
     _ texts: String...,
     rules: StackRules = .stack,
@@ -62,7 +62,7 @@ func refusal(
     }
 }
 
-/// A file with one service `web` that has an image and the given lines.
+/// Returns a file with a single service, `web`, that has an image and the given lines.
 func service(_ lines: String, top: String = "") -> String {
     let indented = lines.split(separator: "\n", omittingEmptySubsequences: false)
     return "services:\n  web:\n    image: web:1\n"
@@ -70,7 +70,7 @@ func service(_ lines: String, top: String = "") -> String {
 }
 
 extension ComposeStack {
-    /// The spec of a service, `web` if no other is named, without the labels that a stack gives.
+    /// Returns the spec of a service (`web` by default) without the stack labels.
     func spec(_ name: String = "web") -> ServiceSpec? {
         guard let index = services.firstIndex(where: { $0.name == name }),
             var spec = specs()?[index]
@@ -83,7 +83,9 @@ extension ComposeStack {
 
     var container: ContainerSpec? { spec()?.task.container }
 
-    /// The specs of all services; what they refer to is given an id when it is asked for.
+    /// Returns the specs of all services.
+    ///
+    /// Referenced objects get their IDs on demand.
     func specs(of name: String = "s") -> [ServiceSpec]? {
         var resolver = StackResolver()
         var random = SeededGenerator(seed: 1)
@@ -104,7 +106,7 @@ extension ComposeStack {
         }
     }
 
-    /// All that a deployment would ask for, as text.
+    /// Returns all the requests that a deployment would send, as text.
     func sent() throws -> String {
         let requests = try requests(of: StackName("s")) { "id-of-\($0)" }
         return try requests.map { "\($0.path) \(try OrderedJSON.compact($0.body))" }
@@ -112,7 +114,7 @@ extension ComposeStack {
     }
 }
 
-/// The project's own files, beside the tests.
+/// Reads files from the repository that contains the tests.
 enum Repository {
     static func bytes(_ path: String) throws -> [UInt8] {
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()

@@ -2,9 +2,10 @@ import Compose
 import SwarmModel
 import Testing
 
-/// How `docker compose` merges: the Compose Specification, chapter "Merge and override", rule by rule.
+/// Tests `docker compose` merging against each rule in the "Merge and override" chapter of the
+/// Compose Specification.
 @Suite struct MergeTests {
-    /// The lines of the service `web` of the merged file, without its image.
+    /// Returns the lines of the `web` service in the merged file, without its image.
     private func merged(_ base: String, _ override: String) throws(ComposeError) -> String {
         let merged = try config(service(base, top: Self.top), service(override))
         let lines = merged.split(separator: "\n").map(String.init)
@@ -207,7 +208,7 @@ import Testing
             "x-a:\n  b: 1\n  e: 2\nx-c:\n  - f"
         ),
     ])
-    func `two files become one`(
+    func `merges two files`(
         rule: String,
         base: String,
         override: String,
@@ -216,7 +217,7 @@ import Testing
         #expect(try merged(base, override) == expected, "\(rule)")
     }
 
-    @Test func `three files are merged in their order`() throws {
+    @Test func `merges three files in order`() throws {
         let stack = try load(
             service("user: a\nhostname: a"),
             service("user: b\ntty: true"),
@@ -228,7 +229,7 @@ import Testing
         #expect(stack.container?.tty == true)
     }
 
-    @Test func `an override may speak of a service without naming its image`() throws {
+    @Test func `an override can change a service without specifying its image`() throws {
         let stack = try load(
             service(""),
             "services: {web: {user: u}, api: {image: api:1}}",
@@ -265,7 +266,7 @@ import Testing
         #expect(objects.configs.map(\.data) == [Array("later".utf8)])
     }
 
-    @Test func `pools of addresses are one by their subnet`() throws {
+    @Test func `merges address pools by subnet`() throws {
         let merged = try config(
             service("", top: "networks: {n: {ipam: {config: [{subnet: 10.1.0.0/16}]}}}"),
             "networks: {n: {ipam: {config: [{subnet: 10.1.0.0/16}, {subnet: 10.2.0.0/16}]}}}"
@@ -273,7 +274,7 @@ import Testing
         #expect(merged.split(separator: "\n").count { $0.contains("subnet") } == 2)
     }
 
-    @Test func `faults are told in the file they are written in`() {
+    @Test func `reports an error in the file that contains it`() {
         #expect(
             refusal(service(""), service("hostname: [a]"), rules: .compose)
                 == "b.yml:4: services.web.hostname: expected a text, found a list"

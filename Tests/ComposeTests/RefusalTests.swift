@@ -2,7 +2,8 @@ import Compose
 import SwarmModel
 import Testing
 
-/// What `docker stack deploy` refuses is refused, with the place, docker's words, and a way out.
+/// Files that `docker stack deploy` rejects are rejected with the location, Docker's message and a
+/// suggested fix.
 @Suite struct RefusalTests {
     @Test(arguments: [
         ("colour: red", "4: services.web Additional property colour is not allowed"),
@@ -77,7 +78,7 @@ import Testing
         ),
         ("env_file: none.env", "4: open /project/none.env: no such file or directory"),
     ])
-    func `a service's fault is told with its line`(lines: String, expected: String) {
+    func `reports an error in a service with its line number`(lines: String, expected: String) {
         #expect(refusal(service(lines)) == "a.yml:" + expected)
     }
 
@@ -110,7 +111,7 @@ import Testing
             "1: open /project/page.html: no such file or directory"
         ),
     ])
-    func `so is one beside the services`(top: String, expected: String) {
+    func `reports a top-level error with its line number`(top: String, expected: String) {
         #expect(refusal(top + service("")) == "a.yml:" + expected)
     }
 
@@ -119,7 +120,7 @@ import Testing
         ("price in $", "price in $"), ("${}", "${}"), ("${NAME", "${NAME"),
         ("${A?say it}", "required variable A is missing a value: say it"),
     ])
-    func `a bad variable is told as docker does`(text: String, template: String) {
+    func `reports an invalid variable as docker does`(text: String, template: String) {
         #expect(
             refusal(service("hostname: '\(text)'"))
                 == "a.yml:4: invalid interpolation format for services.web.hostname: \"\(template)\"; "
@@ -127,7 +128,7 @@ import Testing
         )
     }
 
-    @Test func `files must agree on their version`() {
+    @Test func `all files must have the same version`() {
         #expect(
             refusal("version: '3.7'\n" + service(""), service(""))
                 == "b.yml:1: version mismatched between two composefiles : 3.7 and 3.13"
@@ -135,9 +136,9 @@ import Testing
     }
 }
 
-/// The two ways to read files, and what is said about the one that was taken.
+/// Tests the two rule sets for loading files, and the warnings that each one produces.
 @Suite struct StackRulesTests {
-    @Test func `docker stack deploy does not read a .env, and what it would have set is named`()
+    @Test func `stack rules ignore .env and warn about the variables it would set`()
         throws
     {
         let text = service("hostname: ${HOST}-${OTHER}")
@@ -161,7 +162,7 @@ import Testing
         #expect(composed.warnings.map(\.message) == [".env is read, as by docker compose"])
     }
 
-    @Test func `the two merge ports, commands and health checks each in their own way`() throws {
+    @Test func `the two rule sets merge ports, commands and health checks differently`() throws {
         let base = service("ports: ['80:80', '80:80/udp']\nhealthcheck: {test: [CMD, a]}")
         let other = service("ports: ['81:81']\nhealthcheck: {test: [b]}")
         let stack = try load(base, other)
@@ -172,7 +173,7 @@ import Testing
         #expect(composed.container?.healthCheck?.test == ["b"])
     }
 
-    @Test func `tags for docker compose are taken for nothing, which is said`() throws {
+    @Test func `stack rules ignore docker compose tags with a warning`() throws {
         let (base, other) = (service("ports: ['80:80']"), service("ports: !override ['81:81']"))
         let stack = try load(base, other)
         #expect(stack.spec()?.endpoint?.ports.map(\.publishedPort) == [80, 81])
@@ -186,12 +187,12 @@ import Testing
         #expect(composed.spec()?.endpoint?.ports.map(\.publishedPort) == [81])
     }
 
-    @Test func `docker compose takes a name, and numbers in quotes`() throws {
+    @Test func `compose rules accept a top-level name and quoted numbers`() throws {
         let text = service("deploy: {replicas: \"2\"}", top: "name: shop\n")
         #expect(try load(text, rules: .compose).spec()?.mode == .replicated(replicas: 2))
     }
 
-    @Test func `paths of the one file are as seen from anywhere`() throws {
+    @Test func `resolves relative paths in the merged file`() throws {
         let merged = try config(
             service(
                 "env_file: a.env\nvolumes: ['./b:/b', '/c/:/c', 'data:/d', '~/e:/e']",

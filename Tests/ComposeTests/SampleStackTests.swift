@@ -3,7 +3,7 @@ import Compose
 import SwarmModel
 import Testing
 
-/// The files in `stacks/`: all of them load, merge and convert.
+/// Checks that every file in `stacks/` loads, merges and converts.
 @Suite struct SampleStackTests {
     static let combinations: [[String]] =
         (1...6).map { ["todo-list/v\($0).yml"] } + [
@@ -18,7 +18,7 @@ import Testing
             ["image-gallery/docker-compose.yml", "demo/image-gallery.yml"],
         ] + numbers
 
-    /// As the notes merge them, section by section of chapter 14.
+    /// The file combinations that each section of chapter 14 of the notes merges.
     static let numbers: [[String]] = [
         ["prod"],
         ["prod", "prod-healthcheck", "v2"],
@@ -42,7 +42,7 @@ import Testing
     }
 
     @Test(arguments: combinations)
-    func `by the rules of docker compose, docker stack deploy could take what they amount to`(
+    func `files merged with compose rules are valid for docker stack deploy`(
         paths: [String]
     ) throws {
         let merged = try Repository.stack(paths, rules: .compose)
@@ -58,13 +58,13 @@ import Testing
         #expect(try again.sent() == merged.sent())
     }
 
-    @Test func `the whole of production is the sum of its parts`() throws {
+    @Test func `the full production file equals its parts merged`() throws {
         let parts = Self.numbers[4].dropLast().map(\.self) + ["numbers/v5.yml"]
         let whole = try Repository.stack(Self.numbers[5])
         #expect(try Repository.stack(parts).sent() == whole.sent())
     }
 
-    @Test func `the to-do list keeps its database where the disk is`() throws {
+    @Test func `the to-do list places its database on the node with the storage label`() throws {
         let stack = try Repository.stack(["todo-list/v5.yml"])
         #expect(
             stack.spec("todo-db")?.task.placement.constraints == ["node.labels.storage == raid"]
@@ -72,7 +72,7 @@ import Testing
         #expect(stack.spec("todo-db")?.task.container.mounts.map(\.source) == ["s_todo-db-data"])
     }
 
-    @Test func `version 5 of the numbers is mended by a setting`() throws {
+    @Test func `an environment variable fixes version 5 of the numbers app`() throws {
         let bad = try Repository.stack(Self.numbers[4]).spec("numbers-api")
         let good = try Repository.stack(Self.numbers[5]).spec("numbers-api")
         #expect(bad?.task.container.image == "diamol/numbers-api:v5")
@@ -93,7 +93,7 @@ import Testing
         )
     }
 
-    @Test func `the README names every image, and no other`() throws {
+    @Test func `the README lists exactly the images in use`() throws {
         let readme = String(decoding: try Repository.bytes("stacks/README.md"), as: UTF8.self)
         let listed = readme.split(separator: "\n").filter { $0.hasPrefix("    diamol/") }
             .map { String($0.dropFirst(4)) }
@@ -108,7 +108,7 @@ import Testing
         #expect(listed == used.sorted())
     }
 
-    @Test func `the merged production file is this one`() throws {
+    @Test func `the merged production file matches the expected text`() throws {
         let input = try Repository.input(Self.numbers[5], .compose)
         #expect(
             try ComposeLoader.config(input) == """

@@ -22,7 +22,7 @@ import Testing
         )
     }
 
-    @Test func `ports are read in all their forms`() throws {
+    @Test func `parses every port syntax`() throws {
         #expect(try ports("[80]") == [port(0, 80)])
         #expect(try ports("['8080:80']") == [port(8080, 80)])
         #expect(try ports("['8080:80/UDP']") == [port(8080, 80, .udp)])
@@ -37,14 +37,14 @@ import Testing
         )
     }
 
-    @Test func `a service does not publish all ports there are`() {
+    @Test func `limits the number of ports in a service`() {
         #expect(
             refusal(service("ports: ['1-60000:1-60000', '1-60000:1-60000/udp']"))
                 == "a.yml:4: more than 100000 ports"
         )
     }
 
-    @Test func `ports are in order of the published one`() throws {
+    @Test func `sorts ports by published port`() throws {
         #expect(
             try ports("['90:1', '80:2', '80:1', '80:1/udp']")
                 == [port(80, 2), port(80, 1), port(80, 1, .udp), port(90, 1)]
@@ -58,7 +58,7 @@ import Testing
             ("'' \"\"", ["", ""]), ("\"a\\\"b\"", ["a\"b"]), ("  a\t b ", ["a", "b"]),
         ] as [(String, [String])]
     )
-    func `command lines are split as docker splits them`(line: String, words: [String]) throws {
+    func `splits command lines as docker does`(line: String, words: [String]) throws {
         let quoted = line.replacing("'", with: "''")
         let stack = try load(service("command: '\(quoted)'\nentrypoint: '\(quoted)'"))
         #expect(stack.container?.args == words)
@@ -77,7 +77,7 @@ import Testing
     }
 
     @Test(arguments: ["1x", "M", "-1", "1ib", "1kbb", "0x10", "", "1e400"])
-    func `what is no size is refused`(written: String) {
+    func `rejects an invalid size`(written: String) {
         let text = service("deploy:\n  resources:\n    limits: {memory: '\(written)'}")
         #expect(refusal(text, rules: .compose).contains("is no size"))
     }
@@ -89,19 +89,19 @@ import Testing
             ("'0.000000001'", 1), ("'2.'", 2_000_000_000),
         ] as [(String, Int64)]
     )
-    func `cpus may be a text or a number`(written: String, expected: Int64) throws {
+    func `cpus can be a string or a number`(written: String, expected: Int64) throws {
         let text = service("deploy:\n  resources:\n    limits: {cpus: \(written)}")
         let stack = try load(text, rules: .compose)
         #expect(stack.spec()?.task.resources.limits.nanoCPUs == expected)
     }
 
     @Test(arguments: ["'0.0000000001'", "'1/3'", "'.'", "''", "half"])
-    func `what is no number of cores is refused`(written: String) {
+    func `rejects an invalid cpus value`(written: String) {
         let text = service("deploy:\n  resources:\n    limits: {cpus: \(written)}")
         #expect(refusal(text, rules: .compose).contains("is no number of cores"))
     }
 
-    @Test func `everything of deploy arrives in the spec`() throws {
+    @Test func `converts all deploy settings to the spec`() throws {
         let stack = try load(
             service(
                 """
@@ -178,7 +178,7 @@ import Testing
         )
     }
 
-    @Test func `what is not said stays unsaid`() throws {
+    @Test func `omitted settings stay unset`() throws {
         let spec = try #require(try load(service("")).spec())
         var task = TaskSpec(container: ContainerSpec(image: "web:1"), networks: spec.task.networks)
         task.container.privileges = Privileges()
@@ -186,7 +186,7 @@ import Testing
         #expect(spec.task.blocks == [.resources, .placement])
     }
 
-    @Test func `modes are read`() throws {
+    @Test func `parses service modes`() throws {
         func mode(_ text: String) throws -> ServiceMode? {
             try load(service("deploy: {\(text)}")).spec()?.mode
         }
@@ -199,7 +199,7 @@ import Testing
         )
     }
 
-    @Test func `the container's settings arrive in the spec`() throws {
+    @Test func `converts container settings to the spec`() throws {
         let stack = try load(
             service(
                 """
@@ -263,7 +263,7 @@ import Testing
         )
     }
 
-    @Test func `a health check can be switched off`() throws {
+    @Test func `a health check can be disabled`() throws {
         let off = try load(service("healthcheck: {disable: true}")).container?.healthCheck
         #expect(off == HealthConfig(test: ["NONE"]))
         #expect(
@@ -280,7 +280,7 @@ import Testing
             ("on-failure:3", RestartPolicy(condition: .onFailure, maxAttempts: 3)),
         ] as [(String, RestartPolicy?)]
     )
-    func `docker falls back to restart, though it says it does not`(
+    func `falls back to restart, which docker does despite its warning`(
         written: String,
         expected: RestartPolicy?
     ) throws {
@@ -289,7 +289,7 @@ import Testing
         #expect(both.spec()?.task.restart == RestartPolicy(delay: .seconds(1)))
     }
 
-    @Test func `mounts are read in all their forms`() throws {
+    @Test func `parses every mount syntax`() throws {
         let stack = try load(
             service(
                 """

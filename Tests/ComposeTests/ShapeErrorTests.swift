@@ -2,7 +2,7 @@ import Basics
 import Compose
 import Testing
 
-/// What is told of files that are read by the rules of `docker compose`.
+/// Tests the errors for files that are loaded with the rules of `docker compose`.
 @Suite struct ShapeErrorTests {
     private func refusal(_ texts: String...) -> String {
         texts.count == 1
@@ -10,7 +10,7 @@ import Testing
             : ComposeTests.refusal(texts[0], texts[1], rules: .compose)
     }
 
-    @Test func `the slip of the notes is told with the key that was meant`() {
+    @Test func `suggests the intended key for the typo in the notes`() {
         let v4 = """
             version: "3.7"
             services:
@@ -182,7 +182,7 @@ import Testing
         ("configs: [site]", "4: service web: undefined config \"site\""),
         ("secrets:\n  - source: pw", "5: service web: undefined secret \"pw\""),
     ])
-    func `a service's fault is told with its line`(lines: String, expected: String) {
+    func `reports an error in a service with its line number`(lines: String, expected: String) {
         #expect(refusal(service(lines)) == "a.yml:" + expected)
     }
 
@@ -240,11 +240,11 @@ import Testing
             "1: `include` is for Compose alone; docker stack deploy does not know it"
         ),
     ])
-    func `a fault outside the services is told with its line`(text: String, expected: String) {
+    func `reports a top-level error with its line number`(text: String, expected: String) {
         #expect(refusal(text) == "a.yml:" + expected)
     }
 
-    @Test func `an undefined name comes with the one that was meant`() {
+    @Test func `suggests a similar name for an undefined name`() {
         #expect(
             refusal(service("networks: [app_net]", top: "networks: {app-net: }"))
                 == "a.yml:4: service web: undefined network \"app_net\"; did you mean `app-net`?"
@@ -259,7 +259,7 @@ import Testing
         #expect(try load(service("networks: [default]"), rules: .compose).services.count == 1)
     }
 
-    @Test func `versions must agree, and may be left out`() throws {
+    @Test func `versions are optional but must match`() throws {
         let (old, new) = ("version: '3.7'\n" + service(""), "version: '3.8'\n" + service(""))
         #expect(
             refusal(old, new)
@@ -274,7 +274,7 @@ import Testing
         }
     }
 
-    @Test func `x- keys are welcome everywhere`() throws {
+    @Test func `accepts x- keys at every level`() throws {
         let text = service(
             "x-a: [1, {b: c}]\ndeploy:\n  x-b: 1\nhealthcheck:\n  x-c: {}\nports:\n  - {target: 1, x-d: 2}",
             top: "x-e: &e 1\nnetworks:\n  n: {x-f: 1}\n"
@@ -282,7 +282,7 @@ import Testing
         #expect(try load(text, rules: .compose).services.count == 1)
     }
 
-    @Test func `what docker skips is skipped, with docker's words`() throws {
+    @Test func `ignores the settings that docker ignores, with docker's warnings`() throws {
         let stack = try load(
             service(
                 """
@@ -326,7 +326,7 @@ import Testing
             (String(repeating: "a", count: 1000), ["a"], nil),
         ] as [(String, [String], String?)]
     )
-    func `the nearest word is found, unless it is far`(
+    func `finds the nearest word unless it is too different`(
         word: String,
         words: [String],
         expected: String?

@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct StackCaseTests {
     @Test(arguments: StackCases.names)
-    func `a stack file becomes what docker sends for it`(name: String) throws {
+    func `converts a stack file to the requests that docker sends`(name: String) throws {
         let sent = try StackCases.sent(
             StackCases.files(of: name),
             StackCases.environment(of: name)
@@ -28,7 +28,7 @@ import Testing
     }
 
     @Test(arguments: StackCases.names)
-    func `the same file in another encoding, or with other line ends, is the same stack`(
+    func `the encoding and line endings of a file do not change the stack`(
         name: String
     ) throws {
         let (files, environment) = (StackCases.files(of: name), StackCases.environment(of: name))
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func `what the cluster gets is read from what docker sends`() throws {
+    @Test func `derives the cluster's objects from the requests that docker sends`() throws {
         let files = StackCases.files(of: "objects")
         let input = ComposeInput(
             files: try files.map { SourceFile(path: $0, bytes: try StackCases.bytes($0)) }

@@ -3,10 +3,10 @@ import Foundation
 import ProgramKit
 import SwarmModel
 
-/// Stack files beside the tests, each with what `docker stack deploy` sends for it.
+/// Stack file fixtures, each with the requests that `docker stack deploy` sends for it.
 ///
-/// `NAME.yaml` comes first, then `NAME.over1.yaml` and so on; `NAME.env` has the variables, and
-/// `NAME.json` is docker's answer, in which `/stacks` stands for the folder.
+/// `NAME.yaml` is loaded first, then `NAME.over1.yaml` and so on. `NAME.env` holds the variables.
+/// `NAME.json` holds Docker's requests, with `/stacks` as a placeholder for the directory.
 enum StackCases {
     static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("Cases").path
@@ -38,13 +38,13 @@ enum StackCases {
         return environment
     }
 
-    /// What docker sends, as it was recorded.
+    /// Returns the recorded requests that Docker sends.
     static func recorded(_ name: String) throws -> JSONValue {
         let text = String(decoding: try bytes("\(folder)/\(name).json"), as: UTF8.self)
         return try JSONValue(bytes: Array(text.replacing("/stacks", with: folder).utf8))
     }
 
-    /// What skep would send for files that `change` has gone over.
+    /// Returns the requests that skep would send after applying `change` to each file.
     static func sent(
         _ files: [String],
         _ environment: [String: String],

@@ -4,7 +4,7 @@ import SwarmModel
 import Testing
 
 @Suite struct StackConversionTests {
-    /// The file of the recorded `docker stack deploy -c stack.yml demo`.
+    /// The file used in the recording of `docker stack deploy -c stack.yml demo`.
     static let demo = """
         version: "3.8"
         services:
@@ -59,7 +59,7 @@ import Testing
 
     private func demo() throws -> ComposeStack { try load(Self.demo, files: Self.files) }
 
-    @Test func `objects get the names and labels of the recording`() throws {
+    @Test func `object names and labels match the recording`() throws {
         let stack = try StackName("demo")
         let objects = try demo().objects(of: stack)
         let namespace = ["com.docker.stack.namespace": "demo"]
@@ -86,7 +86,7 @@ import Testing
         )
     }
 
-    @Test func `the replicated service is the recorded one`() throws {
+    @Test func `the replicated service matches the recording`() throws {
         let spec = try demo().serviceSpecs(of: try StackName("demo"), resolver: resolver)[1]
         #expect(spec.name == "demo_web")
         #expect(
@@ -142,7 +142,7 @@ import Testing
         )
     }
 
-    @Test func `the global service is the recorded one`() throws {
+    @Test func `the global service matches the recording`() throws {
         let spec = try demo().serviceSpecs(of: try StackName("demo"), resolver: resolver)[0]
         var expected = ServiceSpec(
             name: "demo_tick",
@@ -165,7 +165,7 @@ import Testing
         #expect(spec == expected)
     }
 
-    @Test func `a service without networks joins the default one`() throws {
+    @Test func `a service without networks joins the default network`() throws {
         let stack = try StackName("s")
         #expect(try load(service("")).objects(of: stack).networks.map(\.name) == ["s_default"])
         let named = try load(service("", top: "networks: {default: {name: mine, driver: bridge}}"))
@@ -207,7 +207,7 @@ import Testing
         #expect(container.mounts[1].volumeDriver == DriverSpec(name: "nfs"))
     }
 
-    @Test func `an image without a tag gets one, its label does not`() throws {
+    @Test func `adds the default tag to an image but not to its label`() throws {
         var random = SeededGenerator(seed: 1)
         let resolver = StackResolver(networks: ["s_default": NetworkID(using: &random)])
         let text = "services: {web: {image: diamol/ch06-todo-list}}"
@@ -216,7 +216,7 @@ import Testing
         #expect(spec.labels["com.docker.stack.image"] == "diamol/ch06-todo-list")
     }
 
-    @Test func `what the resolver does not know is named`() throws {
+    @Test func `reports an unresolved reference by name`() throws {
         let stack = try load(service("secrets: [s]", top: "secrets: {s: {external: true}}"))
         var random = SeededGenerator(seed: 1)
         let networks = ["x_default": NetworkID(using: &random)]

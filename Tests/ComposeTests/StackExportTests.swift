@@ -4,7 +4,7 @@ import SwarmModel
 import Testing
 
 @Suite struct StackExportTests {
-    /// What a stack comes to on a cluster whose objects have ids by their names.
+    /// Returns the specs of a stack on a cluster where object IDs are derived from names.
     private func specs(of stack: ComposeStack) throws -> StackSpecs {
         let name = try StackName("shop")
         let objects = stack.objects(of: name)
@@ -34,7 +34,7 @@ import Testing
     }
 
     @Test(arguments: StackCases.names)
-    func `what is written deploys the same, or is said not to`(name: String) throws {
+    func `an exported file deploys the same specs or produces a warning`(name: String) throws {
         let sources = try StackCases.files(of: name).map {
             SourceFile(path: $0, bytes: try StackCases.bytes($0))
         }
@@ -58,7 +58,7 @@ import Testing
         #expect(after.configs.allSatisfy { before.configs[$0.key] == $0.value })
         #expect(after.services.map(\.name) == before.services.map(\.name))
         for (old, new) in zip(before.services, after.services) {
-            // A block with nothing in it asks for nothing.
+            // An empty block has no effect.
             let differences = SpecDifference.between(old, new).filter { $0.old != "{}" }
             let isWarnedOf = export.warnings.contains { $0.hasPrefix(old.name + ":") }
             #expect(differences.isEmpty != isWarnedOf, "\(old.name): \(differences)")

@@ -5,9 +5,9 @@ import ProgramKit
 import SwarmModel
 import Synchronization
 
-/// The manager of an empty swarm that the docker command talks to.
+/// A fake manager of an empty swarm, for the `docker` command to connect to.
 ///
-/// It writes down what it is asked to make, and runs nothing. External objects are taken to exist.
+/// It records create requests and runs no tasks. External objects are assumed to exist.
 final class StandInEngine: Sendable {
     private let folder: ScratchFolder
     private let socket: Int32
@@ -50,7 +50,8 @@ final class StandInEngine: Sendable {
 
     /// Deploys files as the stack `shop`.
     ///
-    /// - Returns: what docker sent, in order of kinds and names; `nil` if it refused, with its words.
+    /// - Returns: Docker's requests, sorted by kind and name (`nil` if Docker rejected the files),
+    ///   and Docker's output.
     func deploy(
         _ files: [String],
         _ environment: [String: String]
@@ -106,7 +107,7 @@ final class StandInEngine: Sendable {
         let body: [UInt8]
     }
 
-    /// The first request, once it has arrived as a whole, and how many bytes it has.
+    /// Returns the first request and its length in bytes, or `nil` if it is incomplete.
     private static func request(in bytes: [UInt8]) -> (Request, Int)? {
         let text = String(decoding: bytes, as: UTF8.self)
         guard let end = text.firstRange(of: "\r\n\r\n") else { return nil }

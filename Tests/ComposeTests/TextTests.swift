@@ -18,19 +18,19 @@ import Testing
         }
     }
 
-    @Test func `files are read in UTF-8 and UTF-16, with and without a mark`() throws {
+    @Test func `reads UTF-8 and UTF-16 files, with or without a byte order mark`() throws {
         #expect(try hostname(Array(Self.plain.utf8)) == "bär")
         #expect(try hostname([0xEF, 0xBB, 0xBF] + Self.plain.utf8) == "bär")
         #expect(try hostname(wide(Self.plain, lowByteFirst: true)) == "bär")
         #expect(try hostname(wide(Self.plain, lowByteFirst: false)) == "bär")
     }
 
-    @Test func `lines may end as on Windows`() throws {
+    @Test func `accepts Windows line endings`() throws {
         let text = Self.plain.replacing("\n", with: "\r\n")
         #expect(try hostname(Array(text.utf8)) == "bär")
     }
 
-    @Test func `a broken encoding is named with its line`() {
+    @Test func `reports invalid encoding with its line number`() {
         let cases: [([UInt8], String)] = [
             (Array("a: 1\nb: ".utf8) + [0xC3, 0x28], "a.yml:2: the file is not valid UTF-8"),
             ([0xFF, 0xFE, 0x61], "a.yml:1: the file is not valid UTF-16"),
@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `control characters and huge files are refused`() {
+    @Test func `rejects control characters and oversized files`() {
         #expect(refusal("a: 1\nb: \u{1}") == "a.yml:2:1: yaml: control characters are not allowed")
         let error = #expect(throws: ComposeError.self) {
             try hostname(Array(repeating: 0x20, count: 1_048_577))
@@ -56,7 +56,7 @@ import Testing
         )
     }
 
-    @Test func `an empty file and a list are no Compose file`() {
+    @Test func `rejects an empty file and a top-level list`() {
         #expect(refusal("") == "a.yml:1: top-level object must be a mapping, found nothing")
         #expect(
             refusal("# nothing\n") == "a.yml:1: top-level object must be a mapping, found nothing"

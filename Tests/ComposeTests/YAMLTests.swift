@@ -3,7 +3,7 @@ import SwarmModel
 import Testing
 
 @Suite struct YAMLTests {
-    @Test func `anchors, aliases and merge keys give what they stand for`() throws {
+    @Test func `resolves anchors, aliases and merge keys`() throws {
         let stack = try load(
             """
             x-base: &base
@@ -30,7 +30,7 @@ import Testing
         #expect(stack.spec("api")?.task.container.directory == "root")
     }
 
-    @Test func `stars that are no aliases stay stars`() throws {
+    @Test func `keeps asterisks that are not aliases`() throws {
         let stack = try load(
             service("command: [\"*\", 'a*b', a*b]\nlabels:\n  k*: |\n    * one\n    * two\n")
         )
@@ -60,11 +60,11 @@ import Testing
         ),
         ("a:\n\t- b", "a.yml:2:1: yaml: found character that cannot start any token"),
     ])
-    func `faults of the YAML are told with their line`(text: String, expected: String) {
+    func `reports YAML errors with their line number`(text: String, expected: String) {
         #expect(refusal(text).hasPrefix(expected))
     }
 
-    @Test func `a duplicate key names both its lines`() {
+    @Test func `a duplicate key error includes both line numbers`() {
         #expect(
             refusal(service("hostname: a\nuser: u\nhostname: b"))
                 == "a.yml:6: yaml: mapping key \"hostname\" already defined at line 4"
@@ -75,7 +75,7 @@ import Testing
         )
     }
 
-    @Test func `aliases cannot blow a file up, wherever they stand`() {
+    @Test func `limits alias expansion in any position`() {
         let levels = (1...9).map { level in
             let inner = Array(repeating: "*l\(level - 1)", count: 9).joined(separator: ", ")
             return "l\(level): &l\(level) [\(inner)]"
@@ -87,7 +87,7 @@ import Testing
     }
 
     @Test(arguments: ["[", "{a: ", "- ", "? "])
-    func `endless nesting is refused`(opening: String) {
+    func `rejects excessive nesting`(opening: String) {
         let text = "a:\n  " + String(repeating: opening, count: 100_000)
         let message = refusal(text)
         #expect(
@@ -98,7 +98,7 @@ import Testing
         #expect(refusal("a: " + shallow) == "a.yml:1: yaml: nested deeper than 50 levels")
     }
 
-    @Test func `nesting through aliases is counted, too`() {
+    @Test func `counts nesting through aliases toward the limit`() {
         let one = String(repeating: "[", count: 30) + String(repeating: "]", count: 30)
         let two = String(repeating: "[", count: 30) + "*one" + String(repeating: "]", count: 30)
         #expect(
@@ -115,7 +115,7 @@ import Testing
         ("2024-01-01", "2024-01-01 00:00:00 +0000 UTC"),
         ("0x", "0x"), ("1.2.3", "1.2.3"), ("+5", "5"), ("'0644'", "0644"), ("!!str 7", "7"),
     ])
-    func `plain scalars in an environment become the text docker makes of them`(
+    func `converts plain scalars in an environment to strings as docker does`(
         written: String,
         expected: String
     ) throws {

@@ -14,7 +14,7 @@ struct ConfigReaderTests {
         return (configuration, problems.map(\.description))
     }
 
-    @Test func `everything that can be said is read`() throws {
+    @Test func `parses every supported setting`() throws {
         let (configuration, problems) = read(
             """
             theme: nord
@@ -63,12 +63,12 @@ struct ConfigReaderTests {
         #expect(configuration.settings(for: "elsewhere").theme == "nord")
     }
 
-    @Test func `a key that is there twice is told with its second line`() {
+    @Test func `reports a duplicate key at its second occurrence`() {
         let (_, problems) = read("theme: nord\nmouse: true\ntheme: dark\n")
         #expect(problems == ["config.yml:3: \"theme\" is there twice"])
     }
 
-    @Test func `an alias leaves the way out open, and has a name`() {
+    @Test func `an alias needs a name and cannot hide the quit command`() {
         let (configuration, problems) = read("aliases:\n  q: nodes\n  \"\": nodes\n  Q: nodes\n")
         #expect(
             problems == [
@@ -79,12 +79,12 @@ struct ConfigReaderTests {
         #expect(configuration.aliases.map(\.name) == ["Q"])
     }
 
-    @Test func `a mapping where a list belongs is told as such`() {
+    @Test func `reports a mapping where a list is expected`() {
         let (_, problems) = read("columns:\n  services: {name: a}\n")
         #expect(problems.first == "config.yml:2: \"services\" must be a word or a list of words")
     }
 
-    @Test func `the ways to nodes are read, each as far as it is said`() {
+    @Test func `parses node connections with only the specified fields`() {
         let (configuration, problems) = read(
             """
             contexts:
@@ -113,12 +113,12 @@ struct ConfigReaderTests {
         ("{user: -l}", "config.yml:4: \"-l\" is no user"),
         ("{context: far, user: ann}", "config.yml:4: node \"w\" has a docker context"),
     ])
-    func `a way that is none is told with its line`(way: String, problem: String) {
+    func `reports an invalid node connection with its line number`(way: String, problem: String) {
         let (_, problems) = read("contexts:\n  p:\n    nodes:\n      w: \(way)\n")
         #expect(problems.first?.hasPrefix(problem) == true, "\(problems)")
     }
 
-    @Test func `an empty file says nothing and is right`() {
+    @Test func `an empty file is valid`() {
         for text in ["", "# only words\n", "~\n", "keys:\naliases:\n"] {
             #expect(read(text).1 == [])
         }
@@ -148,7 +148,7 @@ struct ConfigReaderTests {
         ("contexts: [a]", "config.yml:1: contexts must be names with values"),
         ("language: fr", "config.yml:1: unknown language \"fr\""),
     ])
-    func `what is wrong is said with its line and the word that was meant`(
+    func `reports an error with its line number and a suggestion`(
         text: String,
         problem: String
     ) {
@@ -157,7 +157,7 @@ struct ConfigReaderTests {
         #expect(problems.first?.hasPrefix(problem) == true, "\(problems)")
     }
 
-    @Test func `two actions on one key of one screen are refused`() {
+    @Test func `rejects two actions on the same key of a screen`() {
         let (_, problems) = read("keys:\n  wide: ^w\n  node.drain: c\n")
         #expect(
             problems == [
@@ -167,26 +167,26 @@ struct ConfigReaderTests {
         )
     }
 
-    @Test func `keys that change places are no conflict`() {
+    @Test func `swapped keys do not conflict`() {
         let (configuration, problems) = read("keys:\n  node.drain: c\n  node.pause: r\n")
         #expect(problems == [])
         #expect(configuration.keymap.conflicts.isEmpty)
     }
 
-    @Test func `a plugin may not take a key that is taken`() {
+    @Test func `a plugin cannot use a key that is already bound`() {
         let (_, problems) = read(
             "plugins:\n  p:\n    key: d\n    in: nodes\n    command: 'true'\n"
         )
         #expect(problems.first?.contains("key d is wanted by describe and plugin.p") == true)
     }
 
-    @Test func `what is no YAML is said with its line`() {
+    @Test func `reports invalid YAML with its line number`() {
         let (_, problems) = read("theme: dark\nkeys: [\n")
         #expect(problems.count == 1)
         #expect(problems.first?.contains("this is not YAML") == true)
     }
 
-    @Test func `the template says nothing, and all of it is right once it does`() {
+    @Test func `the template sets no options and is valid when uncommented`() {
         #expect(read(ConfigTemplate.text).0 == UserConfiguration())
         let lines = ConfigTemplate.text.split(separator: "\n", omittingEmptySubsequences: false)
         var isPart = false

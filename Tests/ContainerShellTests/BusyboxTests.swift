@@ -3,7 +3,7 @@ import Testing
 
 @testable import ContainerShell
 
-/// The shell does with a line what busybox does: `Cases/busybox.txt` has what that printed.
+/// Compares the shell with BusyBox, whose output is recorded in `Cases/busybox.txt`.
 @Suite struct BusyboxTests {
     struct Case: CustomTestStringConvertible, Sendable {
         var line: String
@@ -35,13 +35,13 @@ import Testing
         return cases
     }()
 
-    @Test func `there are cases`() { #expect(Self.cases.count > 70) }
+    @Test func `loads the recorded cases`() { #expect(Self.cases.count > 70) }
 
-    @Test(arguments: cases) func `a line does what it does in busybox`(_ example: Case) {
+    @Test(arguments: cases) func `a command line behaves as it does in BusyBox`(_ example: Case) {
         var kit = ShellKit()
         let result = kit.sh(example.line)
         #expect(result.out == example.out)
-        // What a simulated container adds to errors is its own.
+        // The simulated container appends a note to errors, which BusyBox does not print.
         let note = " (this container is simulated: help lists what it has)"
         #expect(result.error.replacing(note, with: "") == example.error)
         #expect(result.code == example.code)

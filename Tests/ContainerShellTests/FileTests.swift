@@ -31,7 +31,7 @@ import Testing
         ("$STAR", ["a.conf", "b.conf"]), (#""$STAR""#, ["*.conf"]), ("x$LIST", ["xa", "b"]),
         (#""$LIST""#, ["a  b"]), ("$EMPTY", []), (#""$EMPTY""#, [""]), ("$EMPTY''x", ["x"]),
     ])
-    func `API-9 a word with stars means the files that are so called`(
+    func `API-9 expands a glob to the matching files`(
         _ word: String,
         _ meant: [String]
     ) {
@@ -48,7 +48,7 @@ import Testing
 
     // MARK: - Archives
 
-    @Test func `API-9 an archive has names, modes, owners, times and links`() throws {
+    @Test func `API-9 an archive preserves names, modes, owners, times and links`() throws {
         let long = String(repeating: "long/", count: 30) + "name"
         var tree = Self.tree(["/app/a": "A", "/app/" + long: "far", "/app/é": "x"])
         try tree.link("/app/l", to: "a", at: Self.now)
@@ -70,7 +70,7 @@ import Testing
         #expect(try reader.next() == nil)
     }
 
-    @Test func `API-9 names in an archive do not lead out of the directory`() throws {
+    @Test func `API-9 archive entries cannot escape the target directory`() throws {
         var writer = TarWriter()
         writer.add(.init(.file([1]), modified: Self.now), "../../etc/passwd")
         writer.add(.init(.file([2]), modified: Self.now), "/root/x")
@@ -82,7 +82,7 @@ import Testing
         #expect(try tree.read("/in/root/x") == [2])
     }
 
-    @Test func `API-9 a damaged archive is refused with a word`() throws {
+    @Test func `API-9 rejects a corrupt archive with an error message`() throws {
         let good = Self.tree(["/a": String(repeating: "x", count: 2_000)]).archive(of: "/a")
         var tree = FileTree.none
         #expect(throws: FileError.archive("unexpected EOF")) {
@@ -106,7 +106,7 @@ import Testing
 
     // MARK: - Changes
 
-    @Test func `API-9 what is different is told as docker diff does`() throws {
+    @Test func `API-9 reports changes as docker diff does`() throws {
         let base = FileTree.base(of: "alpine")
         var kit = ShellKit()
         kit.files = base
@@ -125,7 +125,7 @@ import Testing
         #expect(try BinaryCoder.decode(FileTree.self, from: saved) == kit.files)
     }
 
-    @Test func `API-9 permissions, mounts and room are minded`() throws {
+    @Test func `API-9 enforces permissions, read-only mounts and disk space`() throws {
         var kit = ShellKit()
         kit.files = .base(of: "alpine:3")
         try kit.files.makeDirectory("/data", at: Self.now)
@@ -145,7 +145,7 @@ import Testing
         #expect(kit.run(["id", "-u"]).out == "1000\n")
     }
 
-    @Test func `API-9 a volume is a tree in another one`() throws {
+    @Test func `API-9 mounts a volume as a subtree`() throws {
         var kit = ShellKit()
         let volume = Self.tree(["/old": "o"])
         try kit.files.mount(volume, at: "/vol/data")
@@ -153,7 +153,7 @@ import Testing
         #expect(kit.files.part(at: "/vol/data")?.names(in: "/") == ["new", "old"])
     }
 
-    @Test func `API-9 a script in a file is run`() throws {
+    @Test func `API-9 runs a script file`() throws {
         var kit = ShellKit()
         _ = kit.sh("printf '#!/bin/sh\necho \"$0 $1\"\n' > /run.sh; chmod +x /run.sh")
         #expect(kit.run(["/run.sh", "now"]) == .init(out: "/run.sh now\n", code: 0))

@@ -2,12 +2,12 @@ import Basics
 
 @testable import ContainerShell
 
-/// Carries a process out in a time that goes by at once.
+/// Runs a process in virtual time.
 struct ShellKit {
     var files = FileTree.base(of: "busybox:latest")
     var setting = ProcessSetting(hostname: "h", directory: "/work", isFirst: false)
     var now = WallTime(nanoseconds: 1_800_000_000_000_000_000)
-    /// What the cluster says.
+    /// Supplies the cluster's responses to the shell's requests.
     var answer: (ShellQuestion) -> ShellOutput = { _ in ShellOutput(code: 1) }
     private(set) var slept = Duration.zero
     private(set) var missing: [String] = []
@@ -25,13 +25,14 @@ struct ShellKit {
     /// Runs commands in a shell.
     mutating func sh(_ commands: String) -> Result { run(["sh", "-c", commands]) }
 
-    /// Runs a process until it ends, or waits for input that does not come.
+    /// Runs a process until it exits or blocks on input that never arrives.
     mutating func run(_ words: [String], _ events: [ShellProcess.Event] = []) -> Result {
         var process = ShellProcess(words: words, setting: setting)
         return go(&process, [.begin] + (events.isEmpty ? [.inputEnded] : events))
     }
 
-    /// Goes on with events; later ones come when the process rests.
+    /// Continues a process with the given events, delivering the next one whenever the process is
+    /// idle.
     mutating func go(_ process: inout ShellProcess, _ events: [ShellProcess.Event]) -> Result {
         var result = Result()
         var (out, error): ([UInt8], [UInt8]) = ([], [])

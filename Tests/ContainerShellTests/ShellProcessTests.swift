@@ -3,7 +3,7 @@ import Testing
 
 @testable import ContainerShell
 
-/// What a process needs from outside, and when.
+/// Tests which external requests a process makes, and when.
 @Suite struct ShellProcessTests {
     private static func drawn<ID: ObjectIdentity>() -> ID {
         var random = SeededGenerator(seed: 5)
@@ -16,7 +16,7 @@ import Testing
         return kit
     }
 
-    @Test func `API-9 a program that is not here is asked for, then not found`() {
+    @Test func `API-9 looks up an unknown program externally, then reports it as not found`() {
         var kit = ShellKit()
         let alone = kit.run(["nginx", "-g", "daemon off;"])
         #expect(alone.code == 127)
@@ -30,7 +30,7 @@ import Testing
         #expect(!ShellProcess.knows("/nowhere/ls", kit.files))
     }
 
-    @Test func `API-9 a loop writes as time goes by, and costs nothing while it sleeps`() {
+    @Test func `API-9 a loop writes output over time and does no work while sleeping`() {
         var kit = ShellKit()
         var process = ShellProcess(
             words: ["sh", "-c", "while true; do date +%s; sleep 1; done"],
@@ -56,7 +56,7 @@ import Testing
     @Test(arguments: [
         "while true; do :; done", "f() { f; }; f", "while true; do sleep 0; done", "yes",
     ])
-    func `API-9 what never pauses is stopped with a plain word`(line: String) {
+    func `API-9 stops a busy loop with a clear error`(line: String) {
         var kit = ShellKit()
         kit.setting.patience = 5_000
         let result = kit.sh(line)
@@ -66,7 +66,7 @@ import Testing
         )
     }
 
-    @Test func `API-9 a bomb of processes is refused`() {
+    @Test func `API-9 rejects a fork bomb`() {
         var kit = ShellKit()
         let result = kit.sh("b() { b | b & }; b; wait; echo over")
         #expect(result.error.contains("can't fork"))
@@ -74,7 +74,7 @@ import Testing
 
     // MARK: - Signals
 
-    @Test func `API-9 the first process dies of nothing but KILL unless it says so`() {
+    @Test func `API-9 PID 1 ignores every signal except KILL unless it sets a trap`() {
         var kit = ShellKit()
         kit.setting.isFirst = true
         func run(_ line: String, _ signal: UInt8) -> Int32? {
@@ -92,7 +92,7 @@ import Testing
         #expect(kit.run(["sleep", "5"], [.signal(2)]).code == 130)
     }
 
-    @Test func `API-9 a process can end the first one of its container`() {
+    @Test func `API-9 a process can signal PID 1 of its container`() {
         var asked: [ShellQuestion] = []
         var kit = ShellKit()
         kit.answer = {
@@ -103,9 +103,9 @@ import Testing
         #expect(asked == [.signalFirst(2)])
     }
 
-    // MARK: - The cluster
+    // MARK: - Cluster access
 
-    @Test func `API-9 ping sends an echo a second, and counts those that came back`() {
+    @Test func `API-9 ping sends one echo per second and counts the replies`() {
         var count = 0
         var kit = kit { question in
             if case .address("web") = question { return .out("10.0.1.2\n") }
@@ -126,7 +126,7 @@ import Testing
         #expect(kit.now - start == .seconds(2))
     }
 
-    @Test func `API-9 a name that stands for nothing says why`() {
+    @Test func `API-9 reports why a name does not resolve`() {
         var kit = kit { _ in .error("no such service", code: 1) }
         let result = kit.run(["ping", "-c", "1", "nosuch"])
         #expect(result.error == "ping: bad address 'nosuch' (no such service)\n")
@@ -134,7 +134,7 @@ import Testing
         #expect(kit.sh("ping -q -c 1 localhost | grep -c '0% packet loss'").out == "1\n")
     }
 
-    @Test func `API-9 pages are printed or saved`() {
+    @Test func `API-9 prints or saves a fetched page`() {
         var asked: [String] = []
         var kit = ShellKit()
         kit.answer = { question in
@@ -150,7 +150,7 @@ import Testing
         #expect(kit.run(["wget", "https://web"]).error.contains("https is not simulated"))
     }
 
-    @Test func `API-9 a secret is read wherever a file can be`() throws {
+    @Test func `API-9 a secret can be read like any other file`() throws {
         let id: SecretID = Self.drawn()
         var kit = kit { $0 == .secret(id) ? .out("s3cret\n") : ShellOutput(code: 1) }
         let entry = FileTree.Entry(.secret(id), modified: kit.now)
@@ -165,7 +165,7 @@ import Testing
 
     // MARK: - Input
 
-    @Test func `API-9 a shell reads its commands from the input`() {
+    @Test func `API-9 a shell reads commands from stdin`() {
         var kit = ShellKit()
         let lines =
             "x=1\nif [ $x = 1 ]; then\necho one\nfi\ncat <<E\n$x\nE\nread y\nhello\necho $y; exit 4\n"
@@ -173,7 +173,7 @@ import Testing
         #expect(result == .init(out: "one\n1\nhello\n", code: 4))
     }
 
-    @Test func `API-9 a shell at a terminal has a prompt and outlives what is interrupted`() {
+    @Test func `API-9 an interactive shell shows a prompt and survives an interrupt`() {
         var kit = ShellKit()
         kit.setting.isTerminal = true
         var process = ShellProcess(words: ["sh"], setting: kit.setting)
@@ -191,9 +191,9 @@ import Testing
         #expect(kit.go(&process, [.inputEnded]) == .init(out: "\n", code: 0))
     }
 
-    // MARK: - As a value
+    // MARK: - Saving and restoring
 
-    /// Whatever it does at the moment, it goes on after it was saved.
+    /// A restored process must continue from any state.
     @Test func `API-9 a process can be saved at any step`() throws {
         let line = """
             f() { local n=$1; while [ $n -gt 0 ]; do echo "$n $(date +%s)"; n=$((n-1)); sleep 1; done; }
@@ -230,8 +230,8 @@ import Testing
         #expect(kit.files == plain.files)
     }
 
-    /// Pieces of commands in any order are a command or an error, never a trap or a wait for ever.
-    @Test(arguments: 0..<40) func `API-9 any text is read to its end`(seed: UInt64) {
+    /// Any sequence of command fragments must run or fail with an error, and never crash or hang.
+    @Test(arguments: 0..<40) func `API-9 terminates on arbitrary input`(seed: UInt64) {
         let pieces = [
             "echo", " a ", "$x", "${", "}", "$(", ")", "(", "`", "'", "\"", "\\", "|", "||", "&&",
             "&",
@@ -256,7 +256,7 @@ import Testing
     @Test(arguments: [
         "(", "{ ", "$(", "${a:-", "\"$(", "! ", "if ", "$((", "a() ", "while ", "a=", "`", "-", "!",
     ])
-    func `API-9 what is nested without end is refused`(piece: String) {
+    func `API-9 rejects excessive nesting`(piece: String) {
         var kit = ShellKit()
         let text = String(repeating: piece, count: 4_000)
         for line in [text, "echo " + text, "echo $((" + text + "1))", "test " + text] {

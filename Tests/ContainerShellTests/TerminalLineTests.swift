@@ -18,12 +18,12 @@ import Testing
         ("one two three\u{17}\u{17}x\r", "one x"), ("abc\u{1}\u{B}d\r", "d"), ("xyz\u{15}a\r", "a"),
         ("a\u{1B}OD\u{1B}[H\u{1B}[Fé\r", "aé"), ("aé\u{7F}b\r", "ab"),
     ])
-    func `API-9 a typed line can be changed anywhere`(keys: String, line: String) {
+    func `API-9 a typed line can be edited at any position`(keys: String, line: String) {
         var terminal = TerminalLine()
         #expect(terminal.feed(Array(keys.utf8)).last == .line(line))
     }
 
-    @Test func `API-9 earlier lines are called up, and the screen shows what is in the line`() {
+    @Test func `API-9 recalls earlier lines and redraws the current line`() {
         var terminal = TerminalLine()
         _ = terminal.feed(Array("first\rsecond\r".utf8))
         let up = Array("\u{1B}[A".utf8)

@@ -4,7 +4,7 @@ import Theming
 @testable import Curses
 
 @Suite struct ColorPairsTests {
-    @Test func `a pair is made once and found again`() {
+    @Test func `creates a color pair once and reuses it`() {
         var made: [[Int32]] = []
         var pairs = ColorPairs(limit: 10, hasDefaults: true) { number, foreground, background in
             made.append([number, foreground, background])
@@ -17,7 +17,7 @@ import Theming
         #expect(made == [[1, 2, -1], [2, 3, 0]])
     }
 
-    @Test func `when pairs run out the text colour is kept`() {
+    @Test func `keeps the foreground color when pairs run out`() {
         var pairs = ColorPairs(limit: 3, hasDefaults: true) { _, _, _ in true }
         let red = pairs.pair(foreground: 1, background: 0)
         _ = pairs.pair(foreground: 2, background: 0)
@@ -25,7 +25,7 @@ import Theming
         #expect(pairs.pair(foreground: 5, background: 4) == 0)
     }
 
-    @Test func `a terminal without colours has only the first pair`() {
+    @Test func `a monochrome terminal uses only pair 0`() {
         var pairs = ColorPairs(limit: 0, hasDefaults: false) { _, _, _ in
             Issue.record("made a pair")
             return true
@@ -33,7 +33,7 @@ import Theming
         #expect(pairs.pair(foreground: 1, background: -1) == 0)
     }
 
-    @Test func `without default colours white and black stand in`() {
+    @Test func `falls back to white and black without default colors`() {
         var made: [[Int32]] = []
         var pairs = ColorPairs(limit: 10, hasDefaults: false) { _, foreground, background in
             made.append([foreground, background])
@@ -44,7 +44,7 @@ import Theming
         #expect(made == [[7, 4], [2, 0]])
     }
 
-    @Test func `colours are numbered as the terminal counts them`() {
+    @Test func `numbers colors according to the terminal's color mode`() {
         let orange = ColorValue.rgb(RGB(255, 128, 0))
         #expect(ColorNumbering.palette.number(of: .standard) == -1)
         #expect(ColorNumbering.palette.number(of: .palette(208)) == 208)

@@ -6,7 +6,7 @@ import Theming
 @testable import Curses
 @testable import TerminalKit
 
-/// What a terminal shows of the frames that are written to it, against the pictures they are of.
+/// Compares a terminal's contents with the grids whose frames were written to it.
 @Suite struct FrameWriterTests {
     private static let glyphs = GlyphPieces(
         width: { Unicode.Scalar($0).map { DisplayWidth.of($0) } ?? -1 },
@@ -23,7 +23,7 @@ import Theming
         FrameWriter(styles: styles, glyphs: Self.glyphs, erasesInColor: erasesInColor)
     }
 
-    /// A terminal that was cleared in the theme's own color.
+    /// Returns a terminal that was cleared to the theme's background color.
     private func cleared(_ size: Size, _ styles: CellStyles) -> TerminalPicture {
         var terminal = TerminalPicture(columns: size.columns, rows: size.rows)
         var bytes: [UInt8] = []
@@ -32,7 +32,9 @@ import Theming
         return terminal
     }
 
-    /// What is seen of a cell: nobody sees the color of a blank's text.
+    /// Returns the visible part of a cell.
+    ///
+    /// The foreground color of a blank cell is invisible.
     private func seen(_ cell: TerminalPicture.Cell) -> TerminalPicture.Cell {
         let pen = cell.pen
         guard cell.text == " ", !pen.isUnderlined, !pen.isReversed else { return cell }
@@ -41,7 +43,7 @@ import Theming
         return TerminalPicture.Cell(text: " ", pen: background)
     }
 
-    /// How the whole picture looks on a terminal that has never shown another.
+    /// Returns the cells that result from drawing the whole grid on a cleared terminal.
     private func expected(_ grid: Grid, _ styles: CellStyles) -> [[TerminalPicture.Cell]] {
         var terminal = cleared(grid.size, styles)
         for row in 0..<grid.rows {
@@ -68,7 +70,7 @@ import Theming
         let slot = slots.randomElement(using: &random) ?? .text
         switch Int.random(in: 0..<12, using: &random) {
         case 0:
-            // A list that is scrolled.
+            // Scroll a list.
             let by = Int.random(in: 1...3, using: &random)
             let part = grid.part(
                 Rect(row: by, column: 0, rows: grid.rows - by, columns: grid.columns)
@@ -89,7 +91,7 @@ import Theming
     }
 
     @Test(arguments: UInt64(1)...40)
-    func `whatever was shown before, a terminal shows the newest picture`(seed: UInt64) throws {
+    func `the terminal shows the latest frame regardless of earlier frames`(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let depth = ColorDepth.allCases.randomElement(using: &random) ?? .mono
         let theme = ["dark", "mono", "terminal", "nord"].randomElement(using: &random) ?? "dark"
@@ -113,7 +115,7 @@ import Theming
         }
     }
 
-    @Test func `nothing is written for an equal picture`() throws {
+    @Test func `writes no bytes for an unchanged frame`() throws {
         var grid = Grid(columns: 30, rows: 5)
         grid.write("web", row: 1)
         var writer = writer(try styles())
@@ -123,7 +125,7 @@ import Theming
 
     private func text(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
 
-    @Test func `only what differs from the last pen and place is sent`() throws {
+    @Test func `sends only changes in style and cursor position`() throws {
         var writer = writer(try styles())
         let blank = Grid(columns: 40, rows: 6)
         var first = blank
@@ -135,13 +137,13 @@ import Theming
         var second = first
         second.write("api", row: 3, column: 0)
         second.write("db", row: 3, column: 5, slot: .cursor)
-        // Two blanks are shorter than the way over them.
+        // Writing two spaces takes fewer bytes than moving the cursor past them.
         #expect(text(writer.bytes(from: first, to: second)) == "\r\napi  \u{1B}[48;5;24mdb")
         #expect(text(writer.putPenAway()) == "\u{1B}[m")
         #expect(writer.putPenAway().isEmpty)
     }
 
-    @Test func `after a letter with a mark the next place is named`() throws {
+    @Test func `repositions the cursor after a letter with a combining mark`() throws {
         let blank = Grid(columns: 20, rows: 2)
         var new = blank
         new.write("x\u{302}y", row: 0)
@@ -149,7 +151,7 @@ import Theming
         #expect(text(writer.bytes(from: blank, to: new)).hasSuffix("\u{1B}[1;2Hy"))
     }
 
-    @Test func `the cursor is hidden anew when somebody else has written`() throws {
+    @Test func `hides the cursor again after another program has written`() throws {
         let blank = Grid(columns: 20, rows: 2)
         var writer = writer(try styles())
         #expect(writer.bytes(from: blank, to: blank).isEmpty)
@@ -157,7 +159,7 @@ import Theming
         #expect(text(writer.bytes(from: blank, to: blank)) == "\u{1B}[?25l")
     }
 
-    @Test func `rows that move are moved by the terminal`() throws {
+    @Test func `uses terminal scrolling for rows that move`() throws {
         func name(_ row: Int) -> SafeText {
             SafeText(sanitizing: String(repeating: "\(UnicodeScalar(UInt8(97 + row)))", count: 16))
         }
@@ -171,7 +173,7 @@ import Theming
         #expect(bytes.utf8.count < 80)
     }
 
-    @Test func `a terminal that erases in its own color gets blanks where that shows`() throws {
+    @Test func `writes colored spaces if the terminal lacks background color erase`() throws {
         let blank = Grid(columns: 40, rows: 2)
         var new = blank
         new.fill(Rect(row: 0, column: 0, rows: 1, columns: 40), slot: .cursor)
@@ -191,7 +193,7 @@ import Theming
             ([.bold, .dim], [.dim], "\u{1B}[0;2m"),
         ] as [(CellAttributes, CellAttributes, String)]
     )
-    func `attributes go off one by one where that is shorter`(
+    func `disables attributes individually when that takes fewer bytes`(
         old: CellAttributes,
         new: CellAttributes,
         expected: String

@@ -27,7 +27,7 @@ import Testing
             ("한", 2, ["한"]),
         ] as [(Character, Int, [String])]
     )
-    func `a glyph is put in pieces that fill its cells`(
+    func `splits a glyph into pieces that fill its cells`(
         character: Character,
         columns: Int,
         expected: [String]
@@ -37,7 +37,7 @@ import Testing
         #expect(pieces.reduce(0) { $0 + $1.columns } == columns)
     }
 
-    @Test func `a character the C library does not know becomes a question mark`() {
+    @Test func `replaces a character unknown to the C library with a question mark`() {
         let stranger = GlyphPieces(width: { $0 > 0x7F ? -1 : 1 }, isASCIIOnly: false)
         #expect(text(stranger.pieces(of: Glyph("日"), columns: 2)) == ["?", " "])
     }
@@ -49,7 +49,7 @@ import Testing
             ("q", "q"), ("e\u{301}", "e"), ("↻", "~"), ("→", ">"),
         ] as [(Character, String)]
     )
-    func `without Unicode every sign has an ASCII one`(character: Character, expected: String) {
+    func `every symbol has an ASCII fallback`(character: Character, expected: String) {
         let columns = max(1, DisplayWidth.of(character))
         let pieces = plain.pieces(of: Glyph(character), columns: columns)
         #expect(text(pieces).first == expected)

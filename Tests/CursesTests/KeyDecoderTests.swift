@@ -23,7 +23,7 @@ import Testing
             ("\u{1B}", "esc"), ("\u{1B}q", "esc q"), (" ", "space"), ("\u{85}", ""),
         ]
     )
-    func `bytes become keys`(typed: String, expected: String) {
+    func `decodes bytes into keys`(typed: String, expected: String) {
         var decoder = KeyDecoder()
         #expect(keys(decoder.decode(bytes(typed))) == expected)
     }
@@ -34,13 +34,13 @@ import Testing
             "\u{1B}[?62;c", "\u{1B}[200",
         ]
     )
-    func `an escape sequence nobody knows types nothing`(sequence: String) {
+    func `ignores an unknown escape sequence`(sequence: String) {
         var decoder = KeyDecoder()
         #expect(decoder.decode(bytes(sequence)).isEmpty)
         #expect(keys(decoder.decode(bytes("D"))) == "D")
     }
 
-    @Test func `what follows an unknown sequence is typed`() {
+    @Test func `decodes the input after an unknown sequence`() {
         var decoder = KeyDecoder()
         #expect(keys(decoder.decode(bytes("a\u{1B}[1;5Ab") + [.key(.up), .otherKey])) == "a b up")
     }
@@ -50,12 +50,12 @@ import Testing
         #expect(keys(decoder.decode(bytes("\u{1B}Oz9b"))) == "9 b")
     }
 
-    @Test func `an escape and a bracket alone are two keys`() {
+    @Test func `decodes a lone escape and bracket as two keys`() {
         var decoder = KeyDecoder()
         #expect(keys(decoder.decode(bytes("\u{1B}["))) == "esc [")
     }
 
-    @Test func `a paste is one event, made safe`() {
+    @Test func `a paste becomes a single sanitized event`() {
         var decoder = KeyDecoder()
         let inputs =
             [.pasteBegin] + bytes("drain\rnode1\u{1B}[2J é") + [.key(.up), .pasteEnd] + bytes("q")
@@ -64,14 +64,15 @@ import Testing
         )
     }
 
-    @Test func `a paste whose end got lost is given out, and keeps no keys`() {
+    @Test func `delivers an unterminated paste and does not swallow later keys`() {
         var decoder = KeyDecoder()
         #expect(decoder.pause().isEmpty)
         #expect(decoder.decode([.pasteBegin] + bytes("abc")).isEmpty)
         #expect(decoder.isPasting)
         #expect(decoder.pause() == [.paste("abc")])
         #expect(decoder.pause().isEmpty)
-        // What was only late is pasted as well: it must not press keys.
+        // Text that was only delayed also counts as pasted, so that it does not trigger key
+        // bindings.
         #expect(decoder.decode(bytes("drain node1")).isEmpty)
         #expect(decoder.pause() == [.paste("drain node1")])
         #expect(decoder.decode([.key(.down)]) == [.key(.down)])
@@ -79,7 +80,7 @@ import Testing
         #expect(decoder.decode([.pasteBegin] + bytes("x") + [.pasteEnd]) == [.paste("x")])
     }
 
-    @Test func `a paste may come in parts and is cut at its limit`() {
+    @Test func `a paste can arrive in parts and is truncated at the limit`() {
         var decoder = KeyDecoder()
         #expect(decoder.decode([.pasteBegin] + bytes("ab")).isEmpty)
         #expect(decoder.decode(bytes("c") + [.pasteEnd]) == [.paste("abc")])
@@ -93,7 +94,7 @@ import Testing
         #expect(text.count == KeyDecoder.pasteLimit)
     }
 
-    @Test func `characters may arrive byte by byte`() {
+    @Test func `characters can arrive byte by byte`() {
         var decoder = KeyDecoder()
         var found = ""
         for byte in "é日🎉x".utf8 { found += keys(decoder.decode([.byte(byte)])) }
@@ -101,7 +102,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...40)
-    func `broken UTF-8 never loses the letters around it`(seed: UInt64) {
+    func `invalid UTF-8 never drops the surrounding letters`(seed: UInt64) {
         var generator = SeededGenerator(seed: seed)
         var assembler = UTF8Assembler()
         var found: [Unicode.Scalar] = []
@@ -114,7 +115,7 @@ import Testing
         #expect(found.allSatisfy { $0 == "k" || $0 == "\u{FFFD}" }, "seed \(seed)")
     }
 
-    @Test func `overlong and surrogate forms are broken`() {
+    @Test func `treats overlong and surrogate encodings as invalid`() {
         for form: [UInt8] in [[0xC0, 0x9B], [0xE0, 0x80, 0x9B], [0xED, 0xA0, 0x80], [0xFF]] {
             var assembler = UTF8Assembler()
             let found = form.flatMap { assembler.append($0) }
@@ -122,7 +123,7 @@ import Testing
         }
     }
 
-    @Test func `every code of the C side is a key or is ignored`() {
+    @Test func `every key code from the C layer maps to a key or is ignored`() {
         #expect(RawInput(code: 0) == .otherKey)
         #expect(RawInput(code: 105) == .key(.function(5)))
         let all = (1...21).map { RawInput(code: $0) }
@@ -130,7 +131,7 @@ import Testing
         #expect(all.filter { $0 == .otherKey }.count == 1)
     }
 
-    @Test func `reports of the mouse become events, and broken ones nothing`() {
+    @Test func `decodes mouse reports into events and ignores malformed reports`() {
         func decode(_ report: String) -> [InputEvent] {
             var decoder = KeyDecoder()
             return decoder.decode([.mouseBegin] + report.utf8.map { .byte($0) })
@@ -150,7 +151,7 @@ import Testing
         #expect(decode(String(repeating: "1", count: 40)).count < 40)
     }
 
-    @Test func `a report of the mouse may come in parts`() {
+    @Test func `a mouse report can arrive in parts`() {
         var decoder = KeyDecoder()
         #expect(decoder.decode([.mouseBegin, .byte(UInt8(ascii: "0"))]) == [])
         let rest = ";3;4M".utf8.map { RawInput.byte($0) }

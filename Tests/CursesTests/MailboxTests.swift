@@ -5,7 +5,7 @@ import Testing
 @testable import Curses
 
 @Suite struct MailboxTests {
-    @Test func `only the newest frame is kept, and the reader is woken for each`() {
+    @Test func `keeps only the newest frame and wakes the reader for each frame`() {
         let rings = Mutex(0)
         let mailbox = Mailbox(ring: { rings.withLock { $0 += 1 } })
         for rows in 1...3 {
@@ -16,7 +16,7 @@ import Testing
         #expect(mailbox.take().frame == nil)
     }
 
-    @Test func `a reader that is awake is not woken, until it has taken the mail`() {
+    @Test func `does not wake an active reader until it has emptied the mailbox`() {
         let rings = Mutex(0)
         let mailbox = Mailbox(ring: { rings.withLock { $0 += 1 } })
         _ = mailbox.attend()
@@ -27,7 +27,7 @@ import Testing
         #expect(rings.withLock { $0 } == 1)
     }
 
-    @Test func `errands are all kept, in order`() {
+    @Test func `keeps all queued jobs in order`() {
         let done = Mutex([Int]())
         let mailbox = Mailbox(ring: {})
         for number in 1...3 {
@@ -37,7 +37,7 @@ import Testing
         #expect(done.withLock { $0 } == [1, 2, 3])
     }
 
-    @Test func `a closed mailbox hands out what it has and takes no more`() {
+    @Test func `a closed mailbox returns its contents and rejects new items`() {
         let mailbox = Mailbox(ring: {})
         mailbox.put { $0.wantsSuspension = true }
         #expect(mailbox.close().wantsSuspension)

@@ -12,7 +12,7 @@ import Testing
             (.noTerminfo, ["ncurses-base"]),
         ] as [(ScreenError, [String])]
     )
-    func `an error names what is wrong and what to do`(error: ScreenError, words: [String]) {
+    func `an error describes the problem and the fix`(error: ScreenError, words: [String]) {
         for word in words { #expect(error.description.contains(word), "\(error)") }
     }
 }

@@ -3,7 +3,8 @@ import Testing
 @testable import Curses
 
 @Suite struct TrueColorTerminfoTests {
-    /// A compiled entry with 14 numbers and 361 texts, of which only `setaf` and `setab` are there.
+    /// Returns a compiled entry with 14 numbers and 361 strings, of which only `setaf` and `setab`
+    /// are set.
     private func entry(magic: Int, numberSize: Int, extended: [UInt8] = []) -> [UInt8] {
         let names = Array("x|test".utf8) + [0]
         let table: [UInt8] = Array("FOR".utf8) + [0] + Array("BACK".utf8) + [0]
@@ -19,7 +20,8 @@ import Testing
     }
 
     @Test(arguments: [(0o432, 2), (0o1036, 4)])
-    func `an entry gets our number of colours and our texts`(magic: Int, numberSize: Int) throws {
+    func `patches the color count and color strings of an entry`(magic: Int, numberSize: Int) throws
+    {
         let original = entry(magic: magic, numberSize: numberSize, extended: [1, 2, 3, 4])
         let changed = try #require(TrueColorTerminfo.changed(original))
         let numbers = 12 + 8
@@ -34,7 +36,7 @@ import Testing
         #expect(changed.count % 2 == 0)
     }
 
-    @Test func `what is no entry, or has no colours, is left alone`() {
+    @Test func `does not patch invalid entries or entries without colors`() {
         let good = entry(magic: 0o432, numberSize: 2)
         #expect(TrueColorTerminfo.changed([]) == nil)
         #expect(TrueColorTerminfo.changed(Array(repeating: 7, count: 100)) == nil)
@@ -48,25 +50,25 @@ import Testing
         #expect(TrueColorTerminfo.changed(plain) == nil)
     }
 
-    @Test func `colour numbers fit into the entry and keep their order`() {
+    @Test func `color numbers fit in the entry and keep their order`() {
         #expect(TrueColorTerminfo.number(red: 0, green: 0, blue: 0) == 256)
         let white = TrueColorTerminfo.number(red: 255, green: 255, blue: 255)
         #expect(white == TrueColorTerminfo.colorCount - 1)
         #expect(TrueColorTerminfo.colorCount <= 32_767)
     }
 
-    @Test func `a terminal nobody has heard of has no entry`() {
+    @Test func `an unknown terminal has no entry`() {
         for term in ["", "no/such", "no-such-terminal"] {
             #expect(TrueColorTerminfo.entry(of: term, environment: [:]) == nil)
             #expect(BuiltInTerminals.entry(for: term) == nil)
         }
     }
 
-    @Test func `the usual terminals need no database`() throws {
+    @Test func `common terminals work without a terminfo database`() throws {
         for term in ["xterm", "xterm-256color", "tmux-256color", "screen", "linux", "vt100"] {
             let entry = try #require(BuiltInTerminals.entry(for: term))
             #expect(entry.name == term)
-            // The names stand behind the head of an entry, see term(5).
+            // The names follow the entry's header. See term(5).
             let names = String(decoding: entry.bytes[12...].prefix { $0 != 0 }, as: UTF8.self)
             #expect(names.split(separator: "|").contains { $0 == term })
         }

@@ -3,7 +3,7 @@ import Testing
 @testable import DockerCommands
 
 struct InvocationTests {
-    @Test("The last value of a flag counts, and an empty one is not none")
+    @Test("uses the last value of a flag and distinguishes empty from absent")
     func flagValues() {
         let call = Invocation(
             command: ["service", "create"],

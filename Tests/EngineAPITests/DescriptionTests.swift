@@ -2,7 +2,7 @@ import EngineAPI
 import Foundation
 import Testing
 
-/// What is written of the served API, held against its routes.
+/// Compares the documentation of the served API with its routes.
 @Suite struct DescriptionTests {
     private static let folder = URL(filePath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
@@ -13,7 +13,8 @@ import Testing
             .split(separator: "\n")
     }
 
-    /// The calls of `openapi.yaml`, whose paths and methods stand at the depth of two and four.
+    /// Returns the endpoints in `openapi.yaml`, where paths are indented by two spaces and methods
+    /// by four.
     private static func described() throws -> [String] {
         var calls: [String] = []
         var path = ""
@@ -29,7 +30,7 @@ import Testing
         return calls
     }
 
-    /// The calls of the table for readers.
+    /// Returns the endpoints in the table of `engine-api.md`.
     private static func listed() throws -> [String] {
         try lines(of: "engine-api.md").compactMap { line in
             guard line.hasPrefix("| `") else { return nil }
@@ -37,14 +38,14 @@ import Testing
         }
     }
 
-    @Test func `API-15 every call that is answered stands in both lists, and no other`() throws {
+    @Test func `API-15 both documents list exactly the served endpoints`() throws {
         let served = Route.served.map { "\($0.method) \($0.path)" }.sorted()
         #expect(served.count > 80)
         #expect(try Self.described().sorted() == served)
         #expect(try Self.listed().sorted() == served)
     }
 
-    @Test func `API-15 no call hides another one`() {
+    @Test func `API-15 no route shadows another route`() {
         let routes = Route.served.compactMap { call in
             let parts = call.path.split(separator: "/").map { $0 == "{name}" ? "thing" : "\($0)" }
             return Route(method: call.method, parts: parts)

@@ -12,7 +12,7 @@ import Testing
         var text = ""
     }
 
-    /// Lists items, and which of them were encoded.
+    /// Returns the encoded list and the IDs of the items that had to be encoded.
     private func told(
         _ items: [Item],
         by lists: EncodedObjects<Int>,
@@ -31,7 +31,7 @@ import Testing
         return (String(decoding: bytes, as: UTF8.self), encoded)
     }
 
-    @Test func `API-2 what has not changed is encoded once, whatever is listed`() throws {
+    @Test func `API-2 encodes an unchanged object once across different lists`() throws {
         let lists = EncodedObjects<Int>()
         var items = (1...4).map { Item(id: $0, version: 7) }
         let first = try told(items, by: lists)
@@ -52,7 +52,7 @@ import Testing
         #expect(try told([], by: lists).text == "[]\n")
     }
 
-    @Test func `API-2 versions of another time line say nothing`() throws {
+    @Test func `API-2 does not reuse cached versions from another timeline`() throws {
         let lists = EncodedObjects<Int>()
         let items = [Item(id: 1, version: 7)]
         _ = try told(items, by: lists)
@@ -81,7 +81,7 @@ import Testing
         }
     }
 
-    @Test func `API-16 who asks for the same list gets the same bytes, not a copy`() throws {
+    @Test func `API-16 identical list requests share the same bytes without copying`() throws {
         let lists = EncodedObjects<Int>()
         let text = String(repeating: "x", count: 1_000)
         var items = (1...100).map { Item(id: $0, version: 1, text: text) }
@@ -97,14 +97,14 @@ import Testing
         #expect(areOne(second, try bytes(items, by: lists)))
         items.swapAt(0, 1)
         #expect(try bytes(items, by: lists) != second)
-        // Another time line's version 1 is another object.
+        // Version 1 in another timeline is a different object.
         #expect(try bytes(items, by: lists, era: 1).count == second.count)
         items[1].text = "zz"
         #expect(try bytes(items, by: lists, era: 2).count == second.count + 1)
         #expect(try bytes([items[1]], by: lists) == Array(#"["zz"]"#.utf8) + [10])
     }
 
-    @Test func `API-16 what is remembered has a bound, and what is asked for stays`() throws {
+    @Test func `API-16 the cache is bounded and keeps recently requested objects`() throws {
         let capacity = 100_000
         let lists = EncodedObjects<Int>(capacity: capacity)
         let kept = [Item(id: 0, version: 1, text: String(repeating: "k", count: 1_000))]

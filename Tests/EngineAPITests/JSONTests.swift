@@ -7,7 +7,7 @@ import Testing
         try JSONParser.parse(Array(text.utf8))
     }
 
-    @Test func `API-2 values are read as they are written`() throws {
+    @Test func `API-2 parses values exactly as written`() throws {
         let value = try parse(
             #" {"a": [1, -2.5e3, true, null], "b": {"c": "\u00e4\ud83d\ude00\n"}, "n": 18446744073709551615} "#
         )
@@ -30,24 +30,24 @@ import Testing
         ("01", "invalid character '1' after top-level value"),
         ("nul", "unexpected end of JSON input"),
     ])
-    func `API-8 what is no JSON is refused in the words of the engine`(
+    func `API-8 rejects invalid JSON with the engine's error message`(
         text: String,
         words: String
     ) {
         #expect(throws: JSONError(words)) { try parse(text) }
     }
 
-    @Test func `API-8 depth is bounded`() {
+    @Test func `API-8 limits the nesting depth`() {
         let deep = String(repeating: "[", count: 100_000)
         #expect(throws: JSONError("exceeded max depth")) { try parse(deep) }
     }
 
-    @Test func `API-8 bytes that are not UTF-8 become replacement characters`() throws {
+    @Test func `API-8 invalid UTF-8 bytes become replacement characters`() throws {
         let value = try JSONParser.parse([0x22, 0xFF, 0x22])
         #expect(value == "\u{FFFD}")
     }
 
-    @Test func `API-8 no text of random bytes does more than fail`() {
+    @Test func `API-8 random input either parses or fails with an error`() {
         var generator = SystemRandomNumberGenerator()
         let seed = UInt64.random(in: 0...UInt64.max, using: &generator)
         var state = seed
@@ -66,9 +66,9 @@ import Testing
         }
     }
 
-    // MARK: - Values of types
+    // MARK: - Typed decoding
 
-    @Test func `API-2 keys count in any case, unknown ones and nulls do not`() throws {
+    @Test func `API-2 matches keys case-insensitively and ignores unknown keys and nulls`() throws {
         let value = try parse(
             """
             {"name": "web", "Bogus": 1, "LABELS": null, "tasktemplate":
@@ -87,7 +87,7 @@ import Testing
         ("a[", "A{", false), ("a_1", "A_1", true), ("É", "é", true), ("k", "\u{212A}", true),
         ("straße", "STRAßE", true), ("a", "é", false),
     ])
-    func `API-2 keys are the same but for the case of letters`(
+    func `API-2 key comparison ignores only letter case`(
         _ one: String,
         _ other: String,
         _ areSame: Bool
@@ -96,7 +96,7 @@ import Testing
         #expect((JSONValue.object([.init(key: other, value: 1)])[one] == 1) == areSame)
     }
 
-    @Test func `API-2 keys of maps keep their case`() throws {
+    @Test func `API-2 map keys keep their case`() throws {
         let value = try parse(#"{"Labels": {"A": "1", "a": "2"}, "Name": "x"}"#)
         let spec = try JSONValueDecoder.decode(ServiceSpec.self, from: value)
         #expect(spec.labels == ["A": "1", "a": "2"])
@@ -110,7 +110,7 @@ import Testing
         (#"{"TaskTemplate":{"ForceUpdate":1.5}}"#, "number 1.5"),
         (#"{"UpdateConfig":{"Parallelism":99999999999999999999}}"#, "of type uint64"),
     ])
-    func `API-8 values of the wrong type are refused and named`(
+    func `API-8 rejects a value of the wrong type and names the field`(
         text: String,
         words: String
     ) throws {
@@ -123,7 +123,7 @@ import Testing
 }
 
 extension JSONValue {
-    /// The value without its numbers, which may be written in several ways.
+    /// The value with every number replaced by 0, because a number has several valid spellings.
     fileprivate var kindOnly: JSONValue {
         switch self {
         case .number: 0

@@ -3,9 +3,9 @@ import EngineAPI
 import SwarmModel
 import Testing
 
-/// JSON and addresses that were mangled on their way.
+/// Fuzzes the parsers with corrupted JSON and request targets.
 ///
-/// The seed is told with each failure.
+/// Each failure reports its seed.
 @Suite struct ParserFuzzTests {
     private static let texts = [
         #"{"a":[1,-2.5e3,true,false,null,"x\u00e9\ud83d\ude00\n"],"b":{"c":{}},"":[]}"#,
@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test(arguments: [UInt64(21), 22, 23])
-    func `API-2 what the parser takes it gives back, and the rest it refuses`(seed: UInt64) throws {
+    func `API-2 accepted JSON survives a round trip and the rest is rejected`(seed: UInt64) throws {
         var generator = SeededGenerator(seed: seed)
         var taken = 0
         for round in 0..<4_000 {
@@ -46,7 +46,7 @@ import Testing
                 continue
             }
             taken += 1
-            // Numbers beyond 64 bits lose digits when they are written.
+            // Numbers wider than 64 bits lose precision when encoded.
             if text.hasPrefix("1") { continue }
             let again = try JSONParser.parse(try APIReply.jsonBytes(value))
             #expect(
@@ -57,7 +57,7 @@ import Testing
         #expect(taken > 100, "seed \(seed): too little is taken to mean anything")
     }
 
-    /// Without the spelling of numbers, and with one value for each key.
+    /// Normalizes number formats and keeps one value per key.
     private static func plain(_ value: JSONValue) -> JSONValue {
         switch value {
         case .number(let digits): .number("\((Double(digits) ?? 0) + 0)")
@@ -73,7 +73,7 @@ import Testing
     }
 
     @Test(arguments: [UInt64(31), 32, 33])
-    func `API-2 mangled targets are read or refused with a 400 or a 404`(seed: UInt64) {
+    func `API-2 corrupted targets are parsed or rejected with 400 or 404`(seed: UInt64) {
         var generator = SeededGenerator(seed: seed)
         let targets = [
             "/v1.41/services?filters=%7B%22name%22%3A%7B%22a%22%3Atrue%7D%7D&status=true",

@@ -31,7 +31,7 @@ import Testing
         )
     }
 
-    @Test func `API-6 a service's line has the recorded bytes`() throws {
+    @Test func `API-6 a service log line matches the recorded bytes`() throws {
         let framing = try framing(["stdout": "1", "timestamps": "1", "details": "1"])
         let bytes = framing.bytes(of: [try line()])
         #expect(Array(bytes.prefix(8)) == [1, 0, 0, 0, 0, 0, 0, 0xC2])
@@ -44,7 +44,7 @@ import Testing
         )
     }
 
-    @Test func `API-6 only the streams asked for are sent, terminals have no frames`() throws {
+    @Test func `API-6 sends only the requested streams, without frames for a TTY`() throws {
         let both = [try line(.stdout), try line(.stderr)]
         let errors = try framing(["stderr": "True", "stdout": "False"]).bytes(of: both)
         #expect(errors.first == 2)
@@ -53,7 +53,7 @@ import Testing
         #expect(String(decoding: raw, as: UTF8.self) == "out-74\n")
     }
 
-    @Test func `API-6 a query without a stream is refused`() {
+    @Test func `API-6 rejects a query that selects no stream`() {
         let error = #expect(throws: EngineError.self) {
             try LogQuery(QueryItems(["tail": "all"]), epoch: WallTime(nanoseconds: 0))
         }

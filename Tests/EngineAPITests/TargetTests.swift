@@ -4,7 +4,7 @@ import SwarmStore
 import Testing
 
 @Suite struct TargetTests {
-    @Test func `API-1 a target is its version, its parts and its query`() throws {
+    @Test func `API-1 parses a target into its version, path components and query`() throws {
         let target = try APITarget("/v1.41/services/web%20x/logs?stdout=1&tail=all&a=b+c")
         #expect(target.version == APIVersion(1, 41))
         #expect(target.parts == ["services", "web x", "logs"])
@@ -34,7 +34,7 @@ import Testing
         ("", 400, "Bad Request"),
         ("/info?a=%f", 400, "Bad Request"),
     ])
-    func `API-8 targets that are none get a clean refusal`(
+    func `API-8 rejects invalid targets with a clear error`(
         text: String,
         status: Int,
         message: String
@@ -42,7 +42,7 @@ import Testing
         #expect(throws: EngineError(status: status, message: message)) { try APITarget(text) }
     }
 
-    @Test func `API-8 a query has a bounded number of pieces`() {
+    @Test func `API-8 limits the number of query parameters`() {
         let text = "/info?" + String(repeating: "a=1&", count: 5_000)
         #expect(throws: EngineError.badRequest) { try APITarget(text) }
     }
@@ -51,16 +51,16 @@ import Testing
         ("", false), ("0", false), ("no", false), ("False", false), ("none", false), ("1", true),
         ("True", true), ("yes", true),
     ])
-    func `API-2 flags are read as the engine reads them`(text: String, flag: Bool) {
+    func `API-2 parses boolean flags as the engine does`(text: String, flag: Bool) {
         #expect(QueryItems(["x": text]).flag("x") == flag)
     }
 
-    @Test func `API-2 strict flags refuse junk`() throws {
+    @Test func `API-2 strict flags reject invalid values`() throws {
         #expect(try QueryItems(["status": "T"]).strictFlag("status"))
         #expect(throws: EngineError.self) { try QueryItems(["status": "yes"]).strictFlag("status") }
     }
 
-    @Test func `API-8 versions that are no numbers are refused in the engine's words`() {
+    @Test func `API-8 rejects a non-numeric version with the engine's error message`() {
         let message =
             "invalid service version 'abc': strconv.ParseUint: parsing \"abc\": invalid syntax"
         #expect(throws: EngineError(status: 400, message: message)) {
@@ -72,14 +72,14 @@ import Testing
         #"{"name":{"web":true,"not":false},"label":{"a=b":true}}"#,
         #"{"name":["web"],"label":["a=b"]}"#,
     ])
-    func `API-2 filters come in two forms`(text: String) throws {
+    func `API-2 accepts filters in map and list form`(text: String) throws {
         let filters = try QueryItems(["filters": text]).filters()
         #expect(filters["name"] == ["web"])
         #expect(filters["label"] == ["a=b"])
     }
 
     @Test(arguments: ["{bad", "[]", "5", #"{"name":5}"#, #"{"name":[5]}"#])
-    func `API-8 filters that are none are refused`(text: String) {
+    func `API-8 rejects invalid filters`(text: String) {
         let error = #expect(throws: EngineError.self) {
             try QueryItems(["filters": text]).filters()
         }
@@ -101,7 +101,7 @@ import Testing
         ("PUT", "/info"), ("GET", "/nosuchpath"), ("GET", "/"), ("POST", "/services"),
         ("GET", "/services/a/b/c"), ("DELETE", "/containers"),
     ])
-    func `API-3 what is not served has no route`(method: String, path: String) throws {
+    func `API-3 unsupported endpoints have no route`(method: String, path: String) throws {
         #expect(Route(method: method, parts: try APITarget(path).parts) == nil)
     }
 }

@@ -6,7 +6,7 @@ import Testing
 
 @testable import EngineClient
 
-/// Which version of the API is spoken with which engine.
+/// Tests API version negotiation.
 @Suite struct APIVersionTests {
     @Test(
         arguments: [
@@ -15,7 +15,11 @@ import Testing
             ("2.0", "1.56", "1.56"), ("1.40", nil, nil), ("1.24", nil, nil),
         ] as [(String, String?, String?)]
     )
-    func `the newest that both know is spoken`(newest: String, oldest: String?, spoken: String?)
+    func `uses the newest version that both sides support`(
+        newest: String,
+        oldest: String?,
+        spoken: String?
+    )
         throws
     {
         let common = EngineVersion.common(
@@ -26,10 +30,10 @@ import Testing
     }
 
     @Test(arguments: ["", "1", "1.", "one.two", "1.44.1"])
-    func `what is no version is none`(text: String) { #expect(EngineVersion(text) == nil) }
+    func `rejects an invalid version`(text: String) { #expect(EngineVersion(text) == nil) }
 
     @Test(arguments: [("1.52", "1.44", "v1.52", false), ("1.99", "1.60", "v1.60", true)])
-    func `every call is made in the common version`(
+    func `every request uses the negotiated version`(
         newest: String,
         oldest: String,
         spoken: String,
@@ -47,7 +51,7 @@ import Testing
         await engine.stop()
     }
 
-    @Test func `an engine that comes back in another version is spoken to in that one`()
+    @Test func `renegotiates when the engine returns with another version`()
         async throws
     {
         let engine = try await FakeEngine.start()
@@ -73,7 +77,9 @@ import Testing
 }
 
 extension EngineSession {
-    /// Waits for a snapshot; the deadline is generous, a busy machine is slow.
+    /// Waits for a matching snapshot.
+    ///
+    /// The timeout is long to allow for a busy machine.
     func await(
         _ what: String,
         _ isSeen: (ClusterSnapshot) -> Bool

@@ -62,7 +62,7 @@ struct ClusterIdentityTests {
     }
 
     @Test(arguments: [false, true])
-    func `an address that changes swarms is neither shown nor changed`(
+    func `does not show or modify a different swarm at the same address`(
         afterOutage: Bool
     ) async throws {
         let engine = try await FakeEngine.start()

@@ -5,10 +5,10 @@ import Testing
 
 @testable import EngineClient
 
-/// Connections that are carried on into a container.
+/// Tests connections that are relayed into a container.
 @Suite struct ContainerStreamTests {
     @Test(.timeLimit(.minutes(1)))
-    func `an engine that never starts the command is given up`() async throws {
+    func `times out if the engine never starts the command`() async throws {
         let engine = try await FakeEngine.start { call in
             switch call.place {
             case "/containers/c/exec": .json(#"{"Id":"e"}"#)
@@ -19,7 +19,7 @@ import Testing
         var connection = try await EngineConnection.open(engine.target)
         connection.give(.milliseconds(300))
         let way = connection
-        // Whoever comes says nothing either: the other side has to be there first.
+        // A placeholder client that sends no data. The engine's side must start before it is used.
         let client = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .connect(unixDomainSocketPath: engine.socket) { channel in
                 channel.eventLoop.makeCompletedFuture {

@@ -7,11 +7,13 @@ import Testing
 
 @testable import EngineClient
 
-/// A change whose answer never came: what the engine has says whether it was carried out.
+/// Tests changes whose response was lost.
+///
+/// The engine's state shows whether the change was applied.
 @Suite struct DoubtTests {
-    /// What becomes of a change.
+    /// Whether the engine applies the change.
     enum Fate: CaseIterable { case taken, lost }
-    /// How the answer goes missing.
+    /// How the response is lost.
     enum Loss: CaseIterable {
         case connection, leader
         var answer: FakeEngine.Answer {
@@ -27,7 +29,7 @@ import Testing
         }
     }
 
-    /// The services of an engine that takes changes, or does not, and never says so.
+    /// The services of an engine that applies or drops changes, and never confirms them.
     private final class Services: Sendable {
         let list: Mutex<[JSONValue]>
         let fate: Fate
@@ -76,7 +78,7 @@ import Testing
         }
     }
 
-    /// Asks an engine for a change, and looks at what the caller is told.
+    /// Sends a change to the engine and checks the result that the caller receives.
     private func check(
         _ fate: Fate,
         _ loss: Loss,
@@ -105,7 +107,7 @@ import Testing
     }
 
     @Test(arguments: Fate.allCases, Loss.allCases)
-    func `an update is known by its content`(fate: Fate, loss: Loss) async throws {
+    func `verifies an update by its content`(fate: Fate, loss: Loss) async throws {
         _ = try await check(fate, loss) { service in
             var spec = service.spec
             spec.task.container.image = "web:3.0"
@@ -114,18 +116,18 @@ import Testing
     }
 
     @Test(arguments: Fate.allCases, Loss.allCases)
-    func `a creation is known by its name`(fate: Fate, loss: Loss) async throws {
+    func `verifies a creation by the object's name`(fate: Fate, loss: Loss) async throws {
         let outcome = try await check(fate, loss) { _ in .createService(ServiceSpec(name: "new")) }
         #expect(outcome?.createdID == (fate == .taken ? "1111111111111111111111111" : nil))
     }
 
     @Test(arguments: Fate.allCases, Loss.allCases)
-    func `a removal is known by its absence`(fate: Fate, loss: Loss) async throws {
+    func `verifies a removal by the object's absence`(fate: Fate, loss: Loss) async throws {
         _ = try await check(fate, loss) { .removeService($0.id) }
     }
 
     @Test(arguments: Fate.allCases)
-    func `a rollback is known by what it brought back`(fate: Fate) async throws {
+    func `verifies a rollback by the restored spec`(fate: Fate) async throws {
         let services = try Services(fate, .connection)
         let old = try #require(services.list.withLock { $0.first })
         let query = [(name: "version", value: "1175"), (name: "rollback", value: "previous")]
@@ -136,13 +138,13 @@ import Testing
         #expect(trace.finding(in: old) == .untouched)
         var new = old
         new["Version"] = ["Index": .number("1180")]
-        // The update's own state makes new versions.
+        // Changes to the update status also increment the version.
         #expect(trace.finding(in: new) == .untouched)
         new["Spec"] = old["PreviousSpec"]
         #expect(trace.finding(in: new) == .done(id: nil))
     }
 
-    @Test func `somebody else's change is told from one's own`() throws {
+    @Test func `distinguishes another client's change from its own`() throws {
         var object = try #require(try JSONValue(bytes: Fixture.bytes("services")).elements.first)
         let before = try #require(object["Spec"])
         var after = before
@@ -159,18 +161,18 @@ import Testing
         object["Version"] = ["Index": .number("1200")]
         object["Spec"] = theirs
         #expect(trace.finding(in: object) == .overtaken)
-        // Theirs came after ours then.
+        // In this case, the other client's change followed ours.
         object["PreviousSpec"] = after
         #expect(trace.finding(in: object) == .done(id: nil))
         #expect(trace.finding(in: nil) == .overtaken)
     }
 
-    @Test func `what the engine adds to a whole spec is nobody's change`() throws {
+    @Test func `ignores the defaults that the engine adds to a spec`() throws {
         var object = try #require(try JSONValue(bytes: Fixture.bytes("services")).elements.first)
         let before = try #require(object["Spec"])
         var wanted = try before.decoded(ServiceSpec.self)
         wanted.task.container.image = "web:3.0"
-        // Docker's client leaves it out, and engines show it.
+        // Docker's client omits this field, but engines return it.
         wanted.task.container.isolation = ""
         let request = EngineRequest(
             .post,
@@ -190,11 +192,11 @@ import Testing
         #expect(trace.finding(in: object) == .overtaken)
     }
 
-    @Test func `what never left is known not to have been carried out, at once`() async throws {
+    @Test func `immediately reports an unsent request as not applied`() async throws {
         let engine = try await FakeEngine.start()
         let connection = try await EngineConnection.open(engine.target)
         await engine.stop()
-        // The connection that was open takes one more request with it.
+        // Use up the open connection, which fails with the next request.
         _ = try? await connection.send(EngineRequest(.get, "/info"))
         let failure = await #expect(throws: DeliveryFailure.self) {
             try await connection.deliver(EngineRequest(.post, "/services/create", body: [:]))
@@ -203,7 +205,7 @@ import Testing
         await connection.close()
     }
 
-    @Test func `an ordinary refusal is passed on at once`() async throws {
+    @Test func `returns an ordinary error immediately`() async throws {
         let refusal = #"{"message":"rpc error: code = Unknown desc = update out of sequence"}"#
         let engine = try await FakeEngine.start {
             $0.method == "DELETE" ? .json(refusal, status: 500) : nil

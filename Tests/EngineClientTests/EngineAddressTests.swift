@@ -4,7 +4,7 @@ import Testing
 @testable import EngineClient
 
 @Suite struct EngineAddressTests {
-    @Test func `sockets and hosts are read as the docker command reads them`() throws {
+    @Test func `parses sockets and hosts as the docker command does`() throws {
         #expect(try EngineAddress("unix:///run/docker.sock") == .socket(path: "/run/docker.sock"))
         #expect(try EngineAddress("/run/docker.sock") == .socket(path: "/run/docker.sock"))
         #expect(try EngineAddress("tcp://10.0.0.1:2376") == .tcp(host: "10.0.0.1", port: 2_376))
@@ -13,7 +13,8 @@ import Testing
         #expect(try EngineAddress("https://a:1/x/") == .tcp(host: "a", port: 1, path: "/x"))
     }
 
-    /// What `docker version` says that it cannot connect to, given as `DOCKER_HOST` (Docker 28.2).
+    /// The expected addresses come from the connection errors of `docker version` (Docker 28.2)
+    /// with each value as `DOCKER_HOST`.
     @Test(arguments: [
         ("host:2375", "tcp://host:2375"), ("myhost", "tcp://myhost:2375"),
         ("tcp://127.0.0.1", "tcp://127.0.0.1:2375"), ("tcp://127.0.0.1:", "tcp://127.0.0.1:2375"),
@@ -25,11 +26,11 @@ import Testing
         ("", "unix:///var/run/docker.sock"), ("unix://", "unix:///var/run/docker.sock"),
         ("unix://docker.sock", "unix://docker.sock"), (" unix:///a.sock ", "unix:///a.sock"),
     ])
-    func `what is left out is what docker takes`(text: String, meaning: String) throws {
+    func `fills in omitted parts with docker's defaults`(text: String, meaning: String) throws {
         #expect("\(try EngineAddress(text))" == meaning)
     }
 
-    /// Docker's words about the same.
+    /// The expected errors are Docker's own, for the same command.
     @Test(arguments: [
         ("ftp://a", "invalid bind address format: ftp://a"),
         ("tcp://a:port", #"parse "tcp://a:port": invalid port ":port" after host"#),
@@ -49,12 +50,12 @@ import Testing
             #"ssh host connection is not valid: invalid SSH URL: fragments are not allowed: "f""#
         ),
     ])
-    func `what is no address is refused in docker's words`(text: String, words: String) {
+    func `rejects an invalid address with docker's error message`(text: String, words: String) {
         #expect(throws: AttachFailure.badAddress(words)) { try EngineAddress(text) }
         #expect(AttachFailure.badAddress(words).description.contains("give unix://"))
     }
 
-    @Test func `ssh destinations are read as the docker command reads them`() throws {
+    @Test func `parses SSH destinations as the docker command does`() throws {
         let whole = try EngineAddress("ssh://ann@manager:2222/run/docker.sock")
         #expect("\(whole)" == "ssh://ann@manager:2222/run/docker.sock")
         guard case .ssh(let destination) = whole else {
@@ -70,11 +71,11 @@ import Testing
     }
 
     @Test(arguments: ["ssh://-oProxyCommand=x", "ssh://-l@host", "ssh://%2Dl@host"])
-    func `no destination becomes an option of ssh`(text: String) {
+    func `rejects a destination that ssh would treat as an option`(text: String) {
         #expect(throws: AttachFailure.self) { try EngineAddress(text) }
     }
 
-    @Test func `the shell on the other side gets the socket as one word`() throws {
+    @Test func `quotes the socket path as one word for the remote shell`() throws {
         let socket = try SSHDestination("h/run/a%20b;reboot'.sock").arguments()
         #expect(socket.contains(#"'unix:///run/a b;reboot'\''.sock'"#))
         #expect(try SSHDestination("h/").arguments() == SSHDestination("h").arguments())
@@ -82,7 +83,7 @@ import Testing
 }
 
 @Suite struct DockerContextTests {
-    @Test func `what is given comes before what the environment says`() throws {
+    @Test func `an explicit host overrides the environment`() throws {
         let contexts = DockerContexts(environment: [
             "DOCKER_HOST": "tcp://elsewhere:1", "DOCKER_CONFIG": "/nowhere",
         ])
@@ -93,21 +94,21 @@ import Testing
         #expect(environment.tls == nil)
     }
 
-    @Test func `nothing said means the standard socket`() throws {
+    @Test func `defaults to the standard socket`() throws {
         let contexts = DockerContexts(environment: ["DOCKER_CONFIG": "/nowhere"])
         let target = try contexts.target(host: nil, context: nil)
         #expect(target.address == .socket(path: "/var/run/docker.sock"))
         #expect(target.name == "default")
     }
 
-    @Test func `a context that does not exist is named`() {
+    @Test func `reports an unknown context by name`() {
         let contexts = DockerContexts(environment: ["DOCKER_CONFIG": "/nowhere"])
         #expect(throws: AttachFailure.noSuchContext("prod")) {
             try contexts.target(host: nil, context: "prod")
         }
     }
 
-    @Test func `the contexts that there are can be listed`() throws {
+    @Test func `lists the available contexts`() throws {
         let folder = FileManager.default.temporaryDirectory
             .appending(path: "skep-contexts-\(UUID().uuidString)")
         defer { try? FileManager.default.removeItem(at: folder) }
@@ -124,7 +125,7 @@ import Testing
         #expect(DockerContexts(environment: ["DOCKER_CONFIG": "/nowhere"]).names == [])
     }
 
-    /// Writes contexts as `docker context create` does, and what is beside them.
+    /// Writes contexts as `docker context create` does, along with their related files.
     private func contexts(
         _ metas: [String: String],
         environment: [String: String] = [:],
@@ -147,7 +148,7 @@ import Testing
         try check(DockerContexts(environment: all), folder)
     }
 
-    @Test func `a context is what docker makes of it`() throws {
+    @Test func `interprets a context as docker does`() throws {
         let metas = [
             "skip": #""docker":{"Host":"tcp://a:9","SkipTLSVerify":true}"#,
             "noport": #""docker":{"Host":"tcp://a","SkipTLSVerify":false}"#,
@@ -166,7 +167,7 @@ import Testing
         }
     }
 
-    @Test func `the environment decides in docker's order`() throws {
+    @Test func `environment variables follow docker's precedence`() throws {
         let metas = ["prod": #""docker":{"Host":"tcp://prod:1"}"#]
         func target(_ environment: [String: String], _ context: String? = nil) throws -> String {
             var address = ""
@@ -186,12 +187,12 @@ import Testing
         #expect(try target(["DOCKER_TLS": "1", "DOCKER_HOST": "h"]) == "tcp://h:2375")
     }
 
-    @Test func `a tilde that no shell has seen is pointed out`() {
+    @Test func `the error points out an unexpanded tilde`() {
         #expect(AttachFailure.noSocket("unix://~/a.sock").description.contains("$HOME"))
         #expect(!AttachFailure.noSocket("unix:///a.sock").description.contains("$HOME"))
     }
 
-    @Test func `certificates are asked for when the environment says so`() throws {
+    @Test func `enables TLS when the environment requests it`() throws {
         let contexts = DockerContexts(environment: [
             "DOCKER_HOST": "tcp://a:2376", "DOCKER_TLS": "1", "DOCKER_CERT_PATH": "/nowhere",
         ])
@@ -200,7 +201,7 @@ import Testing
     }
 
     @Test
-    func `who wants the engine checked and has nothing to check it with is told where to put it`()
+    func `reports the expected location of ca.pem if TLS verification needs it`()
         throws
     {
         let contexts = DockerContexts(environment: [
@@ -210,13 +211,12 @@ import Testing
             try contexts.target(host: "tcp://a:2376", context: nil)
         }
         #expect(AttachFailure.noAuthority("/nowhere").description.contains("no ca.pem in /nowhere"))
-        // A socket of this machine needs none.
+        // A local socket needs no certificate authority.
         let own = try contexts.target(host: "unix:///a.sock", context: nil)
         #expect(own.address == .socket(path: "/a.sock"))
     }
 
-    @Test func `certificates that are no use are named in words, with where they came from`() throws
-    {
+    @Test func `certificate errors mention where the certificates came from`() throws {
         let address = try EngineAddress("tcp://a:2376")
         let plain = EngineTarget(address: address, name: "tcp://a:2376")
         let named = EngineTarget(address: address, name: "prod")

@@ -5,7 +5,7 @@ import Testing
 
 @testable import EngineClient
 
-/// Times of an attached swarm go by its manager's clock.
+/// Times in a connected swarm follow the manager's clock.
 @Suite struct EngineClockTests {
     private let start = ContinuousClock.now
     private let noon = WallTime(nanoseconds: 1_800_000_000_000_000_000)
@@ -13,14 +13,14 @@ import Testing
     @Test(arguments: [
         (-382_000, -382_000), (-1, -1), (0, 0), (120, 0), (200, 0), (201, 1), (382_200, 382_000),
     ])
-    func `a reading moves the clock no further than it proves`(lead: Int, moved: Int) {
+    func `a reading adjusts the clock only by the provable offset`(lead: Int, moved: Int) {
         var clock = EngineClock(showing: noon, at: start)
         let answered = start + .milliseconds(200)
         clock.set(by: .init(time: noon + .milliseconds(lead), asked: start, answered: answered))
         #expect(clock.time(at: start + .seconds(9)) - noon == .seconds(9) + .milliseconds(moved))
     }
 
-    @Test func `what has happened is never in the future`() {
+    @Test func `an observed event is never in the future`() {
         var clock = EngineClock(showing: noon, at: start)
         clock.hear(of: noon + .seconds(-60), at: start)
         #expect(clock.time(at: start) == noon)
@@ -29,7 +29,7 @@ import Testing
     }
 
     @Test(arguments: [Int64.min, -1, 0, .max])
-    func `a time that is no clock's is passed over`(nanoseconds: Int64) {
+    func `ignores implausible timestamps`(nanoseconds: Int64) {
         var clock = EngineClock(showing: noon, at: start)
         let time = WallTime(nanoseconds: nanoseconds)
         clock.set(by: .init(time: time, asked: start, answered: start))
@@ -38,7 +38,7 @@ import Testing
     }
 
     @Test(.timeLimit(.minutes(1)), arguments: [86_400, -86_400])
-    func `a session goes by its engine's clock, also after that was away`(lead: Int) async throws {
+    func `a session follows its engine's clock, even after an outage`(lead: Int) async throws {
         let state = Mutex((lead: Duration.seconds(lead), isAway: false))
         let engine = try await FakeEngine.start { call in
             let (lead, isAway) = state.withLock { $0 }

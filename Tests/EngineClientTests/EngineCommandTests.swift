@@ -7,7 +7,7 @@ import Testing
 @Suite struct EngineCommandTests {
     private let service = ServiceID("pz12cv589znvtmstl8yfmcqhe")
 
-    @Test func `removals name the object and nothing else`() throws {
+    @Test func `a removal request contains only the object's ID`() throws {
         let service = try #require(service)
         guard case .request(let request) = try EngineCommand(.removeService(service)) else {
             Issue.record("no request")
@@ -16,7 +16,7 @@ import Testing
         #expect(request == EngineRequest(.delete, "/services/pz12cv589znvtmstl8yfmcqhe"))
     }
 
-    @Test func `an image change touches the image alone`() throws {
+    @Test func `an image update changes only the image`() throws {
         let service = try #require(service)
         let listed = try Fixture.bytes("services")
         let tree = try JSONValue(bytes: listed)
@@ -45,7 +45,7 @@ import Testing
         #expect(new == expected)
     }
 
-    @Test func `what only a simulation can do is refused in words`() throws {
+    @Test func `rejects simulation-only commands with an explanation`() throws {
         let service = try #require(service)
         guard case .impossible(let words) = try EngineCommand(.sendRequests(service, count: 1))
         else {
@@ -55,7 +55,7 @@ import Testing
         #expect(words.contains("simulated"))
     }
 
-    @Test func `TOK-3 a token is rotated with the swarm's own spec`() throws {
+    @Test func `TOK-3 rotates a token using the swarm's current spec`() throws {
         let command = ClusterCommand.rotateJoinToken(.worker)
         guard case .edit(let object, nil, let query, let edit) = try EngineCommand(command) else {
             Issue.record("no edit of whatever version there is")

@@ -7,7 +7,7 @@ import Testing
 
 @testable import EngineClient
 
-/// Answers of a real engine, Docker 20.10.24, cut down to what the tests look at.
+/// Responses from a real engine (Docker 20.10.24), trimmed to the fields that the tests use.
 enum Fixture {
     static func bytes(_ name: String) throws -> [UInt8] {
         let url = URL(filePath: #filePath).deletingLastPathComponent()
@@ -26,7 +26,7 @@ enum Fixture {
         return mirror
     }
 
-    @Test func `a real engine's lists become a store with the engine's own versions`() throws {
+    @Test func `builds a store from a real engine's lists and keeps its versions`() throws {
         let store = try mirror().store
         #expect(store.nodes.map(\.description.hostname) == ["node1", "node2", "node4"])
         let service = try #require(store.service(named: "web"))
@@ -38,7 +38,7 @@ enum Fixture {
         #expect(store.tasks(of: service.id).allSatisfy { $0.serviceName == "web" })
     }
 
-    @Test func `the swarm's join tokens are taken over, and its unlock key kept`() throws {
+    @Test func `copies the swarm's join tokens and keeps its unlock key`() throws {
         var mirror = try mirror()
         #expect(mirror.store.cluster.joinTokens?[.worker] == "SWMTKN-1-x")
         #expect(mirror.store.cluster.joinTokens?[.manager] == "SWMTKN-1-y")
@@ -47,7 +47,7 @@ enum Fixture {
         #expect(mirror.store.cluster.unlockKey == "SWMKEY-1-z")
     }
 
-    @Test func `volumes are those of the engine's own node`() throws {
+    @Test func `assigns volumes to the engine's own node`() throws {
         var mirror = try mirror()
         let nodes = mirror.store.nodes.map(\.id)
         let answer = """
@@ -66,7 +66,7 @@ enum Fixture {
         #expect(volume.options == ["o": "size=1"])
         let made = WallTime(rfc3339: "2026-11-27T08:04:59Z")
         #expect(volume.createdAt.nanoseconds == made?.nanoseconds)
-        // Another node's engine has others, also where its answer is the same.
+        // Another node's engine has different volumes, even if its response is identical.
         mirror.ownNode = nodes[1]
         _ = try mirror.merge(Array(answer.utf8), to: .list(.volumes))
         #expect(mirror.store.volumes.allSatisfy { $0.node == nodes[1] })
@@ -77,7 +77,7 @@ enum Fixture {
         #expect(mirror.store.changes.isEmpty)
     }
 
-    @Test func `containers that no swarm started are those of the engine's own node`() throws {
+    @Test func `assigns standalone containers to the engine's own node`() throws {
         var mirror = try mirror()
         let node = try #require(mirror.store.nodes.first?.id)
         mirror.ownNode = node
@@ -94,7 +94,7 @@ enum Fixture {
         #expect(mirror.singleContainers.first?.exitCode == 3)
     }
 
-    @Test func `who replaces a task within a second is quick`() throws {
+    @Test func `treats a service that replaces tasks within a second as fast-restarting`() throws {
         let json = String(decoding: try Fixture.bytes("services"), as: UTF8.self)
         var mirror = try mirror()
         let service = try #require(mirror.store.services.first)
@@ -115,12 +115,12 @@ enum Fixture {
         #expect(try quick(RestartPolicy()) == nil)
     }
 
-    @Test func `the same list again differs in nothing`() throws {
+    @Test func `merging the same list again reports no change`() throws {
         var mirror = try mirror()
         #expect(try !mirror.merge(tasks: Fixture.bytes("tasks")))
     }
 
-    @Test func `what an engine no longer lists is gone`() throws {
+    @Test func `removes objects that the engine no longer lists`() throws {
         var mirror = try mirror()
         try mirror.merge(services: Array("[]".utf8))
         #expect(try mirror.merge(tasks: Array("[]".utf8)))
@@ -128,7 +128,7 @@ enum Fixture {
         #expect(mirror.store.taskCount == 0)
     }
 
-    @Test func `earlier states that were seen are kept`() throws {
+    @Test func `keeps previously observed task states`() throws {
         var mirror = try mirror()
         let running = try #require(mirror.store.allTasks.first { $0.state == .running })
         let text = String(decoding: try Fixture.bytes("tasks"), as: UTF8.self)
@@ -143,7 +143,7 @@ enum Fixture {
         #expect(task.milestones.running != nil)
     }
 
-    @Test func `half an answer is an error and changes nothing`() throws {
+    @Test func `a truncated response is an error and changes nothing`() throws {
         var mirror = try mirror()
         let half = Array(try Fixture.bytes("tasks").dropLast(100))
         #expect(throws: (any Error).self) { try mirror.merge(tasks: half) }

@@ -7,18 +7,18 @@ import Synchronization
 
 @testable import EngineClient
 
-/// An engine that says what a test wants it to say, at a socket of its own.
+/// A scriptable fake engine that listens on its own socket.
 ///
-/// Without other words it is the manager of a swarm as the fixtures have it.
+/// By default, it acts as the manager of the swarm in the fixtures.
 final class FakeEngine: Sendable {
     struct Call: Sendable {
         let method: String
-        /// With the version, without the query.
+        /// The path including the API version, without the query.
         let path: String
         let query: [String: String]
         let body: JSONValue?
 
-        /// Below the version.
+        /// The path without the API version.
         var place: String {
             guard path.hasPrefix("/v1.") else { return path }
             return "/" + path.split(separator: "/").dropFirst().joined(separator: "/")
@@ -28,13 +28,13 @@ final class FakeEngine: Sendable {
 
     enum Answer: Sendable {
         case json(String, status: Int = 200)
-        /// A stream that goes on until ``cutStreams()``.
+        /// A stream that stays open until ``cutStreams()``.
         case stream([UInt8])
         /// A stream that ends.
         case whole([UInt8])
-        /// The connection ends without an answer.
+        /// The connection closes without a response.
         case cut
-        /// It takes the request and says nothing.
+        /// The engine accepts the request and never responds.
         case silence
     }
 
@@ -94,7 +94,7 @@ final class FakeEngine: Sendable {
             }
     }
 
-    /// Takes no more connections, and ends those there are.
+    /// Stops accepting connections and closes the open ones.
     func goAway() async {
         let channel = listener.withLock { $0 }
         try? await channel?.close()
@@ -150,7 +150,7 @@ final class FakeEngine: Sendable {
     }
 }
 
-/// One connection; requests come one after the other.
+/// Handles one connection, whose requests arrive sequentially.
 private final class FakeConnection: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer

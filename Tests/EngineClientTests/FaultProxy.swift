@@ -3,29 +3,31 @@ import NIOCore
 import NIOPosix
 import Synchronization
 
-/// Stands between a session and an engine, and does to their bytes what networks and engines do.
+/// A proxy between a session and an engine that injects network and engine faults.
 final class FaultProxy: Sendable {
-    /// What happens to one request and its answer.
+    /// The fault applied to one request and its response.
     enum Fault: Hashable, CaseIterable {
         case none
-        /// The request is held up.
+        /// The request is delayed.
         case late
-        /// The engine says that it is in trouble.
+        /// The engine returns a server error.
         case refusal
-        /// An answer that is whole HTTP and half JSON.
+        /// The response is valid HTTP with truncated JSON.
         case halfJSON
-        /// The answer breaks off, somewhere in a chunk or before.
+        /// The response is cut off before or within a chunk.
         case cut
-        /// No answer, and no end either.
+        /// No response arrives, and the connection stays open.
         case silence
     }
 
-    /// How things are; `nil` = everything goes through.
+    /// The current network conditions.
+    ///
+    /// By default, all traffic passes through.
     struct Weather: Sendable {
         var faults: [Fault] = []
-        /// How many in a hundred requests are hit.
+        /// The percentage of requests that get a fault.
         var chance = 0
-        /// Whether streams of events that are open fall silent.
+        /// Whether open event streams stop delivering data.
         var deafens = false
 
         static let calm = Weather()
@@ -64,7 +66,7 @@ final class FaultProxy: Sendable {
 
     var deafens: Bool { weather.withLock { $0.deafens } }
 
-    /// What is to happen to the next request, by the seed.
+    /// Returns the fault for the next request, chosen by the seeded generator.
     fileprivate func nextFault() -> Fault {
         let now = weather.withLock { $0 }
         guard now.chance > 0, !now.faults.isEmpty else { return .none }
@@ -74,7 +76,7 @@ final class FaultProxy: Sendable {
         }
     }
 
-    /// How many bytes of an answer come through before it breaks off.
+    /// Returns the number of response bytes to forward before cutting the connection.
     fileprivate func cutLength() -> Int {
         chance.withLock { Int.random(in: 0..<2_000, using: &$0) }
     }
@@ -93,7 +95,9 @@ final class FaultProxy: Sendable {
     }
 }
 
-/// The side that the session sees; each read is one request, since it sends no two at once.
+/// The side that faces the session.
+///
+/// Each read is one request, because the session does not pipeline requests.
 private final class ClientSide: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
@@ -164,7 +168,7 @@ private final class ClientSide: ChannelInboundHandler {
     }
 }
 
-/// The side that the engine sees.
+/// The side that faces the engine.
 private final class EngineSide: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
@@ -179,7 +183,7 @@ private final class EngineSide: ChannelInboundHandler {
         self.client = client
     }
 
-    /// From now on only so many bytes come through; then the connection ends, or is silent.
+    /// Forwards only `length` more bytes, then closes the connection or stalls.
     func limit(to length: Int, ends: Bool) {
         left = length
         self.ends = ends

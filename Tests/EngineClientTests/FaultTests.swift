@@ -8,11 +8,11 @@ import Testing
 
 @testable import EngineClient
 
-/// A session whose engine is behind a bad network: it never lies about what it knows.
+/// Checks that a session on an unreliable network never reports false information.
 @Suite(.serialized) struct FaultTests {
     private static let patience = Duration.milliseconds(400)
 
-    /// A session behind a proxy, and all that has to be taken down again.
+    /// A session behind a proxy, with the resources that need to be shut down afterward.
     private struct Stage {
         let served: ServedEngine
         let proxy: FaultProxy
@@ -34,7 +34,9 @@ import Testing
             await served.stop()
         }
 
-        /// Waits for a snapshot of the session; the deadline is generous, a busy machine is slow.
+        /// Waits for a matching snapshot.
+        ///
+        /// The timeout is long to allow for a busy machine.
         func await(
             _ what: String,
             _ isSeen: @escaping @Sendable (ClusterSnapshot) async -> Bool
@@ -46,7 +48,7 @@ import Testing
             }
         }
 
-        /// Waits until the session knows just what the cluster knows.
+        /// Waits until the session's state matches the cluster's.
         func awaitTruth() async throws {
             let host = served.session
             try await `await`("the truth") { seen in
@@ -61,7 +63,9 @@ import Testing
     }
 
     @Test(arguments: 1...6 as ClosedRange<UInt64>)
-    func `a session behind a bad network tells no lies`(seed: UInt64) async throws {
+    func `a session on an unreliable network reports only accurate results`(seed: UInt64)
+        async throws
+    {
         let stage = try await Stage.set(seed: seed)
         let service = try await stage.served.createService("web", replicas: 2)
         try await stage.awaitTruth()
@@ -82,7 +86,7 @@ import Testing
         await stage.stop()
     }
 
-    /// Asks the session for a change while the network is bad, and looks at what came of it.
+    /// Sends a change through the session while the network is failing, and checks the result.
     private func changeThroughTheStorm(
         _ stage: Stage,
         _ id: ServiceID,
@@ -91,7 +95,7 @@ import Testing
     ) async throws {
         let seen = await stage.session.snapshot()
         let shown = try #require(seen.store.service(id), words)
-        // Somebody else may be faster.
+        // Another client may update the service first.
         if replicas > 3 { try await stage.served.scale(id, to: replicas - 1) }
         let before = try #require(await stage.served.session.snapshot().store.service(id), words)
         var spec = shown.spec
@@ -104,14 +108,16 @@ import Testing
         } catch {
             let after = try #require(await stage.served.session.snapshot().store.service(id), words)
             if before.spec.labels["step"] != after.spec.labels["step"] {
-                // It was carried out, and only the answer was lost: nobody says otherwise.
+                // The change was applied and only the response was lost, so the error must not
+                // claim that it failed.
                 #expect(error.message.contains("is not known"), words)
                 #expect(!wasLost || before.meta.version == shown.meta.version, words)
             }
         }
     }
 
-    @Test func `silence makes the screen old, from the last answer on`() async throws {
+    @Test func `marks data as stale from the last response when the engine is silent`() async throws
+    {
         let stage = try await Stage.set(seed: 3)
         let service = try await stage.served.createService("web", replicas: 2)
         try await stage.awaitTruth()
@@ -134,21 +140,21 @@ import Testing
         await stage.stop()
     }
 
-    @Test func `a session that has read what was due sleeps until something is`() async throws {
+    @Test func `an idle session sleeps until the next read is due`() async throws {
         let stage = try await Stage.set(seed: 5)
         let service = try await stage.served.createService("web", replicas: 1)
         for replicas in 2...6 as ClosedRange<UInt64> {
             try await stage.served.scale(service, to: replicas)
             try await stage.awaitTruth()
         }
-        // It wakes for an event, or to ask something; events are few.
+        // The session wakes only for an event or a request, and there are few events.
         let rounds = await stage.session.rounds
         let requests = await stage.session.requestCount
         #expect(rounds <= requests + 200, "\(rounds) rounds for \(requests) requests")
         await stage.stop()
     }
 
-    @Test func `a stream of events that fell silent is not relied on`() async throws {
+    @Test func `does not rely on an event stream that has stalled`() async throws {
         let stage = try await Stage.set(seed: 4)
         let service = try await stage.served.createService("web", replicas: 1)
         try await stage.awaitTruth()
@@ -162,7 +168,7 @@ import Testing
         await stage.stop()
     }
 
-    @Test func `a manager that is a worker now says what to do`() async throws {
+    @Test func `shows the engine's own error message when contact is lost`() async throws {
         let stage = try await Stage.set(seed: 5)
         stage.proxy.set(.init(faults: [.refusal], chance: 100))
         try await stage.await("the engine's own words") {

@@ -8,10 +8,10 @@ import Testing
 
 @testable import EngineClient
 
-/// Which live clusters are looked ahead of.
+/// Tests which live clusters can be forecast.
 @Suite struct ForecastRefusalTests {
     @Test(arguments: [(1, 1, true), (3, 2, true), (3, 1, false), (2, 1, false), (5, 2, false)])
-    func `managers without a quorum are not looked ahead of`(
+    func `does not forecast a cluster without quorum`(
         total: Int,
         reachable: Int,
         isForecast: Bool
@@ -22,7 +22,7 @@ import Testing
         #expect(refusal?.message.contains("no quorum") != false)
     }
 
-    @Test func `a live cluster's drain and scaling are estimated`() async throws {
+    @Test func `forecasts a drain and a scale on a live cluster`() async throws {
         let served = try await ServedEngine.start(seed: 3)
         let web = try await served.createService("web", replicas: 3)
         await served.host.skip(.seconds(30))

@@ -8,7 +8,7 @@ import Testing
 
 @testable import EngineClient
 
-/// Log panes over an engine that breaks off, cuts lines, or has none.
+/// Tests log panes with an engine that disconnects, splits lines or returns no logs.
 @Suite struct LogStreamTests {
     private static let task = "6f9u71ssunulqukbxh5el3euv"
     private static let details =
@@ -49,10 +49,10 @@ import Testing
     // MARK: - Long lines
 
     @Test(arguments: [16_383, 16_384, 16_385, 40_000, 65_536])
-    func `a line that the engine cut is one line`(size: Int) throws {
+    func `rejoins a line that the engine split`(size: Int) throws {
         let given = Given()
         let pane = try pane(given)
-        // Characters of three bytes, so that pieces end within them.
+        // Use three-byte characters so that the splits fall inside them.
         let text = String(repeating: "€", count: size / 3) + String(repeating: "x", count: size % 3)
         let bytes = Array(text.utf8)
         var log: [UInt8] = Self.line(1, "before")
@@ -65,7 +65,7 @@ import Testing
                 UInt8(truncatingIfNeeded: payload.count >> (8 * $0))
             }
             log += [1, 0, 0, 0] + length + payload
-            // Another task's line comes between the pieces.
+            // Another task's line arrives between the fragments.
             if !isLast { log += Self.line(2, "other", of: "pfefoqhyyphmcq0s4mlelfnyl") }
         }
         log += Self.line(3, "after")
@@ -73,7 +73,7 @@ import Testing
         #expect(given.texts.filter { $0 != "other" } == ["before", text, "after"])
     }
 
-    @Test func `a terminal's long line is one line, too`() throws {
+    @Test func `rejoins a long line from a TTY`() throws {
         let given = Given()
         let pane = try pane(given)
         let head = "2026-11-26T14:10:12Z \(Self.details)\(Self.task) "
@@ -83,7 +83,7 @@ import Testing
         #expect(given.texts == ["a", piece + piece + "end", "b"])
     }
 
-    @Test func `what a container wrote last needs no end`() throws {
+    @Test func `a container's last line needs no newline`() throws {
         let given = Given()
         let pane = try pane(given)
         pane.feed(frames(Self.line(1, "one") + Self.line(2, "no end", end: "")))
@@ -94,14 +94,14 @@ import Testing
         #expect(given.texts.count == 3)
     }
 
-    // MARK: - Broken streams
+    // MARK: - Interrupted streams
 
-    /// All splits of a log into what came before the break, what comes again, and what is new.
+    /// Covers the splits of a log into lines before the interruption, repeated lines and new lines.
     @Test(arguments: 1...40 as ClosedRange<UInt64>)
-    func `no line comes twice or never, wherever the stream breaks`(seed: UInt64) throws {
+    func `no line is duplicated or lost, wherever the stream is interrupted`(seed: UInt64) throws {
         var chance = SeededGenerator(seed: seed)
         let tasks = [Self.task, "pfefoqhyyphmcq0s4mlelfnyl"]
-        // Several lines have the same moment, and some the same words as well.
+        // Several lines share a timestamp, and some also share their text.
         let all = (0..<30).map { number in
             (
                 second: number / Int(1 + seed % 4), text: "line \(number / 2)",
@@ -112,7 +112,7 @@ import Testing
         let pane = try pane(given)
         var seen = 0
         while seen < all.count {
-            // An engine gives all lines from that moment on.
+            // An engine returns all lines at or after that time.
             let from = pane.resumption
             let wanted = all.filter { line in
                 guard let from else { return true }
@@ -136,7 +136,7 @@ import Testing
         #expect(given.texts == all.map(\.text))
     }
 
-    @Test func `a pane lives on after the engine was away`() async throws {
+    @Test func `a log pane resumes after an engine outage`() async throws {
         let engine = try await FakeEngine.start { call in
             guard call.place.hasSuffix("/logs") else { return nil }
             let since = call.query["since"]
@@ -171,7 +171,7 @@ import Testing
 
     // MARK: - No lines
 
-    @Test func `a driver without reading says so`() async throws {
+    @Test func `reports a log driver that does not support reading`() async throws {
         let tasks = String(decoding: try Fixture.bytes("tasks"), as: UTF8.self)
             .replacingOccurrences(
                 of: #""ForceUpdate": 0"#,
@@ -192,7 +192,7 @@ import Testing
         await engine.stop()
     }
 
-    @Test func `a refusal stands in the pane`() async throws {
+    @Test func `shows the engine's error in the log pane`() async throws {
         let engine = try await FakeEngine.start { call in
             call.place.hasSuffix("/logs") ? .json(#"{"message":"not for you"}"#, status: 403) : nil
         }
@@ -210,7 +210,7 @@ import Testing
     // MARK: - Many streams
 
     @Test(.timeLimit(.minutes(5)))
-    func `a change waits for none of a hundred streams`() async throws {
+    func `a hundred open streams do not block a change`() async throws {
         let engine = try await FakeEngine.start { call in
             call.place.hasSuffix("/logs") ? .stream(Self.line(1, "here")) : nil
         }

@@ -4,9 +4,9 @@ import Testing
 
 @testable import EngineClient
 
-/// A manager that finds no `Placement` in a service's spec ends for good.
+/// A manager crashes permanently on a service spec that has no `Placement`.
 @Suite struct PlacementTests {
-    /// What users leave in an editor, and what other clients have sent.
+    /// Specs as users may save them in an editor, or as other clients have sent them.
     private static let specs: [(written: JSONValue, placement: JSONValue)] = [
         (["Name": "web"], [:]),
         (["Name": "web", "TaskTemplate": [:]], [:]),
@@ -34,14 +34,14 @@ import Testing
         #expect(sent["TaskTemplate"]?["ForceUpdate"] == written["TaskTemplate"]?["ForceUpdate"])
     }
 
-    @Test func `specs of nodes and the swarm stay as they are`() {
+    @Test func `leaves node and swarm specs unchanged`() {
         for path in ["/nodes/x/update", "/swarm/update", "/networks/create"] {
             #expect(EngineRequest(.post, path, body: ["Name": "web"]).body == ["Name": "web"])
         }
     }
 
     @Test(.timeLimit(.minutes(1)))
-    func `an engine that shows no placement is sent one once`() async throws {
+    func `adds a placement once if the engine returns a spec without one`() async throws {
         let engine = try await FakeEngine.start { call in
             guard call.place.hasPrefix("/services/") else { return nil }
             guard call.method == "GET" else { return .json("{}") }

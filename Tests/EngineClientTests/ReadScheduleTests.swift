@@ -9,7 +9,7 @@ import Testing
     private let service = ServiceID("pz12cv589znvtmstl8yfmcqhe")
     private let node = NodeID("0cnwi3r00kuz28e6uted988wt")
 
-    /// A schedule of which everything was read once.
+    /// Returns a schedule in which every list has been read once.
     private func settled() -> ReadSchedule {
         var schedule = ReadSchedule(now: start)
         for read in schedule.due(at: start) {
@@ -18,7 +18,7 @@ import Testing
         return schedule
     }
 
-    @Test func `a still cluster is asked for short lists, and once a minute for everything`() {
+    @Test func `polls an idle cluster's short lists, and all lists once a minute`() {
         var schedule = settled()
         var now = start
         var counts: [EngineRead: Int] = [:]
@@ -36,7 +36,7 @@ import Testing
         #expect(counts.keys.allSatisfy { $0 != .tasksOf([]) })
     }
 
-    @Test func `volumes are read when one comes or goes, once a second at most`() {
+    @Test func `reads volumes after a create or remove, at most once a second`() {
         var schedule = settled()
         func reads(at time: ContinuousClock.Instant) -> Bool {
             schedule.due(at: time).contains(.list(.volumes))
@@ -54,7 +54,7 @@ import Testing
         #expect(reads(at: later + .seconds(5)) == false)
     }
 
-    @Test func `services that replace tasks quickly are read in turn, few tasks a minute`() throws {
+    @Test func `polls fast-restarting services in turn, within a per-minute task budget`() throws {
         var generator = SeededGenerator(seed: 1)
         let ids = (0..<3).map { _ in ServiceID(using: &generator) }
         func reads(of sizes: [Int]) -> (turns: [[ServiceID]], tasks: Int) {
@@ -82,7 +82,8 @@ import Testing
         #expect(reads(of: []).turns.isEmpty)
     }
 
-    @Test func `an event makes the service and its tasks due at once, and for a while`() throws {
+    @Test func `an event triggers immediate and repeated reads of a service and its tasks`() throws
+    {
         var schedule = settled()
         let id = try #require(service)
         let now = start + .milliseconds(100)
@@ -99,7 +100,7 @@ import Testing
         #expect(!reads.contains(.tasksOf([id])))
     }
 
-    @Test func `a node's event makes its own tasks due`() throws {
+    @Test func `a node event triggers a read of the node's tasks`() throws {
         var schedule = settled()
         let id = try #require(node)
         let isNoted = schedule.record(EngineEventHint(type: "node", id: "\(id)"), at: start)
@@ -109,7 +110,7 @@ import Testing
         )
     }
 
-    @Test func `containers that no swarm started are listed again, health checks change nothing`() {
+    @Test func `relists standalone containers on events but ignores health checks`() {
         var schedule = settled()
         let check = EngineEventHint(
             type: "container",
@@ -123,7 +124,7 @@ import Testing
         #expect(schedule.due(at: start + .seconds(1)).contains(.list(.containers)))
     }
 
-    @Test func `what does not move is read ever more seldom`() throws {
+    @Test func `polls unchanged tasks less and less often`() throws {
         var schedule = settled()
         let id = try #require(service)
         schedule.settle(restless: [id], orphans: [])
@@ -142,7 +143,7 @@ import Testing
         #expect(zip(waits, waits.dropFirst()).allSatisfy { $0 <= $1 })
     }
 
-    @Test func `too many services at once are read as one list, a slow one seldom`() {
+    @Test func `reads all tasks at once for many services, less often if that is slow`() {
         var schedule = settled()
         var generator = SeededGenerator(seed: 1)
         let many = Set((0...ReadSchedule.mostNamed).map { _ in ServiceID(using: &generator) })
@@ -154,14 +155,14 @@ import Testing
         #expect(schedule.due(at: now + .seconds(20)).contains(.list(.tasks)))
     }
 
-    @Test func `a slow engine is left most of its time`() {
+    @Test func `limits polling to a small share of a slow engine's time`() {
         var schedule = settled()
         schedule.wasRead(.list(.services), at: start, took: .seconds(1), differs: false)
         #expect(!schedule.due(at: start + .seconds(19)).contains(.list(.services)))
         #expect(schedule.due(at: start + .seconds(20)).contains(.list(.services)))
     }
 
-    @Test func `failures make it wait longer, up to five seconds`() {
+    @Test func `backs off after failures, up to five seconds`() {
         var schedule = settled()
         var waits: [Duration] = []
         for _ in 0..<6 {
@@ -173,7 +174,7 @@ import Testing
         #expect(waits.last == .seconds(5))
     }
 
-    @Test func `changes that no event told of make the stream of events suspect`() {
+    @Test func `changes without matching events mark the event stream as suspect`() {
         var schedule = settled()
         func saw(_ seconds: Int) -> Bool { schedule.sawChange(at: start + .seconds(seconds)) }
         #expect(!saw(10))

@@ -3,22 +3,23 @@ import Glibc
 import ProgramKit
 import Synchronization
 
-/// Stands before a simulated engine as a real one that has registries.
+/// A proxy that makes a simulated engine look like a real engine with registry access.
 ///
-/// It answers for the registries itself, and notes who asked and who was sent along with services.
+/// It responds to registry queries itself, and records the credentials sent with those queries and
+/// with services.
 final class RegistryFront: Sendable {
     struct Call: Sendable {
         /// Method and target.
         let line: String
-        /// What was sent for the image's registry.
+        /// The credentials sent for the image's registry.
         let credentials: String?
         let body: [UInt8]
     }
 
-    /// What a registry says of an image: a status, and JSON.
+    /// A registry's response for an image: a status code and JSON.
     typealias Answer = (status: Int, json: String)
 
-    /// A simulated engine says what it is; this is as long.
+    /// The version string of a simulated engine, and a replacement of the same length.
     private static let names = ("skep-test-simulated", "20.10.24-for-a-test")
 
     private let upstream: String
@@ -50,7 +51,7 @@ final class RegistryFront: Sendable {
         close(listener)
     }
 
-    /// The calls about registries and services' specs since the last time.
+    /// Returns the registry and service spec requests received since the last call.
     func takeCalls() -> [Call] {
         noted.withLock { calls in
             defer { calls = [] }
@@ -58,7 +59,7 @@ final class RegistryFront: Sendable {
         }
     }
 
-    /// A socket that is bound or connected to a path.
+    /// Returns a socket that is bound or connected to a path.
     private static func socket(
         _ path: String,
         _ use: (Int32, UnsafePointer<sockaddr>, socklen_t) -> Int32
@@ -117,7 +118,7 @@ final class RegistryFront: Sendable {
         if head[0].hasPrefix("POST"), head[0].contains("/services/") {
             noted.withLock { $0.append(call) }
         }
-        // One request a connection, so that each passes here.
+        // Allow one request per connection, so that every request passes through this method.
         head.removeAll { $0.lowercased().hasPrefix("connection:") }
         head.insert("Connection: close", at: 1)
         pass(Array((head.joined(separator: "\r\n") + "\r\n\r\n").utf8) + body, of: call, to: client)
@@ -143,7 +144,7 @@ final class RegistryFront: Sendable {
             .map { $0.dropFirst(name.count + 1).trimmingCharacters(in: .whitespaces) }
     }
 
-    /// What comes next; `nil` at the end.
+    /// Returns the next chunk of bytes, or `nil` at the end of the stream.
     private static func read(_ socket: Int32) -> [UInt8]? {
         var chunk = [UInt8](repeating: 0, count: 65_536)
         let count = recv(socket, &chunk, chunk.count, 0)

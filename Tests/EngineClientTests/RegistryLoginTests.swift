@@ -6,13 +6,13 @@ import Testing
 
 @testable import EngineClient
 
-/// Credentials as the docker command finds them, and never where they could be read.
+/// Checks that credentials are looked up as the `docker` command does, and never leak into output.
 @Suite struct RegistryLoginTests {
     private static let hub = "https://index.docker.io/v1/"
     /// `ann:s3cret`.
     private static let ann = "YW5uOnMzY3JldA=="
 
-    /// A user's folder with a configuration of docker's, and programs of its own on the path.
+    /// A home directory with a Docker configuration, and with credential helpers on its `PATH`.
     struct Home {
         let folder: ScratchFolder
         var environment: [String: String]
@@ -33,7 +33,8 @@ import Testing
                 encoding: .utf8
             )
             for (name, script) in programs {
-                // Nothing runs that is still open here, and be it in a program that has just been started.
+                // Write the script from a child process. It cannot be executed while it is open for
+                // writing here, or in a newly forked process that inherited the descriptor.
                 let write = #"printf '#!/bin/sh\n%s\n' "$SCRIPT" >"$0" && chmod 755 "$0""#
                 let path = "\(folder.path)/bin/docker-credential-\(name)"
                 let answer = try Command(
@@ -55,7 +56,7 @@ import Testing
         }
     }
 
-    /// A configuration, an image, and the credentials that go to its registry.
+    /// A configuration, an image and the credentials expected for the image's registry.
     private static let cases: [(config: String, image: String, json: String)] = [
         ("", "nginx", "{}"),
         ("{}", "nginx", "{}"),
@@ -74,7 +75,7 @@ import Testing
             #"{"username":"ann","password":"s3cret","serveraddress":"registry.test:5000"}"#
         ),
         (#"{"auths":{"registry.test:5000":{"auth":"\#(ann)"}}}"#, "registry.test/web", "{}"),
-        // Old forms have a scheme and a path.
+        // Legacy keys include a scheme and a path.
         (
             #"{"auths":{"https://registry.test/v1/":{"auth":"\#(ann)"}}}"#, "registry.test/web",
             #"{"username":"ann","password":"s3cret","serveraddress":"https://registry.test/v1/"}"#
@@ -93,7 +94,7 @@ import Testing
     ]
 
     @Test(arguments: cases.indices)
-    func `a registry's login is found under docker's keys`(index: Int) async throws {
+    func `finds a registry's login under the keys that docker uses`(index: Int) async throws {
         let (config, image, json) = Self.cases[index]
         let home = try Home(config: config)
         #expect(try await home.login(image).json == json)
@@ -108,23 +109,23 @@ import Testing
         ("https://[::1]:6555/v2/", "[::1]:6555"), ("https://[::1]/v2/", "::1"),
         ("https://example.com:6555/v2/", "example.com:6555"), ("example.com/v1", "example.com"),
     ])
-    func `names of registries are read as docker reads them`(text: String, host: String) {
+    func `parses registry names as docker does`(text: String, host: String) {
         #expect(RegistryHost.name(of: text) == host)
     }
 
-    @Test func `another folder may hold the configuration`() async throws {
+    @Test func `DOCKER_CONFIG selects another configuration directory`() async throws {
         let other = try Home(config: #"{"auths":{"registry.test":{"auth":"\#(Self.ann)"}}}"#)
         var home = try Home()
         home.environment["DOCKER_CONFIG"] = other.folder.path + "/.docker"
         #expect(try await home.login("registry.test/web").json.contains("ann"))
     }
 
-    @Test func `a login in the environment comes first`() async throws {
+    @Test func `a login in the environment takes precedence`() async throws {
         var home = try Home(config: #"{"auths":{"a.test":{"auth":"\#(Self.ann)"}}}"#)
         let bob = Base64.encode(Array("bob:x".utf8))
         home.environment["DOCKER_AUTH_CONFIG"] = #"{"auths":{"a.test":{"auth":"\#(bob)"}}}"#
         #expect(try await home.login("a.test/web").json.contains("bob"))
-        // Docker passes all of it over if there is anything else in it.
+        // Docker ignores the whole variable if it contains any other key.
         home.environment["DOCKER_AUTH_CONFIG"] =
             #"{"auths":{"a.test":{"auth":"\#(bob)"}},"credsStore":"x"}"#
         let found = try await home.login("a.test/web")
@@ -132,7 +133,7 @@ import Testing
         #expect(found.warnings == [EnvironmentLogins.refusal])
     }
 
-    // MARK: - Programs that keep logins
+    // MARK: - Credential helpers
 
     private static let keeper = """
         [ "$1" = get ] || exit 9
@@ -142,7 +143,7 @@ import Testing
         """
 
     @Test(arguments: [#""credsStore":"keeper""#, #""credHelpers":{"a.test":"keeper"}"#])
-    func `a program tells what it keeps`(setting: String) async throws {
+    func `reads credentials from a credential helper`(setting: String) async throws {
         let home = try Home(
             config: #"{"auths":{"a.test":{}},\#(setting)}"#,
             programs: ["keeper": Self.keeper]
@@ -152,7 +153,7 @@ import Testing
         #expect(try await home.login("b.test/web").json == "{}")
     }
 
-    @Test func `a registry's own program wins over the one for all`() async throws {
+    @Test func `a registry's own helper overrides the default store`() async throws {
         let home = try Home(
             config: #"{"credsStore":"wrong","credHelpers":{"a.test":"keeper"}}"#,
             programs: ["keeper": Self.keeper, "wrong": "exit 1"]
@@ -161,7 +162,7 @@ import Testing
         await #expect(throws: EngineError.self) { try await home.login("b.test/web") }
     }
 
-    @Test func `a program may keep a token`() async throws {
+    @Test func `a helper can return an identity token`() async throws {
         let home = try Home(
             config: #"{"credsStore":"keeper"}"#,
             programs: ["keeper": #"echo '{"Username":"<token>","Secret":"t0k"}'"#]
@@ -170,7 +171,7 @@ import Testing
         #expect(try await home.login("nginx").json == json)
     }
 
-    @Test func `docker's own choice of a program holds while nothing is configured`() async throws {
+    @Test func `uses docker's default helper only if the configuration is empty`() async throws {
         let pass = ["pass": Self.keeper, "secretservice": Self.keeper]
         let home = try Home(programs: pass)
         #expect(try await home.login("a.test/web").json.contains("cleo"))
@@ -178,7 +179,7 @@ import Testing
         #expect(try await other.login("a.test/web").json == "{}")
     }
 
-    /// What goes wrong, and what the user is told of it.
+    /// Failing helpers and the error text expected for each.
     private static let troubles: [(script: String?, words: String)] = [
         (#"echo '{"Username":"u","Secret":"hunter2"}'; exit 3"#, "exit status 3"),
         ("echo no key for hunter2 >&2; echo hunter2; exit 1", "exit status 1"),
@@ -189,14 +190,14 @@ import Testing
     ]
 
     @Test(arguments: troubles.indices)
-    func `a program that fails is named, and what it said is not told`(index: Int) async throws {
+    func `names a failing helper without revealing its output`(index: Int) async throws {
         let (script, words) = Self.troubles[index]
         let home = try Home(
             config: #"{"credHelpers":{"a.test":"broken"}}"#,
             programs: script.map { ["broken": $0] } ?? [:]
         )
         let error = await #expect(throws: EngineError.self) {
-            // The last two never end.
+            // The last two scripts never exit.
             try await home.login(
                 "a.test/web",
                 patience: .seconds(words == "no answer within" ? 1 : 30)
@@ -212,7 +213,7 @@ import Testing
         (#"{"auths":{"a.test":{"auth":"aHVudGVyMg=="}}}"#, "the auth of a.test in "),
         (#"{"auths":{"a.test":"hunter2""#, "is not JSON"),
     ])
-    func `a broken configuration is named, and not quoted`(config: String, words: String)
+    func `names an invalid configuration file without quoting it`(config: String, words: String)
         async throws
     {
         let home = try Home(config: config)
@@ -222,7 +223,7 @@ import Testing
         #expect(!message.contains("hunter2") && !message.contains("aHVudGVyMg"))
     }
 
-    // MARK: - Credentials are told to registries alone
+    // MARK: - Credentials go only to registries
 
     @Test func `credentials cannot be printed, dumped or encoded`() throws {
         let secret = "hunter2"

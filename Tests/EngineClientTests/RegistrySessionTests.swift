@@ -8,7 +8,7 @@ import Testing
 
 @testable import EngineClient
 
-/// What a session sends with a service's image, beside what the docker command sends.
+/// Compares what a session and the `docker` command send along with a service's image.
 @Suite(.serialized) struct RegistrySessionTests {
     private static let digest = "sha256:" + String(repeating: "0123456789abcdef", count: 4)
     private static let moved = "sha256:" + String(repeating: "fedcba9876543210", count: 4)
@@ -16,7 +16,7 @@ import Testing
     private static let login =
         #"{"username":"ann","password":"s3cret","serveraddress":"a.test"}"#
 
-    /// As an engine tells of an image for several platforms.
+    /// Returns an engine's description of a multi-platform image.
     private static func told(_ digest: String) -> String {
         """
         {"Descriptor":{"mediaType":"application/vnd.oci.image.index.v1+json","digest":"\(digest)",\
@@ -36,7 +36,7 @@ import Testing
 
         var address: String { served.folder.appending(path: "front.sock").path }
 
-        /// A registry that tells of its images those who are logged in.
+        /// By default, the registry describes its images only to authenticated clients.
         static func set(
             registry: @escaping @Sendable (RegistryFront.Call) -> RegistryFront.Answer = { call in
                 call.credentials == nil
@@ -63,7 +63,9 @@ import Testing
             front.stop()
         }
 
-        /// As docker would make it: what an update has to mend first is not looked at here.
+        /// Creates a service as Docker would.
+        ///
+        /// These tests do not cover specs that an update must fix first.
         func createService(_ name: String) async throws -> ServiceID {
             var spec = ServiceSpec(name: name)
             spec.task.container.image = "nginx:1.27"
@@ -72,7 +74,8 @@ import Testing
             return try #require(id.flatMap { ServiceID($0) })
         }
 
-        /// The service as the session knows it once it has that version or a newer one.
+        /// Waits until the session has a version of the service newer than `version`, and returns
+        /// it.
         func seen(_ id: ServiceID, since version: UInt64 = 0) async throws -> Service {
             let deadline = ContinuousClock.now + .seconds(60)
             while true {
@@ -106,7 +109,9 @@ import Testing
         credentials.flatMap { Base64.decode($0) }.map { String(decoding: $0, as: UTF8.self) }
     }
 
-    @Test func `an image is pinned, and its platforms are those that nodes name`() async throws {
+    @Test func `pins an image and records its platforms under the names that nodes use`()
+        async throws
+    {
         let stage = try await Stage.set()
         let id = try await stage.createService("web")
         _ = stage.front.takeCalls()
@@ -130,7 +135,7 @@ import Testing
         await stage.stop()
     }
 
-    @Test func `a registry that does not tell is told of, and the image goes as it is named`()
+    @Test func `warns and keeps the image unpinned if the registry rejects the query`()
         async throws
     {
         let stage = try await Stage.set()
@@ -149,14 +154,14 @@ import Testing
             )
         )
         #expect(warning.contains("unauthorized: authentication required"))
-        // Nobody is told who is logged in here, and the service keeps what it has.
+        // No local credentials are sent, and the service keeps its stored credentials.
         let calls = stage.front.takeCalls()
         #expect(calls.map(\.credentials) == [nil, nil])
         #expect(calls.last?.line.contains("registryAuthFrom=spec") == true)
         await stage.stop()
     }
 
-    @Test func `a change that is not about the image asks no registry`() async throws {
+    @Test func `does not query the registry if the image is unchanged`() async throws {
         let stage = try await Stage.set()
         let id = try await stage.createService("web")
         _ = stage.front.takeCalls()
@@ -171,7 +176,7 @@ import Testing
         await stage.stop()
     }
 
-    @Test func `nothing is sent when credentials cannot be had`() async throws {
+    @Test func `sends no request if the credentials cannot be loaded`() async throws {
         let stage = try await Stage.set()
         let id = try await stage.createService("web")
         _ = stage.front.takeCalls()
@@ -191,7 +196,7 @@ import Testing
         await stage.stop()
     }
 
-    @Test func `a tag is asked for as whoever deploys`() async throws {
+    @Test func `resolves a tag with the deploying user's credentials`() async throws {
         let stage = try await Stage.set()
         let known = try await stage.session.resolveImage(
             "a.test/web:1",
@@ -207,7 +212,7 @@ import Testing
         await stage.stop()
     }
 
-    @Test func `another skep's cluster knows no registries`() async throws {
+    @Test func `does not resolve images on a cluster served by another skep`() async throws {
         let served = try await ServedEngine.start()
         let session = try await EngineSession.attach(to: served.target)
         #expect(try await session.resolveImage("a.test/web:1") == nil)
@@ -215,7 +220,7 @@ import Testing
         await served.stop()
     }
 
-    /// The docker command, if there is one.
+    /// The path of the `docker` command, if installed.
     private static let docker = Installed.path(of: "docker")
 
     @Test(
@@ -225,7 +230,7 @@ import Testing
             ["--with-registry-auth", "--no-resolve-image"],
         ]
     )
-    func `docker sends the same`(flags: [String]) async throws {
+    func `sends the same requests as docker`(flags: [String]) async throws {
         let stage = try await Stage.set()
         let docker = try #require(Self.docker)
         var words = [docker, "-H", "unix://" + stage.address, "service", "create", "-d"]
@@ -249,7 +254,7 @@ import Testing
         #expect(
             specs[0]?["ContainerSpec"]?["Image"] == specs[1]?["ContainerSpec"]?["Image"]
         )
-        // Only the newest docker leaves out what is unknown, or there already.
+        // Only the newest Docker omits unknown and duplicate platforms.
         let platforms = try specs.map {
             Set(try $0?["Placement"]?["Platforms"]?.decoded([Platform].self) ?? [])
                 .subtracting([Platform(architecture: "unknown", os: "unknown")])

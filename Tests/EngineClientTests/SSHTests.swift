@@ -7,9 +7,9 @@ import Testing
 
 @testable import EngineClient
 
-/// `ssh://` by way of a program that stands in for `ssh`.
+/// Tests `ssh://` addresses with a fake `ssh` program.
 @Suite(.serialized) struct SSHTests {
-    /// Copies between its input, its output and a unix socket, as `docker system dial-stdio` does.
+    /// Relays stdin and stdout to a Unix socket, as `docker system dial-stdio` does.
     private static let relay = """
         use IO::Socket::UNIX; use IO::Select;
         my $s = IO::Socket::UNIX->new(Peer => $ARGV[0]) or exit 1;
@@ -21,7 +21,7 @@ import Testing
         } }
         """
 
-    /// Writes a program named `ssh` and gives the environment that finds it.
+    /// Writes a program named `ssh` and returns an environment that has it on the `PATH`.
     private func environment(_ script: String, in folder: URL) throws -> [String: String] {
         let file = folder.appending(path: "ssh")
         try ("#!/bin/sh\n" + script).write(to: file, atomically: true, encoding: .utf8)
@@ -32,12 +32,12 @@ import Testing
         return ["PATH": folder.path + ":/usr/bin:/bin"]
     }
 
-    @Test func `each connection is an ssh that asks nothing`() async throws {
+    @Test func `each connection runs a non-interactive ssh`() async throws {
         let served = try await ServedEngine.start()
         let calls = served.folder.appending(path: "calls")
         let script = served.folder.appending(path: "relay.pl")
         try Self.relay.write(to: script, atomically: true, encoding: .utf8)
-        // As ssh does, the first makes the way that the others share.
+        // As with real ssh, the first invocation creates the control socket that the others share.
         let environment = try environment(
             """
             echo "$@" >>\(calls.path)
@@ -79,7 +79,7 @@ import Testing
         await served.stop()
     }
 
-    @Test func `what ssh complains about is what the user is told`() async throws {
+    @Test func `shows ssh's error output to the user`() async throws {
         let folder = FileManager.default.temporaryDirectory
             .appending(path: "skep-\(UInt32.random(in: 0 ... .max))")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

@@ -12,7 +12,8 @@ import Testing
 
 @testable import EngineClient
 
-/// An embedded cluster of three machines whose engine is served at a socket, and a folder for both.
+/// An embedded cluster, of three nodes by default, with its engine served on a socket in a
+/// temporary directory.
 struct ServedEngine {
     let host: ClusterHost
     let session: HostSession
@@ -64,7 +65,7 @@ struct ServedEngine {
         return try #require(id.flatMap { ServiceID($0) })
     }
 
-    /// Another number of replicas, as somebody else would set it.
+    /// Scales a service as another client would.
     func scale(_ id: ServiceID, to replicas: UInt64) async throws {
         let service = try #require(await session.snapshot().store.service(id))
         var spec = service.spec

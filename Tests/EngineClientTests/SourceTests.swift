@@ -6,9 +6,9 @@ import Testing
 
 @testable import EngineClient
 
-/// What an attached engine says of itself.
+/// Tests what a connected engine reports about itself.
 @Suite struct SourceTests {
-    @Test func `a cluster that a skep serves is known as simulated`() async throws {
+    @Test func `recognizes a cluster served by skep as simulated`() async throws {
         let engine = try await ServedEngine.start()
         let session = try await EngineSession.attach(to: engine.target)
         let source = await session.snapshot().source
@@ -18,7 +18,7 @@ import Testing
         await engine.stop()
     }
 
-    @Test func `the volumes of the engine's node are seen, and can be removed`() async throws {
+    @Test func `lists and removes the volumes of the engine's node`() async throws {
         let engine = try await ServedEngine.start()
         let session = try await EngineSession.attach(to: engine.target)
         let own = try #require(
@@ -45,7 +45,7 @@ import Testing
     @Test(arguments: [
         ("28.2.2", false), ("20.10.24+dfsg1", false), ("skep-0.1-simulated", true), ("", false),
     ])
-    func `an engine is simulated when its version says so`(version: String, isSimulated: Bool) {
+    func `detects a simulated engine from its version string`(version: String, isSimulated: Bool) {
         #expect(EngineStanding.isSimulated(["ServerVersion": .string(version)]) == isSimulated)
     }
 }

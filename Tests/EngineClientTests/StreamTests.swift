@@ -12,7 +12,7 @@ import Testing
         return [stream, 0, 0, 0] + size + Array(text.utf8)
     }
 
-    @Test func `frames come out whole whatever the pieces`() {
+    @Test func `reassembles frames from chunks of any size`() {
         let bytes = frame(1, "one\n") + frame(2, "") + frame(1, "three\n")
         for size in 1...bytes.count {
             var frames = LogFrames()
@@ -29,14 +29,14 @@ import Testing
         }
     }
 
-    @Test func `what is no frame ends the reading`() {
+    @Test func `stops reading at data that is not a frame`() {
         var frames = LogFrames()
         #expect(frames.feed(Array("plain text of a terminal".utf8)).isEmpty)
         #expect(frames.isBroken)
         #expect(frames.feed(frame(1, "late")).isEmpty)
     }
 
-    @Test func `lines are cut wherever the pieces end`() {
+    @Test func `splits lines across chunk boundaries`() {
         var lines = LineCutter()
         #expect(lines.feed(Array("{\"a\":".utf8)).isEmpty)
         #expect(lines.feed(Array("1}\n\n{}".utf8)) == [Array("{\"a\":1}".utf8)])
@@ -47,7 +47,7 @@ import Testing
 @Suite struct LogBytesTests {
     private let lines = "2026-01-01T00:00:00Z a=b one\r\n2026-01-01T00:00:01Z a=b two\r\n"
 
-    @Test func `a terminal's lines come raw, and are cut wherever the pieces end`() {
+    @Test func `splits unframed TTY output into lines across chunk boundaries`() {
         let bytes = Array(lines.utf8)
         for size in 1...bytes.count {
             var log = LogBytes()
@@ -64,12 +64,13 @@ import Testing
         }
     }
 
-    @Test func `frames are told from lines by the first byte`() {
+    @Test func `distinguishes frames from raw lines by the first byte`() {
         var log = LogBytes()
         #expect(log.feed([]).isEmpty)
         #expect(log.feed([2, 0, 0, 0]).isEmpty)
         #expect(log.feed([0, 0, 0, 1, 0x61]).map(\.stream) == [2])
-        // Streams of other numbers may come to be; a header has three empty bytes.
+        // Other stream numbers may be added in the future, but a header always has three zero
+        // bytes.
         #expect(log.feed([9, 0, 0, 0, 0, 0, 0, 0]).map(\.stream) == [9] && !log.isBroken)
         #expect(log.feed([1, 0, 7, 0, 0, 0, 0, 0]).isEmpty && log.isBroken)
     }
@@ -79,7 +80,7 @@ import Testing
     private let text = LogLinePrefix(epoch: WallTime(nanoseconds: 0), stream: .stdout)
     private let task = "2bwf4xctn23m0000000000000"
 
-    @Test func `a service's line says when and whose it is`() throws {
+    @Test func `parses the timestamp, task and node of a service log line`() throws {
         let details =
             "com.docker.swarm.node.id=0cnwi3r00kuz28e6uted988wt,"
             + "com.docker.swarm.service.id=x,com.docker.swarm.task.id=\(task)"
@@ -93,14 +94,13 @@ import Testing
         #expect(line.text == "hello  world")
     }
 
-    @Test func `a line that begins with a mark, or ends with a carriage return, is a line`() throws
-    {
+    @Test func `accepts a leading combining mark and a trailing carriage return`() throws {
         let bytes = Array("1970-01-01T00:00:01Z a=b \u{301}hm\u{FE0F}\r\n".utf8)
         let line = try #require(text.parts(bytes, of: TaskID(task)).first?.line)
         #expect(line.text == "\u{301}hm\u{FE0F}")
     }
 
-    @Test func `a line that says not whose it is is left out`() {
+    @Test func `skips a line without a task ID or timestamp`() {
         #expect(text.parts(Array("1970-01-01T00:00:01Z  hello\n".utf8), of: nil).isEmpty)
         #expect(text.parts(Array("no time at all\n".utf8), of: TaskID(task)).isEmpty)
     }

@@ -7,9 +7,9 @@ import Testing
 
 @testable import EngineClient
 
-/// What one object says that skep does not know keeps nothing else out.
+/// An unknown value in one object must not prevent other objects from loading.
 @Suite struct UnreadableTests {
-    /// The fixture's list with a copy of its first object in which something is said otherwise.
+    /// Returns the fixture's list with a modified copy of its first object added.
     private func list(
         _ name: String,
         with id: String,
@@ -25,7 +25,7 @@ import Testing
 
     private let odd = "0000000000000000000000odd"
 
-    @Test func `a service with a word of next year is named, and the others are there`() throws {
+    @Test func `reports a service with an unknown value and loads the other services`() throws {
         var mirror = EngineMirror()
         let bytes = try list("services", with: odd) {
             $0["Spec"]?["Name"] = "odd"
@@ -37,7 +37,7 @@ import Testing
         #expect(object.reference == ServiceID(odd).map { .service($0) })
         #expect(object.kind == "service" && object.name == "odd")
         #expect(object.reason.contains("sideways"))
-        // Its tasks are there, by its name, and nobody takes them for leftovers.
+        // The service's tasks are loaded under its name and are not treated as orphans.
         let tasks = try list("tasks", with: "1111111111111111111111111") {
             $0["ServiceID"] = .string(odd)
             $0["Spec"]?["RestartPolicy"] = ["Condition": "on-tuesdays"]
@@ -50,7 +50,7 @@ import Testing
         #expect(mirror.unreadable.isEmpty)
     }
 
-    @Test func `a service that wants no GPU is read`() throws {
+    @Test func `reads a service that reserves zero GPUs`() throws {
         var mirror = EngineMirror()
         let wish: JSONValue = ["GenericResources": [["DiscreteResourceSpec": ["Kind": "gpu"]]]]
         let bytes = try list("services", with: odd) {
@@ -64,7 +64,7 @@ import Testing
         #expect(try JSONValue(encoding: service.spec.task.resources.reservations) == wish)
     }
 
-    @Test func `nodes, and what they and updates report, may use new words`() throws {
+    @Test func `tolerates unknown values in node and update status`() throws {
         var mirror = EngineMirror()
         let nodes = try list("nodes", with: odd) {
             $0["Status"]?["State"] = "hibernating"
@@ -85,7 +85,7 @@ import Testing
     }
 
     @Test(arguments: ["secrets", "configs", "networks"])
-    func `one of each kind may be odd`(kind: String) throws {
+    func `tolerates an unreadable object of each kind`(kind: String) throws {
         let list = try #require(EngineList.allCases.first { $0.word + "s" == kind })
         let time = #""CreatedAt":"noon","Created":"noon""#
         let good = #""CreatedAt":"2026-01-01T00:00:00Z","Created":"2026-01-01T00:00:00Z""#
@@ -106,7 +106,7 @@ import Testing
         #expect(mirror.unreadable.first?.reference != nil)
     }
 
-    @Test func `a swarm that cannot be read stays as it was known`() throws {
+    @Test func `keeps the last known swarm if the new one is unreadable`() throws {
         var mirror = EngineMirror()
         _ = try mirror.merge(Fixture.bytes("swarm"), to: .list(.cluster))
         let known = mirror.store.cluster
@@ -117,7 +117,7 @@ import Testing
         #expect(mirror.unreadable.map(\.kind) == ["swarm"])
     }
 
-    @Test func `what cannot be read is in the snapshot, and a change of it is refused unsent`()
+    @Test func `lists unreadable objects and rejects changes to them without a request`()
         async throws
     {
         let bytes = try list("services", with: odd) { $0["Spec"]?["Mode"] = "often" }

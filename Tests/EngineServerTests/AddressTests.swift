@@ -16,7 +16,7 @@ import Darwin
         ("tcp://127.0.0.1:2375", "tcp://127.0.0.1:2375"),
         ("tcp://localhost:0", "tcp://127.0.0.1:0"), ("tcp://[::1]:99", "tcp://[::1]:99"),
     ])
-    func `API-1 addresses are read`(text: String, address: String) throws {
+    func `API-1 parses listen addresses`(text: String, address: String) throws {
         #expect(try ListenAddress(text).description == address)
     }
 
@@ -27,11 +27,11 @@ import Darwin
         "docker.sock",
         "/" + String(repeating: "a", count: 200),
     ])
-    func `API-1 other engines' sockets and other machines' addresses are refused`(text: String) {
+    func `API-1 rejects Docker's own sockets and non-loopback addresses`(text: String) {
         #expect(throws: ListenError.self) { try ListenAddress(text) }
     }
 
-    @Test func `API-1 a path that is not skep's own is left alone`() throws {
+    @Test func `API-1 does not remove a file that skep did not create`() throws {
         let folder = try ScratchFolder("api")
         let path = folder.path + "/a.sock"
         let file = open(path, O_CREAT | O_WRONLY, 0o600)
@@ -40,7 +40,7 @@ import Darwin
         #expect(access(path, F_OK) == 0)
     }
 
-    @Test func `API-1 one skep at a time, and a dead one's socket is replaced`() throws {
+    @Test func `API-1 allows one skep per socket and replaces a stale socket`() throws {
         let folder = try ScratchFolder("api")
         let path = folder.path + "/deep/er/a.sock"
         do {

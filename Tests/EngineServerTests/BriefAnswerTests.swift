@@ -6,7 +6,8 @@ import Testing
 
 @testable import EngineServer
 
-/// What is answered on the connections' own thread, because it takes no longer than to change it.
+/// Tests brief requests, which are handled on the event loop because switching threads would take
+/// just as long.
 @Suite struct BriefAnswerTests {
     private func request(
         _ method: String,
@@ -16,7 +17,9 @@ import Testing
         APIRequest(method: method, target: try APITarget(target), body: body)
     }
 
-    @Test func `API-16 lists are brief while it is known that they are short`() async throws {
+    @Test func `API-16 a list request is brief only while the list is known to be short`()
+        async throws
+    {
         let kit = try await ServerKit(nodes: 3)
         let engine = kit.engine()
         #expect(!engine.isBrief(try request("GET", "/services")), "nobody has looked yet")
@@ -43,7 +46,7 @@ import Testing
         ("GET", "/_ping", true), ("GET", "/services/web", true), ("POST", "/services/create", true),
         ("POST", "/services/web/update?version=1", true),
     ])
-    func `API-16 what may take long is not brief`(
+    func `API-16 a potentially slow request is not brief`(
         _ method: String,
         _ target: String,
         _ isBrief: Bool
@@ -54,7 +57,7 @@ import Testing
         #expect(!kit.engine().isBrief(try request("POST", "/configs/create", large)))
     }
 
-    @Test func `API-16 a brief answer is made on the loop, and elsewhere when it has ended`()
+    @Test func `API-16 handles a brief request on the event loop unless the loop has closed`()
         async throws
     {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
@@ -75,7 +78,7 @@ import Testing
         try await group.shutdownGracefully()
     }
 
-    @Test func `API-16 after three answers that took long, others are made elsewhere`() throws {
+    @Test func `API-16 moves requests off the event loop after three slow responses`() throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let brief = BriefAnswers(executor: LoopExecutor(group.next())) { $0.method == "GET" }
         let (read, write) = (try request("GET", "/_ping"), try request("POST", "/_ping"))
@@ -91,7 +94,7 @@ import Testing
         try group.syncShutdownGracefully()
     }
 
-    @Test func `API-16 few are those of whom one may hold the others up`() {
+    @Test func `API-16 up to eight connections count as few enough to block each other`() {
         let count = ConnectionCount(maximum: 20)
         for _ in 0..<8 { #expect(count.enter()) }
         #expect(count.isFew)

@@ -7,10 +7,9 @@ import Testing
 
 @testable import EngineServer
 
-/// Containers that users stop and kill behind the swarm's back.
+/// Tests containers that users stop or kill directly, bypassing the swarm.
 @Suite(.serialized) struct ContainerActTests {
-    /// Sends a request that ends a container, and lets the cluster's time go on until it is
-    /// answered.
+    /// Sends a request that ends a container, and advances cluster time until the response arrives.
     private func end(
         _ kit: ServerKit,
         _ container: String,
@@ -39,7 +38,7 @@ import Testing
         ("nginx:alpine", "kill?signal=SIGTERM", "complete", 0),
         ("web:1.0", "kill?signal=INT", "failed", 130),
     ])
-    func `API-12 a container ends as its image does, and the swarm has another task`(
+    func `API-12 a container exits with its image's code and the task is replaced`(
         image: String,
         call: String,
         state: String,
@@ -63,7 +62,7 @@ import Testing
         #expect(again.message.hasSuffix("Container \(container) is not running"))
     }
 
-    @Test func `API-12 signals that the process does not heed end nothing`() async throws {
+    @Test func `API-12 signals that the process ignores do not stop it`() async throws {
         let kit = try await ServerKit()
         let container = try await kit.container(of: "web:stubborn")
         for signal in ["HUP", "SIGUSR1", "28", "TERM"] {
@@ -85,7 +84,7 @@ import Testing
     @Test(arguments: [
         ("start", 304), ("pause", 501), ("rename?name=x", 501), ("update", 501),
     ])
-    func `API-12 what skep does not do with a running container it says`(
+    func `API-12 explains unsupported operations on a running container`(
         call: String,
         status: Int
     ) async throws {
@@ -96,7 +95,7 @@ import Testing
         #expect(status == 304 || answer.message.hasPrefix("skep does not "))
     }
 
-    @Test func `API-12 figures say that they are simulated, and end with the container`()
+    @Test func `API-12 stats are marked as simulated and end with the container`()
         async throws
     {
         let kit = try await ServerKit()
@@ -118,7 +117,7 @@ import Testing
         #expect(ended.first?["memory_stats"] == [:])
     }
 
-    @Test func `API-12 what is done to a container by hand is told`() async throws {
+    @Test func `API-12 manual container operations emit events`() async throws {
         let kit = try await ServerKit()
         let container = try await kit.container(of: "web:1.0")
         _ = try await end(kit, container, "stop")

@@ -11,9 +11,9 @@ import Testing
 
 @testable import EngineServer
 
-/// The docker command line, as it is, against an embedded cluster.
+/// Runs the unmodified Docker CLI against an embedded cluster.
 ///
-/// Skipped, and said to be, where docker is not installed.
+/// The suite is skipped with a message if Docker is not installed.
 @Suite(
     .serialized,
     .enabled(
@@ -22,7 +22,7 @@ import Testing
     )
 )
 struct DockerCommandTests {
-    @Test func `API-10 docker says plainly what it talks to`() async throws {
+    @Test func `API-10 docker identifies the server as a simulated skep engine`() async throws {
         try await withServer { server in
             #expect(try await server.docker("version").contains("skep"))
             let info = try await server.docker("info")
@@ -31,7 +31,7 @@ struct DockerCommandTests {
         }
     }
 
-    @Test func `API-10 the services of chapter 12 work from first to last`() async throws {
+    @Test func `API-10 the service commands of chapter 12 work end to end`() async throws {
         try await withServer { server in
             try await server.docker("node", "ls")
             try await server.docker("swarm", "join-token", "worker")
@@ -69,7 +69,7 @@ struct DockerCommandTests {
         }
     }
 
-    @Test func `API-10 the networks of chapter 12 answer names inside a container`() async throws {
+    @Test func `API-10 the networks of chapter 12 resolve names inside a container`() async throws {
         try await withServer { server in
             try await server.docker("network", "create", "--driver", "overlay", "iotd-net")
             for (name, image) in [
@@ -181,7 +181,7 @@ struct DockerCommandTests {
         }
     }
 
-    @Test func `API-10 the updates of chapter 14 go through and pause`() async throws {
+    @Test func `API-10 the updates of chapter 14 proceed, pause and roll back`() async throws {
         try await withServer { server in
             try await server.docker("stack", "deploy", "-c", "stacks/demo/numbers.yml", "numbers")
             await server.host.skip(.seconds(60))
@@ -221,7 +221,7 @@ struct DockerCommandTests {
         }
     }
 
-    @Test func `API-10 events of what was are told and end`() async throws {
+    @Test func `API-10 docker events prints past events and exits`() async throws {
         try await withServer { server in
             try await server.docker("config", "create", "a", "stacks/todo-list/configs/config.json")
             let snapshot = await server.host.snapshot()
@@ -240,7 +240,7 @@ struct DockerCommandTests {
     }
 
     @Test(.enabled(if: Installed.hasDockerPy, "SKIPPED: python3 with docker-py is not installed"))
-    func `API-11 docker-py makes, scales, reads and removes a service`() async throws {
+    func `API-11 docker-py creates, scales, reads and removes a service`() async throws {
         let script = """
             import docker
             client = docker.from_env()
@@ -276,16 +276,16 @@ struct DockerCommandTests {
     }
 }
 
-/// A server on a socket of its own.
+/// A server that listens on its own socket.
 struct RunningServer {
     let host: ClusterHost
     let address: String
 
-    /// The project's root, where the stacks are.
+    /// The project root, which contains the stack files.
     private static let root = URL(filePath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-    /// Runs docker, which must succeed; gives what it printed, without the last line's end.
+    /// Runs `docker`, expects it to succeed, and returns its output without the final newline.
     @discardableResult
     func docker(_ arguments: String...) async throws -> String { try await docker(arguments) }
 
@@ -300,9 +300,9 @@ struct RunningServer {
         try await Self.run(words, environment: ["DOCKER_HOST": address])
     }
 
-    /// Runs a program; gives what it printed on both streams, and its exit code.
+    /// Runs a program and returns its combined output and exit code.
     ///
-    /// Waits on a thread of its own: the server under test needs those that tests share.
+    /// It waits on a dedicated thread, because the server under test needs the shared thread pool.
     static func run(
         _ words: [String],
         environment: [String: String]
@@ -318,14 +318,14 @@ struct RunningServer {
     }
 }
 
-/// Serves a cluster of one node while a test runs.
+/// Serves a single-node cluster while a test runs.
 ///
 /// - Parameters:
-///   - tls: how clients prove who they are; then it is served at a port of loopback.
-///   - limits: what clients may ask of it.
-///   - isReadOnly: whether they may only look.
+///   - tls: the client authentication settings. If set, the server listens on a loopback port.
+///   - limits: the limits imposed on clients.
+///   - isReadOnly: whether clients have read-only access.
 ///   - body: the test.
-/// - Throws: what the test throws, or that nothing can be served.
+/// - Throws: any error from the test, or an error if the server cannot start.
 func withServer(
     tls: ServerTLS? = nil,
     limits: ServerLimits = ServerLimits(),

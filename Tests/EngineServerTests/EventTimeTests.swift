@@ -7,9 +7,9 @@ import SwarmModel
 import Synchronization
 import Testing
 
-/// Events on a machine that is too busy to look often.
+/// Tests events on a machine that is too busy to poll often.
 @Suite struct EventTimeTests {
-    /// Two seconds pass right after the wall's clock is read for the first time.
+    /// A clock that jumps two seconds right after real time is first read.
     private final class BusyClock: HostClock {
         private let passed = Mutex(Duration.zero)
 
@@ -38,14 +38,14 @@ import Testing
         return try await ClusterHost.open(configuration, clock: clock)
     }
 
-    @Test func `a cluster that was slow to open has the wall's time`() async throws {
+    @Test func `a cluster that opens slowly still matches real time`() async throws {
         let host = try await open()
         let snapshot = await host.snapshot()
         #expect(snapshot.wallTime(of: snapshot.now) == clock.wallTime)
         await host.close()
     }
 
-    @Test func `a container dies whose task was reaped between two looks`() async throws {
+    @Test func `emits die for a container whose task was reaped between two polls`() async throws {
         let host = try await open()
         _ = try await host.perform(.addNode(NewNode(hostname: "node1", role: .manager)))
         let task = TaskSpec(container: ContainerSpec(image: "nginx"))

@@ -5,9 +5,9 @@ import Testing
 
 @testable import EngineServer
 
-/// Bytes that nobody would send on purpose.
+/// Fuzzes the server with malformed input.
 ///
-/// The seed is told with each failure.
+/// Each failure reports its seed.
 @Suite(.serialized) struct FuzzTests {
     private static let requests = [
         "GET /_ping HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n",
@@ -21,7 +21,7 @@ import Testing
             + "Content-Length: 2\r\n\r\n{}leftover",
     ]
 
-    /// Changes, repeats, drops and swaps bytes.
+    /// Randomly changes, repeats, drops and swaps bytes.
     static func mangled(_ bytes: [UInt8], _ generator: inout SeededGenerator) -> [UInt8] {
         var bytes = bytes
         for _ in 0...(generator.next() % 6) where !bytes.isEmpty {
@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test(arguments: [UInt64(1), 2, 3, 4])
-    func `API-8 mangled requests get a clean refusal or none, and harm nobody`(
+    func `API-8 corrupted requests are rejected or dropped without harming the server`(
         seed: UInt64
     ) async throws {
         try await withServer { server in
@@ -66,7 +66,8 @@ import Testing
     }
 
     @Test(arguments: [UInt64(11), 12, 13, 14])
-    func `API-8 mangled specs are refused in words, or taken`(seed: UInt64) async throws {
+    func `API-8 corrupted specs are accepted or rejected with a message`(seed: UInt64) async throws
+    {
         let kit = try await ServerKit()
         var generator = SeededGenerator(seed: seed)
         let body = Array(

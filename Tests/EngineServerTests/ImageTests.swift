@@ -5,7 +5,7 @@ import Testing
 
 @testable import EngineServer
 
-/// Images that users make: of a Dockerfile, of a container, of an archive.
+/// Tests images that users create from a Dockerfile, a container or an archive.
 @Suite struct ImageTests {
     private static let dockerfile = """
         FROM alpine
@@ -16,7 +16,7 @@ import Testing
         CMD cat /word /srv/page
         """
 
-    /// Builds the context that a container's command has written.
+    /// Builds an image from a context that was written inside a container.
     private func build(_ kit: ServerKit, _ query: String) async throws -> [JSONValue] {
         let lines = Self.dockerfile.split(separator: "\n").map { "echo '\($0)' >> /c/Dockerfile" }
         _ = try await kit.run(
@@ -29,7 +29,7 @@ import Testing
             .map { try JSONParser.parse(Array($0.utf8)) }
     }
 
-    @Test func `API-19 an image is built of a Dockerfile, and runs`() async throws {
+    @Test func `API-19 builds an image from a Dockerfile and runs it`() async throws {
         let kit = try await ServerKit()
         let news = try await build(kit, "t=own:1&buildargs=%7B%22WORD%22%3A%22two%22%7D")
         let text = news.compactMap { $0["stream"]?.text }.joined()
@@ -46,7 +46,7 @@ import Testing
         #expect(again.last?["message"]?.text?.contains("nope") == true)
     }
 
-    @Test func `API-19 a container becomes an image, that one an archive and an image again`()
+    @Test func `API-19 commits a container, saves the image and loads it again`()
         async throws
     {
         let kit = try await ServerKit()
@@ -70,7 +70,7 @@ import Testing
         #expect(try await kit.log(of: "bb") == "kept\n")
     }
 
-    @Test func `API-19 an image gets other names, and is kept while a container needs it`()
+    @Test func `API-19 tags an image and keeps it while a container uses it`()
         async throws
     {
         let kit = try await ServerKit()

@@ -8,7 +8,7 @@ import Testing
 
 @testable import EngineServer
 
-/// Managers that cannot read the swarm's state, as they know of no leader.
+/// Tests managers that cannot read the swarm's state because they have no leader.
 @Suite struct LeaderlessTests {
     private func nodes(_ kit: ServerKit, _ numbers: [Int]) async -> [NodeID] {
         let store = await kit.host.snapshot().store
@@ -23,7 +23,7 @@ import Testing
         }
     }
 
-    /// Lets time go on until the first machine knows that it leads nobody.
+    /// Advances time until the first node detects that the swarm has no leader.
     private func loseLeader(_ kit: ServerKit) async {
         let node = await nodes(kit, [1]).first
         for _ in 0..<60 where await kit.session.readingRefusal(by: node) == nil {
@@ -31,9 +31,9 @@ import Testing
         }
     }
 
-    @Test func `RFT-6 a manager without a quorum refuses readers`() async throws {
+    @Test func `RFT-6 a manager without quorum rejects reads`() async throws {
         let kit = try await ServerKit(nodes: 3, managers: 3)
-        // Time passes only where the test lets it.
+        // Time advances only when the test advances it.
         try await kit.host.setClock(ClockState(isPaused: true))
         try await switchOff(kit, [2, 3])
         await loseLeader(kit)
@@ -45,19 +45,19 @@ import Testing
         await kit.host.skip(.seconds(40))
         let late = try await kit.send("GET", "/services", to: "node1")
         #expect(late.message == EngineError.noLeader.message)
-        // What concerns the machine alone goes on.
+        // Node-local requests still work.
         #expect(try await kit.send("GET", "/containers/json", to: "node1").status == 200)
     }
 
-    @Test func `RFT-6 a reader waits for a leader, and is answered`() async throws {
+    @Test func `RFT-6 a read waits for a leader and then succeeds`() async throws {
         var kit = try await ServerKit(nodes: 3, managers: 3)
-        // A client's patience never ends: an answer comes when there is a leader, or not at all.
+        // Disable the timeout, so that a response arrives only once there is a leader.
         kit.pause = Pause { _ in
             let (nothing, source) = AsyncStream<Void>.makeStream()
             for await _ in nothing {}
             return withExtendedLifetime(source) { !Task.isCancelled }
         }
-        // Time passes only where the test lets it.
+        // Time advances only when the test advances it.
         try await kit.host.setClock(ClockState(isPaused: true))
         try await switchOff(kit, [2, 3])
         await loseLeader(kit)

@@ -6,7 +6,9 @@ import Testing
 
 @testable import EngineServer
 
-/// Lists remember what they told; single objects are always encoded anew.
+/// List responses are cached.
+///
+/// Single objects are always encoded again.
 @Suite struct ListTests {
     private static func spec(_ name: String, _ replicas: Int, _ image: String) -> JSONValue {
         [
@@ -30,9 +32,9 @@ import Testing
         return list.count
     }
 
-    @Test func `API-2 a list that was told before tells what has changed since`() async throws {
+    @Test func `API-2 a cached list reflects later changes`() async throws {
         let kit = try await ServerKit(nodes: 3)
-        // Nothing happens between a list and its objects.
+        // Pause the clock so that no changes occur between reading a list and reading its objects.
         try await kit.session.setClock(ClockState(isPaused: true))
         let network: JSONValue = ["Name": "back", "Driver": "overlay"]
         #expect(try await kit.send("POST", "/networks/create", network).status == 201)
@@ -55,7 +57,7 @@ import Testing
         #expect(most > 5)
     }
 
-    @Test func `API-2 a service's counts are of now though the service is the same`() async throws {
+    @Test func `API-2 task counts are current even if the service is unchanged`() async throws {
         let kit = try await ServerKit()
         _ = try await kit.send("POST", "/networks/create", ["Name": "back", "Driver": "overlay"])
         _ = try await kit.send("POST", "/services/create", Self.spec("web", 2, "web:1"))

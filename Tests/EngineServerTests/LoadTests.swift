@@ -6,7 +6,7 @@ import Testing
 
 @testable import EngineServer
 
-/// Many clients at once, some of which do not read what they asked for.
+/// Tests many concurrent clients, some of which do not read their responses.
 @Suite(.serialized) struct LoadTests {
     private static let clients = 12
     private static let rounds = 8
@@ -21,7 +21,7 @@ import Testing
             + #""Mode":{"Replicated":{"Replicas":2}}}"#
     }
 
-    @Test func `API-16 clients that do not read hold nobody up, and miss nothing of their own`()
+    @Test func `API-16 clients that do not read neither block others nor lose data`()
         async throws
     {
         try await withServer { server in
@@ -34,7 +34,7 @@ import Testing
             #expect(made.hasPrefix("HTTP/1.1 201"))
             await server.host.skip(.seconds(20))
             let follow = "/services/burst/logs?stdout=1&stderr=1&follow=1&tail=all"
-            // They ask, and then look away.
+            // These clients send a request and then stop reading.
             let slow = try (0..<8).map { number in
                 let connection = try Socket(to: address)
                 connection.write(Self.request("GET", number < 4 ? follow : "/events?since=1"))
@@ -48,7 +48,7 @@ import Testing
             }
             let list = try await Socket.exchange(Self.request("GET", "/services"), at: address)
             #expect(list.ranges(of: "\"Name\":\"load").count == Self.clients * Self.rounds)
-            // Those who looked away find their streams as they left them.
+            // The stalled clients can still read their streams.
             try await OwnThread.run {
                 for (number, connection) in slow.enumerated() {
                     let wanted = number < 4 ? "HTTP/1.1 200" : "load-"
@@ -58,7 +58,7 @@ import Testing
         }
     }
 
-    /// One client: creates, lists, and follows logs for a while.
+    /// Simulates one client that creates services, lists objects and follows logs.
     private static func work(_ client: Int, at address: String) async throws {
         for round in 0..<rounds {
             let spec = spec("load-\(client)-\(round)", "nginx:alpine")

@@ -8,7 +8,7 @@ import Testing
 
 @testable import EngineServer
 
-/// The last words of logs of which something is missing.
+/// Tests the error that ends an incomplete log stream.
 @Suite struct LogEndingTests {
     private static let words =
         "Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log stream. some "
@@ -23,7 +23,7 @@ import Testing
         return String(decoding: bytes, as: UTF8.self)
     }
 
-    @Test func `API-6 logs of a task that no node ever had end with an error`() async throws {
+    @Test func `API-6 logs of a task that was never scheduled end with an error`() async throws {
         let kit = try await ServerKit()
         let spec: JSONValue = [
             "Name": "never",
@@ -44,7 +44,7 @@ import Testing
         )
     }
 
-    @Test func `API-6 nothing is had of a node that is gone, and its logs end so`() async throws {
+    @Test func `API-6 logs omit an unavailable node and end with an error`() async throws {
         let kit = try await ServerKit(nodes: 2)
         let spec: JSONValue = [
             "Name": "web", "Mode": ["Replicated": ["Replicas": 2]],

@@ -5,9 +5,10 @@ import Testing
 
 @testable import EngineServer
 
-/// What a machine keeps for itself: volumes and images.
+/// Tests node-local volumes and images.
 @Suite struct MachineStoreTests {
-    @Test func `API-13 a volume is made once, shown, and removed on its own machine`() async throws
+    @Test func `API-13 creates a volume once, then inspects and removes it on its own node`()
+        async throws
     {
         let kit = try await ServerKit(nodes: 2)
         let wish: JSONValue = [
@@ -36,7 +37,7 @@ import Testing
             "create v3: error looking up volume plugin nosuchdrv: plugin \"nosuchdrv\" not found"
         ),
     ])
-    func `API-13 volumes are refused as the engine refuses them`(
+    func `API-13 rejects invalid volumes as the engine does`(
         name: String,
         driver: String,
         status: Int,
@@ -52,7 +53,7 @@ import Testing
         #expect(answer.message.hasPrefix(start))
     }
 
-    @Test func `API-13 a prune takes volumes without a name, and all where all are meant`()
+    @Test func `API-13 prune removes anonymous volumes, and named volumes only with all`()
         async throws
     {
         let kit = try await ServerKit()
@@ -66,7 +67,7 @@ import Testing
         #expect(try await kit.send("POST", all).json["VolumesDeleted"] == ["named"])
     }
 
-    @Test func `API-13 a pull shows how it goes on, and the image is there afterwards`()
+    @Test func `API-13 a pull reports its progress and makes the image available`()
         async throws
     {
         let kit = try await ServerKit()
@@ -88,7 +89,7 @@ import Testing
         #expect(history.json.elements.first?["Id"] == shown.json["Id"])
     }
 
-    @Test func `API-13 images that there are not are refused`() async throws {
+    @Test func `API-13 rejects missing and invalid images`() async throws {
         let kit = try await ServerKit()
         let missing = try await kit.send("POST", "/images/create?fromImage=web&tag=nope")
         #expect(missing.status == 404)

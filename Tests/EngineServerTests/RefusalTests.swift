@@ -4,7 +4,7 @@ import Testing
 
 @testable import EngineServer
 
-/// What skep does not do, and says so.
+/// Tests the errors for operations that skep does not support.
 @Suite struct RefusalTests {
     @Test(arguments: [
         ("POST", "/auth", 401, "skep asks no registry: there is nowhere to log in"),
@@ -32,7 +32,7 @@ import Testing
         ("POST", "/plugins/a/b/enable", 404, "plugin \"a/b\" not found"),
         ("GET", "/plugins/a/b/json", 404, "plugin \"a/b\" not found"),
     ])
-    func `API-8 what skep does not do it refuses in words`(
+    func `API-8 rejects unsupported operations with an explanation`(
         method: String,
         path: String,
         status: Int,
@@ -44,7 +44,8 @@ import Testing
         #expect(answer.message == message)
     }
 
-    @Test func `API-7 the usage of a machine has its images, containers and volumes`() async throws
+    @Test func `API-7 a node's disk usage includes its images, containers and volumes`()
+        async throws
     {
         let kit = try await ServerKit()
         _ = try await kit.container(of: "nginx:alpine")

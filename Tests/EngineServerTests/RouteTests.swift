@@ -6,13 +6,13 @@ import Testing
 
 @testable import EngineServer
 
-/// Calls and their answers, as a real engine gave them.
+/// Compares responses with those of a real engine.
 @Suite struct RouteTests {
     private static let minimal: JSONValue = [
         "Name": "minimal", "TaskTemplate": ["ContainerSpec": ["Image": "web:1.0"]],
     ]
 
-    @Test func `API-7 a minimal service is shown as the engine shows it`() async throws {
+    @Test func `API-7 returns a minimal service as the engine does`() async throws {
         let kit = try await ServerKit()
         let created = try await kit.send("POST", "/services/create", Self.minimal)
         #expect(created.status == 201)
@@ -33,7 +33,7 @@ import Testing
         #expect(plain.json["Endpoint"] == ["Spec": [:]])
     }
 
-    @Test func `API-7 defaults are shown where they are asked for`() async throws {
+    @Test func `API-7 includes defaults if insertDefaults is set`() async throws {
         let kit = try await ServerKit()
         _ = try await kit.send("POST", "/services/create", Self.minimal)
         let shown = try await kit.send("GET", "/services/minimal?insertDefaults=true")
@@ -84,7 +84,7 @@ import Testing
             500, "network nosuch not found"
         ),
     ])
-    func `API-8 services are refused as the engine refuses them`(
+    func `API-8 rejects invalid services as the engine does`(
         body: String,
         status: Int,
         message: String
@@ -99,7 +99,7 @@ import Testing
         #expect(answer.message == message)
     }
 
-    @Test func `API-8 stale, missing and wrong versions are told apart`() async throws {
+    @Test func `API-8 distinguishes stale, missing and invalid versions`() async throws {
         let kit = try await ServerKit()
         _ = try await kit.send("POST", "/services/create", Self.minimal)
         let stale = try await kit.send("POST", "/services/minimal/update?version=1", Self.minimal)
@@ -111,7 +111,7 @@ import Testing
         #expect(twice.status == 409)
     }
 
-    @Test func `API-5 an update clears what the last one left, and a rollback says so`()
+    @Test func `API-5 reports the status of an update and of a rollback`()
         async throws
     {
         let kit = try await ServerKit()
@@ -158,7 +158,7 @@ import Testing
         ("/swarm", "This node is not a swarm manager. Use \"docker swarm init\""),
         ("/configs", "This node is not a swarm manager. Use \"docker swarm init\""),
     ])
-    func `API-8 an engine in no swarm says how to begin one`(
+    func `API-8 an engine outside a swarm explains how to create one`(
         path: String,
         start: String
     ) async throws {
@@ -168,7 +168,7 @@ import Testing
         #expect(answer.message.hasPrefix(start))
     }
 
-    @Test func `API-8 a worker sends its client to a manager`() async throws {
+    @Test func `API-8 a worker refers its client to a manager`() async throws {
         let kit = try await ServerKit(nodes: 2)
         for path in ["/nodes", "/services", "/tasks", "/swarm", "/secrets"] {
             let answer = try await kit.send("GET", path, to: "node2")
@@ -181,7 +181,7 @@ import Testing
         #expect(info.json["Name"] == "node2")
     }
 
-    @Test func `API-4 machines begin a swarm, join it and leave it`() async throws {
+    @Test func `API-4 nodes initialize, join and leave a swarm`() async throws {
         var kit = try await ServerKit(nodes: 2, fresh: true)
         kit.pause = .real
         let empty = try await kit.send("POST", "/swarm/leave", to: "node1")
@@ -215,13 +215,13 @@ import Testing
         #expect(left.status == 200)
         let info = try await kit.send("GET", "/info", to: "node2")
         #expect(info.json["Swarm"]?["LocalNodeState"] == "inactive")
-        // The machine comes back as another node.
+        // The machine rejoins as a new node.
         #expect(try await kit.send("POST", "/swarm/join", joining, to: "node2").status == 200)
         let nodes = try await kit.send("GET", "/nodes", to: "node1")
         #expect(nodes.json.elements.count == 3)
     }
 
-    @Test func `API-8 unknown paths, objects and filters are refused cleanly`() async throws {
+    @Test func `API-8 rejects unknown paths, objects and filters with clear errors`() async throws {
         let kit = try await ServerKit()
         #expect(try await kit.send("GET", "/nosuch").message == "page not found")
         #expect(try await kit.send("PUT", "/info").status == 404)
@@ -259,7 +259,7 @@ import Testing
         #expect(after.json.elements.first?["Id"]?.text != id)
     }
 
-    @Test func `API-7 configs and secrets keep their data, and secrets keep it to themselves`()
+    @Test func `API-7 configs and secrets store their data, but secrets never return it`()
         async throws
     {
         let kit = try await ServerKit()

@@ -9,18 +9,19 @@ import Testing
 
 @testable import EngineServer
 
-/// An embedded cluster and the engines of its machines, without sockets.
+/// An embedded cluster and the engines of its nodes, without sockets.
 struct ServerKit {
     let host: ClusterHost
     let session: HostSession
     let roster: MachineDirectory
     let ledger = ExecRegistry()
     let feed = EngineEventFeed()
-    /// No time goes by where the server waits, unless a test says otherwise.
+    /// By default, the server's waits return immediately.
     var pause = Pause { _ in !Task.isCancelled }
 
-    /// So many machines, node1 and so on: the first ones are managers, unless all are `fresh` and
-    /// in no swarm.
+    /// Creates machines named node1, node2 and so on.
+    ///
+    /// The first `managers` are managers. If `fresh` is set, no machine is in a swarm.
     init(nodes: Int = 1, managers: Int = 1, fresh: Bool = false) async throws {
         var configuration = HostConfiguration(
             storage: .memory,
@@ -40,7 +41,7 @@ struct ServerKit {
         await host.skip(.seconds(5))
     }
 
-    /// The engine of a machine; `nil` = the usual one.
+    /// Returns the engine of a machine, or the default engine for `nil`.
     func engine(_ machine: String? = nil) -> EngineEndpoint {
         EngineEndpoint(
             session: session,
@@ -53,7 +54,7 @@ struct ServerKit {
         )
     }
 
-    /// Sends a request; the answer must be a whole one.
+    /// Sends a request that must have a non-streaming response.
     func send(
         _ method: String,
         _ path: String,
@@ -76,7 +77,7 @@ struct ServerKit {
         return Answer(status: reply.status, json: json)
     }
 
-    /// Sends a request that is answered with a stream; gives the JSON of its first lines.
+    /// Sends a request that has a streaming response, and returns the first lines as JSON.
     func lines(
         _ method: String,
         _ path: String,
@@ -97,7 +98,7 @@ struct ServerKit {
         return lines
     }
 
-    /// Creates a service of one task and waits until that runs; gives its container's id.
+    /// Creates a service with one task, waits until the task runs, and returns its container ID.
     func container(of image: String, name: String = "web") async throws -> String {
         let spec: JSONValue = [
             "Name": .string(name), "TaskTemplate": ["ContainerSpec": ["Image": .string(image)]],

@@ -7,9 +7,9 @@ import Testing
 
 @testable import EngineServer
 
-/// Containers that no swarm started: those of `docker run`.
+/// Tests standalone containers, as started by `docker run`.
 @Suite struct SingleContainerTests {
-    @Test func `API-18 a container runs its command, keeps its output and its exit code`()
+    @Test func `API-18 a container runs its command and keeps its output and exit code`()
         async throws
     {
         let kit = try await ServerKit()
@@ -26,7 +26,7 @@ import Testing
         #expect(try await kit.send("GET", "/containers/job/json").status == 404)
     }
 
-    @Test func `API-18 what cannot be is refused in the engine's words`() async throws {
+    @Test func `API-18 rejects invalid requests with the engine's error messages`() async throws {
         let kit = try await ServerKit()
         try await kit.start("aa", ["sleep", "1000"])
         let taken = try await kit.send(
@@ -47,7 +47,7 @@ import Testing
         #expect(try await kit.send("DELETE", "/containers/aa?force=1").status == 204)
     }
 
-    @Test func `API-18 containers are found by name on a network of their machine`() async throws {
+    @Test func `API-18 containers resolve each other by name on a local network`() async throws {
         let kit = try await ServerKit()
         let made = try await kit.send("POST", "/networks/create", ["Name": "back"])
         #expect(made.status == 201)
@@ -68,7 +68,7 @@ import Testing
         #expect(try await kit.send("DELETE", "/networks/back").status == 204)
     }
 
-    @Test func `API-18 a container on an attachable overlay finds the swarm's services`()
+    @Test func `API-18 a container on an attachable overlay resolves the swarm's services`()
         async throws
     {
         let kit = try await ServerKit()
@@ -102,7 +102,7 @@ import Testing
         #expect(tasks.count == 1, "a place on a network is no task that users see")
     }
 
-    @Test func `API-18 files go in and out as archives`() async throws {
+    @Test func `API-18 copies files in and out as archives`() async throws {
         let kit = try await ServerKit()
         _ = try await kit.run("one", "mkdir /a && echo hi > /a/file")
         try await kit.start("two", ["sleep", "1000"])
@@ -123,7 +123,7 @@ import Testing
         #expect(missing.status == 404)
     }
 
-    @Test func `API-18 containers are paused, renamed, started again and pruned`() async throws {
+    @Test func `API-18 containers are paused, renamed, restarted and pruned`() async throws {
         let kit = try await ServerKit()
         try await kit.start("aa", ["sleep", "1000"])
         #expect(try await kit.send("POST", "/containers/aa/pause").status == 204)
@@ -142,7 +142,7 @@ import Testing
         #expect(pruned["ContainersDeleted"]?.elements.count == 1)
     }
 
-    @Test func `API-18 a volume keeps what a container wrote`() async throws {
+    @Test func `API-18 a volume keeps the data that a container wrote`() async throws {
         let kit = try await ServerKit()
         let host: JSONValue = ["HostConfig": ["Binds": ["data:/data"]]]
         _ = try await kit.run("writes", "echo kept > /data/file", host.fields)
@@ -150,7 +150,7 @@ import Testing
         #expect(try await kit.send("DELETE", "/volumes/data").status == 409)
     }
 
-    @Test func `API-18 machines have containers of their own, in a swarm or not`() async throws {
+    @Test func `API-18 a machine runs standalone containers even outside a swarm`() async throws {
         let kit = try await ServerKit(nodes: 1, fresh: true)
         try await kit.start("aa", ["sleep", "1000"], to: "node1")
         let list = try await kit.send("GET", "/containers/json", to: "node1").json

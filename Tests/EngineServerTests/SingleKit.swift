@@ -6,7 +6,7 @@ import Testing
 @testable import EngineServer
 
 extension ServerKit {
-    /// Sends a request and reads its answer to the end, whether it comes at once or piece by piece.
+    /// Sends a request and reads the whole response, whether or not it is streamed.
     func bytes(
         _ method: String,
         _ path: String,
@@ -27,7 +27,7 @@ extension ServerKit {
         }
     }
 
-    /// The text of a container's log, without the heads of its frames.
+    /// Returns a container's log without the frame headers.
     func log(of container: String, to machine: String? = nil) async throws -> String {
         let path = "/containers/\(container)/logs?stdout=1&stderr=1"
         var rest = try await bytes("GET", path, to: machine).bytes[...]
@@ -41,7 +41,7 @@ extension ServerKit {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// Makes a container of alpine and starts it.
+    /// Creates and starts an Alpine container.
     func start(
         _ name: String,
         _ words: [String],
@@ -57,14 +57,14 @@ extension ServerKit {
         #expect(started.status == 204, "\(started.message)")
     }
 
-    /// Lets a container's command come to its end; gives its exit code.
+    /// Waits for a container to exit and returns its exit code.
     @discardableResult
     func end(of name: String, to machine: String? = nil) async throws -> Int? {
         let answer = try await bytes("POST", "/containers/\(name)/wait", to: machine)
         return try JSONParser.parse(answer.bytes)["StatusCode"]?.integer.map { Int($0) }
     }
 
-    /// Runs a command to its end; gives what it printed.
+    /// Runs a command to completion and returns its output.
     func run(
         _ name: String,
         _ script: String,

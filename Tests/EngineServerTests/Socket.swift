@@ -7,7 +7,7 @@ import Glibc
 import Darwin
 #endif
 
-/// One connection to a server's socket, as bytes.
+/// A raw connection to a server's socket.
 final class Socket: Sendable {
     private let handle: Int32
 
@@ -25,7 +25,7 @@ final class Socket: Sendable {
             }
         }
         try #require(result == 0)
-        // So that a server that never answers fails a test, and does not hang it.
+        // Set timeouts so that an unresponsive server fails the test instead of hanging it.
         var patience = timeval(tv_sec: 60, tv_usec: 0)
         for option in [SO_RCVTIMEO, SO_SNDTIMEO] {
             setsockopt(
@@ -40,7 +40,9 @@ final class Socket: Sendable {
 
     deinit { close(handle) }
 
-    /// Sends all bytes; `false` when the other side does not take them.
+    /// Sends all bytes.
+    ///
+    /// Returns `false` if the peer does not accept them.
     @discardableResult
     func write(_ bytes: [UInt8]) -> Bool {
         var rest = bytes[...]
@@ -56,17 +58,19 @@ final class Socket: Sendable {
 
     func write(_ text: String) { write(Array(text.utf8)) }
 
-    /// Says that nothing more will be sent.
+    /// Shuts down the sending side of the connection.
     func closeInput() { shutdown(handle, Int32(SHUT_WR)) }
 
-    /// What has come, up to so many bytes; empty at the end.
+    /// Reads up to `maximum` bytes.
+    ///
+    /// Returns an empty array at the end of the stream.
     func read(maximum: Int = 65_536) -> [UInt8] {
         var piece = [UInt8](repeating: 0, count: maximum)
         let count = recv(handle, &piece, piece.count, 0)
         return count > 0 ? Array(piece[..<count]) : []
     }
 
-    /// Everything until the other side closes.
+    /// Reads until the peer closes the connection.
     func readAll() -> String {
         var answer: [UInt8] = []
         while true {
@@ -76,7 +80,7 @@ final class Socket: Sendable {
         }
     }
 
-    /// Reads until what has come contains a text; gives it all.
+    /// Reads until the received data contains `text`, and returns all of the data.
     func read(until text: String) -> String {
         var answer: [UInt8] = []
         while true {
@@ -87,7 +91,7 @@ final class Socket: Sendable {
         }
     }
 
-    /// Sends bytes on a connection of their own, and reads until the other side closes.
+    /// Sends bytes on a new connection and reads until the peer closes it.
     static func exchange(
         _ bytes: [UInt8],
         at address: String,

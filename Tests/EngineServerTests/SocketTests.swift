@@ -9,7 +9,9 @@ import Glibc
 import Darwin
 #endif
 
-/// Bytes on a real socket: what is no request gets a clean refusal, and harms nobody.
+/// Tests raw bytes on a real socket.
+///
+/// Invalid requests must be rejected without harming the server.
 @Suite(.serialized) struct SocketTests {
     @Test(arguments: [
         ("GARBAGE\r\n\r\n", "HTTP/1.1 400"),
@@ -27,7 +29,7 @@ import Darwin
         ),
         ("POST /configs/create HTTP/1.1\r\nContent-Length: -1\r\n\r\n", "HTTP/1.1 400"),
     ])
-    func `API-8 bytes that are no request are refused`(
+    func `API-8 rejects bytes that are not a valid request`(
         bytes: String,
         start: String
     ) async throws {
@@ -42,7 +44,7 @@ import Darwin
         }
     }
 
-    @Test func `who may only look can neither change nor run anything`() async throws {
+    @Test func `a read-only client cannot make changes or run commands`() async throws {
         try await withServer(isReadOnly: true) { server in
             for (line, status) in [
                 ("GET /v1.41/services HTTP/1.1", 200), ("HEAD /_ping HTTP/1.1", 200),
@@ -60,7 +62,7 @@ import Darwin
         }
     }
 
-    @Test func `API-1 every answer carries the version, a ping the state of the swarm`()
+    @Test func `API-1 responses carry the API version and a ping carries the swarm state`()
         async throws
     {
         try await withServer { server in
@@ -76,7 +78,9 @@ import Darwin
         }
     }
 
-    @Test func `API-1 the socket is its owner's alone, and goes with the server`() async throws {
+    @Test func `API-1 the socket is private to its owner and is removed with the server`()
+        async throws
+    {
         var path = ""
         try await withServer { server in
             path = String(server.address.dropFirst("unix://".count))

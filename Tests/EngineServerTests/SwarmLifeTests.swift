@@ -5,7 +5,7 @@ import Testing
 
 @testable import EngineServer
 
-/// A swarm's beginning, its authority, and another swarm after it.
+/// Tests swarm initialization, the certificate authority, and initializing a second swarm.
 @Suite struct SwarmLifeTests {
     private static func begun(_ kit: ServerKit) async throws -> (node: String, swarm: JSONValue) {
         let begun = try await kit.send("POST", "/swarm/init", [:], to: "node1")
@@ -15,7 +15,7 @@ import Testing
         return (try #require(begun.json.text), swarm.json)
     }
 
-    @Test func `API-4 another swarm can be begun when all machines have left the first`()
+    @Test func `API-4 a new swarm can be initialized after all nodes leave the first`()
         async throws
     {
         var kit = try await ServerKit(nodes: 2, fresh: true)
@@ -44,7 +44,7 @@ import Testing
         #expect(try await kit.send("POST", "/services/create", service, to: "node1").status == 201)
     }
 
-    @Test func `API-4 what a swarm begins with holds for the networks that it begins with`()
+    @Test func `API-4 init options apply to the swarm's initial networks`()
         async throws
     {
         var kit = try await ServerKit(nodes: 2, fresh: true)
@@ -62,7 +62,7 @@ import Testing
         #expect(spec?["Orchestration"]?["TaskHistoryRetentionLimit"] == 2)
     }
 
-    /// As docker-py asks for them, and as managers answer it.
+    /// The requests are docker-py's, and the expected values are those of real managers.
     @Test(
         arguments: [
             (["DefaultAddrPool": nil], ["10.0.0.0/8"], 24),
@@ -71,7 +71,7 @@ import Testing
             (["DefaultAddrPool": ["2.0.0.0/16", "3.0.0.0/16"]], ["2.0.0.0/16", "3.0.0.0/16"], 24),
         ] as [(JSONValue, JSONValue, JSONValue)]
     )
-    func `API-4 a swarm tells the pool that it was begun with`(
+    func `API-4 a swarm reports the address pool that it was initialized with`(
         wishes: JSONValue,
         pool: JSONValue,
         size: JSONValue
@@ -104,7 +104,7 @@ import Testing
             (["DefaultAddrPool": ["ten"]], "invalid CIDR address: ten"),
         ] as [(JSONValue, String)]
     )
-    func `API-4 pools and ports that cannot be are refused`(
+    func `API-4 rejects invalid pools and ports`(
         wishes: JSONValue,
         reason: String
     ) async throws {
@@ -114,7 +114,7 @@ import Testing
         #expect(refused.json["message"]?.text?.contains(reason) == true)
     }
 
-    @Test func `API-4 nodes trust the swarm's authority, before and after it was replaced`()
+    @Test func `API-4 nodes trust the swarm's CA before and after a rotation`()
         async throws
     {
         let kit = try await ServerKit()
@@ -140,7 +140,7 @@ import Testing
         #expect(trusting?["Description"]?["TLSInfo"] == after["TLSInfo"])
     }
 
-    @Test func `API-4 what the managers are told about their log is told again`() async throws {
+    @Test func `API-4 returns the Raft settings that were set`() async throws {
         let kit = try await ServerKit()
         let before = try await kit.send("GET", "/swarm").json
         let spec = try #require(before["Spec"]).changing("Raft") { raft in

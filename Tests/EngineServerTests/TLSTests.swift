@@ -6,7 +6,7 @@ import Testing
 
 @testable import EngineServer
 
-/// Clients that prove who they are, and others.
+/// Tests clients with and without valid certificates.
 @Suite(
     .serialized,
     .enabled(if: Installed.path(of: "openssl") != nil, "SKIPPED: openssl is not installed")
@@ -18,7 +18,7 @@ struct TLSTests {
             "SKIPPED: the docker command line is not installed"
         )
     )
-    func `API-14 docker commands go over TLS, streams and all, for who has a certificate`()
+    func `API-14 docker commands and streams work over TLS with a client certificate`()
         async throws
     {
         let authority = try await CertificateAuthority()
@@ -48,7 +48,7 @@ struct TLSTests {
         }
     }
 
-    @Test func `API-14 files that are no certificates are named`() async throws {
+    @Test func `API-14 reports invalid certificate files by name`() async throws {
         let authority = try await CertificateAuthority()
         var tls = authority.server
         tls.key = authority.folder.path + "/nothing.pem"
@@ -62,7 +62,7 @@ struct TLSTests {
         #expect(throws: ListenError.self) { try tls.context() }
     }
 
-    @Test func `API-14 only clients that prove who they are may come from other machines`() throws {
+    @Test func `API-14 listening beyond loopback requires client certificates`() throws {
         #expect(throws: ListenError.notLoopback("0.0.0.0")) {
             try ListenAddress("tcp://0.0.0.0:2376")
         }
@@ -77,7 +77,7 @@ extension CertificateAuthority {
         ServerTLS(authority: file("ca"), certificate: file("server"), key: file("server-key"))
     }
 
-    /// What docker is told of a client.
+    /// Returns the `docker` TLS flags for a client.
     fileprivate func words(_ name: String) -> [String] {
         [
             "--tlsverify", "--tlscacert", file("ca"), "--tlscert", file(name), "--tlskey",

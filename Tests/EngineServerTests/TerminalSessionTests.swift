@@ -7,9 +7,9 @@ import Testing
 
 @testable import EngineServer
 
-/// A shell in a container as a user at a terminal has it, without the terminal.
+/// Tests an interactive shell in a container, without a real terminal.
 @Suite(.serialized) struct TerminalSessionTests {
-    /// Collects what a session prints, for a test to wait for.
+    /// Collects a session's output so that a test can wait for it.
     private actor Screen {
         private(set) var text = ""
         private var waiter: (text: String, continuation: CheckedContinuation<Void, Never>)?
@@ -21,7 +21,9 @@ import Testing
             waiter.continuation.resume()
         }
 
-        /// Waits until the screen shows a text; one reader at a time.
+        /// Waits until the screen contains the text.
+        ///
+        /// Only one caller can wait at a time.
         func see(_ wanted: String) async {
             if text.contains(wanted) { return }
             await withCheckedContinuation { waiter = (wanted, $0) }
@@ -69,14 +71,14 @@ import Testing
 
         func type(_ text: String) { keys.yield(Array(text.utf8)) }
 
-        /// Waits for the end; gives the exit code.
+        /// Waits for the session to end and returns its exit code.
         func end() async throws -> JSONValue? {
             await running.value
             return try await kit.send("GET", "/exec/\(exec)/json").json["ExitCode"]
         }
     }
 
-    @Test func `API-9 a command is interrupted, and the shell goes on`() async throws {
+    @Test func `API-9 the shell continues after a command is interrupted`() async throws {
         let terminal = try await TestTerminal()
         terminal.type("sleep 86400\r")
         terminal.type("\u{3}")
@@ -87,7 +89,7 @@ import Testing
         #expect(try await terminal.end() == 4)
     }
 
-    @Test func `API-9 a command that reads has what is typed, until Ctrl-D`() async throws {
+    @Test func `API-9 a command reads typed input until Ctrl-D`() async throws {
         let terminal = try await TestTerminal()
         terminal.type("cat\r")
         terminal.type("mirror\r")
@@ -99,7 +101,7 @@ import Testing
         #expect(await terminal.screen.text.hasSuffix("/ # \r\n"))
     }
 
-    @Test func `API-9 lines that are typed ahead are run afterwards`() async throws {
+    @Test func `API-9 runs lines that were typed ahead`() async throws {
         let terminal = try await TestTerminal()
         terminal.type("sleep 0.01\recho first\recho second\r")
         await terminal.screen.see("second\r\n/ # ")
@@ -108,7 +110,7 @@ import Testing
     }
 
     @Test(arguments: ["kill 1", "kill -s TERM 1"])
-    func `API-9 the shell ends with its container`(line: String) async throws {
+    func `API-9 the shell exits with its container`(line: String) async throws {
         let terminal = try await TestTerminal()
         terminal.type("kill -9 1; echo futile\r")
         await terminal.screen.see("futile\r\n/ # ")
@@ -118,7 +120,7 @@ import Testing
         #expect(shown.json["State"]?["ExitCode"] == 143)
     }
 
-    @Test func `API-9 a container has its name and its addresses in its files`() async throws {
+    @Test func `API-9 a container's files contain its hostname and addresses`() async throws {
         let terminal = try await TestTerminal()
         terminal.type("cat /etc/hostname\r")
         await terminal.screen.see("\r\n\(terminal.container.prefix(12))\r\n")

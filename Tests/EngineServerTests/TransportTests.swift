@@ -8,12 +8,12 @@ import Testing
 
 @testable import EngineServer
 
-/// How connections are kept, and how long for.
+/// Tests connection handling and timeouts.
 @Suite(.serialized) struct TransportTests {
     private static let ping = "GET /_ping HTTP/1.1\r\nHost: a\r\n\r\n"
     private static let lastPing = "GET /_ping HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"
 
-    @Test func `API-14 requests that are sent ahead are answered in order, to the last one`()
+    @Test func `API-14 responds to all pipelined requests in order`()
         async throws
     {
         try await withServer { server in
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test func `API-14 garbage behind a request takes no answer away`() async throws {
+    @Test func `API-14 responds to a request that is followed by garbage`() async throws {
         try await withServer { server in
             let answer = try await Socket.exchange(
                 Self.ping + "GARBAGE\r\n\r\n",
@@ -76,7 +76,7 @@ import Testing
         ),
         ("GET /_ping HTTP/1.1\r\nHo", "HTTP/1.1 400"), ("", ""),
     ])
-    func `API-14 bodies and headers of all kinds are answered cleanly, or not at all`(
+    func `API-14 unusual bodies and headers get a valid response or none`(
         bytes: String,
         start: String
     ) async throws {
@@ -91,7 +91,7 @@ import Testing
         }
     }
 
-    @Test func `API-14 there are so many connections and no more`() async throws {
+    @Test func `API-14 limits the number of connections`() async throws {
         var limits = ServerLimits()
         limits.connections = 2
         try await withServer(limits: limits) { server in
@@ -106,7 +106,7 @@ import Testing
                 #expect(third.hasPrefix("HTTP/1.1 503"))
                 #expect(third.contains("too many connections"))
                 open.removeLast()
-                // The server learns of the end in its own time.
+                // The server detects the closed connection asynchronously.
                 var answer = ""
                 while !answer.hasPrefix("HTTP/1.1 200") {
                     let next = try Socket(to: address)
@@ -117,7 +117,7 @@ import Testing
         }
     }
 
-    // MARK: - Time, which the tests let go by
+    // MARK: - Timeouts in virtual time
 
     private static func connection(
         _ limits: ServerLimits = ServerLimits(),
@@ -140,7 +140,7 @@ import Testing
         String(buffer: try await channel.waitForOutboundWrite(as: ByteBuffer.self))
     }
 
-    @Test func `API-14 who sends no request is not waited for`() async throws {
+    @Test func `API-14 closes a connection that does not send a request in time`() async throws {
         let channel = try await Self.connection()
         try await send("GET /_ping HTT", channel)
         await channel.testingEventLoop.advanceTime(by: .seconds(29))
@@ -149,7 +149,7 @@ import Testing
         #expect(!channel.isActive)
     }
 
-    @Test func `API-14 a connection may rest between requests, but not for ever`() async throws {
+    @Test func `API-14 closes a connection that is idle too long between requests`() async throws {
         let channel = try await Self.connection()
         try await send(Self.ping, channel)
         #expect(try await answer(channel).hasPrefix("HTTP/1.1 200 OK"))
@@ -161,8 +161,7 @@ import Testing
     }
 
     @Test(arguments: [65_535, 65_536, 65_537, 1_000_000])
-    func `API-16 a large answer is copied piece by piece, and comes whole`(count: Int) async throws
-    {
+    func `API-16 sends a large response completely, in chunks`(count: Int) async throws {
         let text = String((0..<count).map { Character(Unicode.Scalar(UInt8(65 + $0 % 23))) })
         let channel = try await Self.connection(body: text)
         for _ in 0..<2 {
@@ -179,7 +178,7 @@ import Testing
         }
     }
 
-    @Test func `API-14 each request gives the connection its time anew`() async throws {
+    @Test func `API-14 each request resets the idle timeout`() async throws {
         let channel = try await Self.connection()
         for _ in 0..<4 {
             try await send(Self.ping, channel)
@@ -195,7 +194,7 @@ import Testing
         #expect(!channel.isActive)
     }
 
-    @Test func `API-14 a body has its time, however busy its sender seems`() async throws {
+    @Test func `API-14 a request body times out even if data keeps trickling in`() async throws {
         let channel = try await Self.connection()
         try await send("POST /x HTTP/1.1\r\nHost: a\r\nContent-Length: 99\r\n\r\n", channel)
         for _ in 0..<5 {
@@ -209,6 +208,6 @@ import Testing
 }
 
 extension String {
-    /// How often a text occurs in it.
+    /// Returns the number of occurrences of `text`.
     fileprivate func components(of text: String) -> Int { ranges(of: text).count }
 }

@@ -6,13 +6,15 @@ import Testing
 
 @testable import EngineServer
 
-/// The same answers in the forms of several versions; the empty text names none.
+/// Tests responses across API versions.
+///
+/// An empty version string means an unversioned request.
 @Suite struct VersionTests {
     private func keys(_ value: JSONValue?) -> Set<String> {
         Set((value ?? .null).members.map(\.key))
     }
 
-    @Test func `API-17 a network tells how many addresses are in use since 1.52`() async throws {
+    @Test func `API-17 a network reports its address usage from 1.52`() async throws {
         let kit = try await ServerKit(nodes: 2)
         let subnet: JSONValue = ["Subnet": "10.9.0.0/24", "IPRange": "10.9.0.0/25"]
         _ = try await kit.send(
@@ -31,8 +33,8 @@ import Testing
         await kit.host.skip(.seconds(30))
         for version in ["/v1.52", "/v1.55", ""] {
             let network = try await kit.send("GET", "/networks/back", version: version).json
-            // As in moby's integration tests: the subnet's own address, the gateway's, the highest one,
-            // the service's, two tasks' and that of the node they are on.
+            // As in Moby's integration tests, the addresses in use are the network address, the
+            // gateway, the broadcast address, the service, two tasks and their node.
             #expect(
                 network["Status"]
                     == [
@@ -58,7 +60,7 @@ import Testing
         #expect(bridge["Status"]?["IPAM"]?["Subnets"]?["172.17.0.0/16"]?["IPsInUse"] == 3)
     }
 
-    @Test func `API-17 the usage of a machine is summed up since 1.52`() async throws {
+    @Test func `API-17 disk usage is summarized from 1.52`() async throws {
         let kit = try await ServerKit()
         _ = try await kit.container(of: "nginx:alpine")
         _ = try await kit.send("POST", "/volumes/create", ["Name": "data"])
@@ -77,11 +79,11 @@ import Testing
         let verbose = try await kit.send("GET", "/system/df?verbose=1", version: "/v1.52").json
         #expect(keys(verbose) == newer)
         #expect(verbose["VolumeUsage"]?["Items"]?.elements.first?["Name"] == "data")
-        // Older clients do not know the word.
+        // Older API versions ignore the `verbose` parameter.
         #expect(keys(try await kit.send("GET", "/system/df?verbose=1").json) == older)
     }
 
-    @Test func `API-17 what a version took away is there before it, and for who names none`()
+    @Test func `API-17 removed fields remain in older versions and unversioned requests`()
         async throws
     {
         let kit = try await ServerKit()
@@ -107,7 +109,7 @@ import Testing
         #expect(old.allSatisfy { $0["Containers"] == -1 })
     }
 
-    @Test func `API-17 events lose three fields in 1.52, and come as the client takes them`() {
+    @Test func `API-17 events drop three fields in 1.52 and honor the Accept header`() {
         let event = EngineEvent(
             type: "container",
             action: "start",
@@ -121,7 +123,7 @@ import Testing
         #expect(keys(event.wireForm(form(52))).isDisjoint(with: ["status", "id", "from"]))
         #expect(EventWriting(form(51), accepted: []).contentType == "application/json")
         #expect(EventWriting(form(52), accepted: ["*/*"]).contentType == "application/jsonl")
-        // As docker's client 29 asks.
+        // The `Accept` values that the Docker 29 client sends.
         let asked = [
             "application/jsonl", "application/x-ndjson;q=0.9", "application/json-seq;q=0.5",
         ]
@@ -131,7 +133,7 @@ import Testing
         #expect((try? sequence.bytes(of: event))?.first == 0x1E)
     }
 
-    @Test func `API-17 fields of a service are kept from the version on that has them`()
+    @Test func `API-17 keeps a service field only in API versions that support it`()
         async throws
     {
         let kit = try await ServerKit()

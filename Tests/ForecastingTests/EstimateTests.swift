@@ -6,14 +6,16 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Estimates against forecasts: what an engine does not tell of its tasks changes no answer.
+/// Compares estimates with exact forecasts.
+///
+/// Task data that an engine does not expose must not change the result.
 struct EstimateTests {
     private static let hostPort = EndpointSpec(ports: [
         PortConfig(targetPort: 80, publishedPort: 9000, publishMode: .host)
     ])
     private static let meshPort = PortConfig(targetPort: 81, publishedPort: 9001)
 
-    @Test func `a task whose port is taken on all other nodes does not move`() throws {
+    @Test func `a task does not move if its port is in use on all other nodes`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 5) { $0.endpoint = Self.hostPort }
         let estimate = stage.estimate(try stage.drain("node4"))
@@ -22,7 +24,7 @@ struct EstimateTests {
         #expect("\(replica.outcome)".contains("host-mode port already in use on 4 nodes"))
     }
 
-    @Test func `no node would take a task whose port is taken there`() throws {
+    @Test func `a node rejects a task whose port is in use there`() throws {
         var stage = try Stage()
         let web = try stage.create("web", replicas: 4) { $0.endpoint = Self.hostPort }
         let report = try PlacementReader(mirror: stage.toldSnapshot.store).report(on: .next(web))
@@ -30,7 +32,7 @@ struct EstimateTests {
         #expect(report.rows == (try stage.world.placement(of: .next(web))).rows)
     }
 
-    @Test func `old tasks hold the old port while an update of ports is under way`() throws {
+    @Test func `old tasks hold the old port while a port update is in progress`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 5) {
             $0.endpoint = Self.hostPort
@@ -44,7 +46,7 @@ struct EstimateTests {
     }
 
     @Test(arguments: [nil, hostPort])
-    func `one more port replaces all tasks`(before: EndpointSpec?) throws {
+    func `adding a port replaces all tasks`(before: EndpointSpec?) throws {
         var stage = try Stage()
         try stage.create("web", replicas: 3) { $0.endpoint = before }
         let command = try stage.update("web") {
@@ -53,7 +55,7 @@ struct EstimateTests {
         #expect(stage.estimate(command).replicas.map(\.outcome) == [.running, .running, .running])
     }
 
-    @Test func `tasks that the scheduler has given up are not placed when room comes`() throws {
+    @Test func `tasks that the scheduler dropped are not placed when capacity returns`() throws {
         var stage = try Stage()
         try stage.perform(try stage.drain("node5"))
         try stage.create("a", replicas: 2) {
@@ -66,7 +68,7 @@ struct EstimateTests {
         #expect(estimate.replicas.map(\.name) == ["a.3"])
     }
 
-    @Test func `an update that stands stops no task before the estimate begins`() throws {
+    @Test func `a stalled update stops no task before the estimate begins`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 5) { $0.endpoint = Self.hostPort }
         try stage.perform(
@@ -78,7 +80,7 @@ struct EstimateTests {
     }
 
     @Test(arguments: UInt64(41)...64)
-    func `as many run in the end as in the forecast`(seed: UInt64) throws {
+    func `the final running count matches the exact forecast`(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var stage = try Stage(managers: 1, workers: 3, seed: seed)
         let replicas = Bool.random(using: &random) ? UInt64.random(in: 2...5, using: &random) : nil
@@ -89,7 +91,8 @@ struct EstimateTests {
         for _ in 0..<5 {
             let command = try Self.command(in: stage, using: &random)
             let (estimate, forecast) = (stage.estimate(command), stage.forecast(command))
-            // Which waiting task is tried first, and who waits for it, the leader alone knows.
+            // Only the leader knows which pending task is tried first and which updates are waiting
+            // on it.
             if stage.store.taskTally.waiting == 0 {
                 #expect(estimate.services.map(\.after) == forecast.services.map(\.after))
                 #expect(estimate.services.map(\.update) == forecast.services.map(\.update))

@@ -6,7 +6,8 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// What a forecast tells: who moves where, who cannot, how low a service falls, and for how long.
+/// Tests what a forecast reports: which tasks move where, which cannot move, and how far and how
+/// long a service drops.
 struct ForecastTests {
     private func replica(_ forecast: Forecast, _ name: String) throws -> Forecast.Replica {
         try #require(forecast.replicas.first { $0.name == name })
@@ -16,7 +17,7 @@ struct ForecastTests {
         try #require(forecast.services.first { $0.name == name })
     }
 
-    @Test func `a drain tells where each task goes, and how long it is missing`() throws {
+    @Test func `a drain forecast shows where each task moves and how long it is down`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("web", replicas: 3)
         let node = try stage.node("node2").id
@@ -26,14 +27,15 @@ struct ForecastTests {
         #expect(moved.allSatisfy { $0.outcome == .running && $0.to != nil && $0.to != node })
         let web = try outlook(forecast, "web")
         #expect((web.before, web.lowest, web.after) == (3, 2, 3))
-        // Seen with the report of its start, which the dispatcher writes on its next beat.
+        // The task counts as running once its start is reported, which the dispatcher writes on its
+        // next tick.
         let after = try #require(moved.first?.after)
         #expect(web.below >= after && web.below - after <= .milliseconds(100))
         #expect(forecast.isSettled)
         #expect(forecast.duration < .seconds(5))
     }
 
-    @Test func `a task that no other node takes is told with the scheduler's reason`() throws {
+    @Test func `reports an unschedulable task with the scheduler's reason`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("db", replicas: 1) {
             $0.task.placement.constraints = ["node.hostname == node3"]
@@ -52,7 +54,7 @@ struct ForecastTests {
         #expect(try outlook(forecast, "db").lowest == 0)
     }
 
-    @Test func `a global task on a drained node stops, and nothing is below the end`() throws {
+    @Test func `stopping a global task on a drained node does not count as downtime`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("agent", replicas: nil)
         let forecast = stage.forecast(try stage.drain("node3"))
@@ -62,7 +64,7 @@ struct ForecastTests {
         #expect(agent.below == .zero)
     }
 
-    @Test func `a bad image pauses the update, and the forecast ends although it fails for ever`()
+    @Test func `a bad image pauses the update and the forecast ends despite the crash loop`()
         throws
     {
         var stage = try Stage(managers: 1, workers: 2)
@@ -75,14 +77,14 @@ struct ForecastTests {
             if case .failing(let error) = $0.outcome { return error.contains("exit (1)") }
             return false
         }
-        // The second slot's turn comes when the first one's process runs, before that ends.
+        // The second slot is updated once the first slot's process is running, before that process
+        // exits.
         #expect(failing.count == 2)
         #expect(forecast.end - forecast.start < .seconds(120))
         #expect(forecast.isSettled)
     }
 
-    @Test func `what ends again and again is not called running for the while that it runs`() throws
-    {
+    @Test func `reports a crash-looping task as failing, even though it runs briefly`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("web", replicas: 2) {
             $0.task.restart = RestartPolicy(delay: .seconds(1))
@@ -92,7 +94,7 @@ struct ForecastTests {
                 monitor: .seconds(30)
             )
         }
-        // Each one runs for two seconds.
+        // Each task runs for two seconds.
         let forecast = stage.forecast(
             try stage.update("web") { $0.task.container.image = "plain:exit3" }
         )
@@ -106,20 +108,20 @@ struct ForecastTests {
         }
     }
 
-    @Test func `a lost worker's replicas count as gone at once, not when it is missed`() throws {
+    @Test func `a lost worker's replicas count as down before the loss is detected`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("web", replicas: 3)
         let forecast = stage.forecast(.fault(.powerOff(try stage.node("node3").id)))
         let web = try outlook(forecast, "web")
         #expect((web.before, web.lowest, web.after) == (3, 2, 3))
         let moved = try #require(forecast.replicas.first)
-        // Missed after three heartbeats of 5 s, less what had passed of the first.
+        // The loss is detected after three 5 s heartbeats, minus the elapsed part of the first.
         let after = try #require(moved.after)
         #expect(web.below >= after && web.below - after <= .milliseconds(100))
         #expect(web.below > .seconds(9))
     }
 
-    @Test func `without a majority nothing is replaced, and the forecast says so`() throws {
+    @Test func `reports that no tasks are replaced without quorum`() throws {
         var stage = try Stage(managers: 3, workers: 1)
         try stage.create("web", replicas: 4)
         let managers = stage.world.managers.voters
@@ -135,14 +137,14 @@ struct ForecastTests {
         #expect((web.before, web.after) == (4, 2))
     }
 
-    @Test func `what the cluster refuses is told in its own words`() throws {
+    @Test func `reports a rejected command with the cluster's error message`() throws {
         let stage = try Stage(managers: 1, workers: 1)
         let forecast = stage.forecast(.removeNode(try stage.node("node2").id, force: false))
         #expect(forecast.refusals.first?.contains("is not down and can't be removed") == true)
         #expect(forecast.replicas == [])
     }
 
-    @Test func `UPD-25 an update that waits for a lost task stands still, which is told at once`()
+    @Test func `UPD-25 quickly reports an update that stalls waiting for a lost task`()
         throws
     {
         var stage = try Stage(managers: 1, workers: 2)
@@ -157,7 +159,7 @@ struct ForecastTests {
         #expect(forecast.end - forecast.start < .seconds(60))
     }
 
-    @Test func `a forecast that is told to stop says that it was cut`() throws {
+    @Test func `a canceled forecast is marked as truncated`() throws {
         var stage = try Stage(links: .ordinary)
         try stage.create("web", replicas: 30) {
             $0.update = UpdateConfig(parallelism: 1, delay: .seconds(20))
@@ -176,7 +178,7 @@ struct ForecastTests {
         #expect(forecast.isCut)
         #expect(questions == 3)
         #expect(!forecast.isSettled)
-        // Nothing is wrong with a replica that is being replaced just now.
+        // A replica that is still being replaced is not reported as a problem.
         #expect(
             forecast.replicas.allSatisfy {
                 switch $0.outcome {

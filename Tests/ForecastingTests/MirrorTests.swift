@@ -7,13 +7,13 @@ import SwarmWorld
 import Synchronization
 import Testing
 
-/// Estimates for clusters that are known by their objects only.
+/// Tests estimates for clusters of which only the API objects are known.
 struct MirrorTests {
     private func ways(_ forecast: Forecast) -> [String] {
         forecast.replicas.map { "\($0.name) \($0.from?.short ?? "-") \($0.outcome)" }
     }
 
-    @Test func `a drain's estimate moves the same tasks, and is called one`() throws {
+    @Test func `a drain estimate moves the same tasks and is labeled as an estimate`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 6)
         try stage.create("db", replicas: 1) {
@@ -30,7 +30,7 @@ struct MirrorTests {
         #expect(estimate.managersAfter.total == 3)
     }
 
-    @Test func `no World is made for an estimate that nobody wants any more`() throws {
+    @Test func `a canceled estimate does not build a World`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 6)
         var asked = 0
@@ -43,12 +43,13 @@ struct MirrorTests {
         }
         #expect(asked == 1)
         #expect(estimate.isCut && !estimate.isSettled)
-        // The managers of a World that is made need some seconds to agree.
+        // Building a World would advance the clock, because its managers take several seconds to
+        // agree.
         #expect(estimate.start == stage.world.now)
     }
 
     @Test
-    func `a forecast that nobody waits for any more makes no World, and keeps nobody waiting`()
+    func `an abandoned forecast builds no World and does not block other callers`()
         async throws
     {
         var stage = try Stage()
@@ -69,7 +70,7 @@ struct MirrorTests {
         #expect(!whole.isCut && whole.replicas.count == 2)
     }
 
-    @Test func `a forecast that takes too long ends where it is`() async throws {
+    @Test func `truncates a forecast that takes too long`() async throws {
         var stage = try Stage()
         try stage.create("web", replicas: 6)
         let command = try stage.update("web") { $0.mode = .replicated(replicas: 8) }
@@ -84,7 +85,7 @@ struct MirrorTests {
         #expect(try await forecaster.forecast(ForecastRequest([command]), of: snapshot).isCut)
     }
 
-    @Test func `nothing but the command makes anything move`() throws {
+    @Test func `only the command causes tasks to move`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 6, image: "plain:3.0")
         let node = try stage.node("node4")
@@ -99,7 +100,7 @@ struct MirrorTests {
         #expect(scaled.replicas.allSatisfy { $0.outcome == .running })
     }
 
-    @Test func `an update that is under way does not go on before the estimate begins`() throws {
+    @Test func `an update in progress does not advance before the estimate begins`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 6) {
             $0.update = UpdateConfig(parallelism: 1, delay: .seconds(1), monitor: .seconds(1))
@@ -111,17 +112,17 @@ struct MirrorTests {
             $0.isLive && $0.image == "plain:2.0"
         }
         #expect((1...3).contains(done))
-        // The same spec once more, as a hold and its end are, lets the update begin anew.
+        // Resubmitting the same task spec, as pause and resume do, restarts the update.
         let faster = try stage.update("web") { $0.update?.delay = .milliseconds(500) }
         #expect(ways(stage.estimate(faster)) == ways(stage.forecast(faster)))
         #expect(stage.estimate(faster).replicas.count == 6 - done)
-        // One of another object lets it go on.
+        // A command for another object lets the update continue.
         let drain = try stage.drain("node5")
         let update = stage.estimate(drain).services.first { $0.name == "web" }
         #expect(update?.update == .completed)
     }
 
-    @Test func `new replicas start as fast as those before them did`() throws {
+    @Test func `estimates the start time of new replicas from earlier replicas`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("web", replicas: 5, image: "plain:slow")
         let estimate = stage.estimate(
@@ -131,7 +132,7 @@ struct MirrorTests {
         #expect(new > .seconds(14) && new < .seconds(18), "\(new)")
     }
 
-    @Test func `the restart delay after the loss of a node counts for nothing either`() throws {
+    @Test func `the start estimate excludes the restart delay after a node loss`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("web", replicas: 1) {
             $0.task.restart = RestartPolicy(delay: .seconds(20))
@@ -149,14 +150,14 @@ struct MirrorTests {
         #expect(new < .seconds(5), "\(new)")
     }
 
-    @Test func `what held tasks back counts for nothing when the next start is estimated`() throws {
+    @Test func `the start estimate excludes time that tasks spent waiting`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("web", replicas: 5, image: "plain:slow") {
             $0.task.container.stopGracePeriod = .seconds(10)
             $0.update = UpdateConfig(parallelism: 5)
             $0.task.restart = RestartPolicy(delay: .seconds(60))
         }
-        // Each waits for the one before, and one for its restart delay besides.
+        // Each task waits for its predecessor to stop, and one also waits for its restart delay.
         try stage.perform(try stage.update("web") { $0.task.forceUpdate = 1 })
         stage.run(.seconds(120))
         let web = try #require(stage.store.service(named: "web"))
@@ -173,14 +174,14 @@ struct MirrorTests {
         #expect(new > .seconds(10) && new < .seconds(32), "\(new)")
     }
 
-    @Test func `an image whose tasks end by themselves is expected to do so again`() throws {
+    @Test func `expects an image whose tasks crashed to crash again`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("web", replicas: 4) {
             $0.update = UpdateConfig(parallelism: 1, monitor: .seconds(5))
             $0.task.restart = RestartPolicy(delay: .seconds(1))
         }
         let fails = try stage.update("web") { $0.task.container.image = "plain:crash" }
-        // Of what never ran nothing bad is expected.
+        // An image that has never run is assumed to work.
         #expect(stage.estimate(fails).services.first?.update == .completed)
         try stage.perform(fails)
         stage.run(.seconds(60))
@@ -191,7 +192,7 @@ struct MirrorTests {
         #expect(stage.estimate(good).services.first?.update == .completed)
     }
 
-    @Test func `the loss of a machine says nothing of the images that ran there`() throws {
+    @Test func `a node failure does not count against the images that ran there`() throws {
         var stage = try Stage(managers: 1, workers: 1)
         try stage.create("web", replicas: 4) {
             $0.update = UpdateConfig(parallelism: 4, monitor: .seconds(60))
@@ -207,7 +208,7 @@ struct MirrorTests {
         #expect(stage.estimate(again).services.first?.update == .completed)
     }
 
-    @Test func `demotion and promotion are estimated with the managers that are there`() throws {
+    @Test func `estimates demotion and promotion with the existing managers`() throws {
         let stage = try Stage()
         let node = try stage.node("node2")
         var spec = node.spec

@@ -6,7 +6,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// A forecast of an embedded cluster against what then happens there, task for task.
+/// Compares the forecast of an embedded cluster with the actual outcome, task by task.
 struct OutcomeTests {
     enum Deed: String, CaseIterable {
         case drain, scale, update, failingUpdate, rollback, nodeLoss, leaderLoss, removal
@@ -15,7 +15,7 @@ struct OutcomeTests {
     static let links: [LinkDefaults] = [LinkDefaults(), .ordinary]
 
     @Test(arguments: Deed.allCases, links)
-    func `what is forecast is what happens, task for task and to the nanosecond`(
+    func `the forecast matches the outcome for every task, to the nanosecond`(
         deed: Deed,
         links: LinkDefaults
     ) throws {
@@ -65,7 +65,7 @@ struct OutcomeTests {
         try stage.service("web").meta.version
     }
 
-    @Test func `a forecast changes nothing, and another chance gives another one`() throws {
+    @Test func `a forecast has no side effects and depends on the seed`() throws {
         var stage = try Stage()
         try stage.create("web", replicas: 4)
         let bytes = try BinaryCoder.encode(stage.world)

@@ -6,7 +6,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Why a task waits, or is where it is.
+/// Tests the explanations of why a task is pending or was placed on its node.
 struct PlacementTests {
     private func rows(
         _ stage: Stage,
@@ -20,7 +20,7 @@ struct PlacementTests {
         return rows
     }
 
-    @Test func `each node's first refusing filter is named, with what it missed`() throws {
+    @Test func `reports the first failing filter for each node, with the reason`() throws {
         var stage = try Stage(managers: 1, workers: 3)
         try stage.create("filler", replicas: 1) {
             $0.task.placement.constraints = ["node.hostname == node2"]
@@ -46,7 +46,7 @@ struct PlacementTests {
         #expect(rows["node4"]?.reason == "asks node.hostname != node4")
     }
 
-    @Test func `a global service's own tasks are not in its way where they are`() throws {
+    @Test func `a global service's own tasks do not block their nodes`() throws {
         var stage = try Stage(managers: 1, workers: 2)
         try stage.create("proxy", replicas: nil) {
             $0.task.placement.constraints = ["node.role == worker"]
@@ -60,7 +60,7 @@ struct PlacementTests {
         #expect(rows["node3"]?.refusal == nil && rows["node3"]?.reason == "")
     }
 
-    @Test func `a global service's waiting task is not what it waits for`() throws {
+    @Test func `a global service's pending task is not reported as its own blocker`() throws {
         var stage = try Stage(managers: 1, workers: 0)
         for (name, replicas) in [("stats", 1), ("proxy", nil)] as [(String, UInt64?)] {
             try stage.create(name, replicas: replicas) {
@@ -73,7 +73,7 @@ struct PlacementTests {
         #expect(rows["node1"]?.reason == "80/tcp is stats.1's")
     }
 
-    @Test func `host ports and the limit per node are explained by who is in the way`() throws {
+    @Test func `names the tasks that block a host port or the per-node limit`() throws {
         var stage = try Stage(managers: 1, workers: 1)
         try stage.create("web", replicas: 2) {
             $0.endpoint = EndpointSpec(
@@ -89,7 +89,7 @@ struct PlacementTests {
         #expect(limited.values.allSatisfy { $0.reason == "1 here, at most 1" })
     }
 
-    @Test func `a mirror's scheduler says the same as the cluster's own`() throws {
+    @Test func `a mirror's placement report matches the cluster's own`() throws {
         var stage = try Stage(managers: 1, workers: 3)
         try stage.create("web", replicas: 5)
         let task = try #require(stage.store.tasks(of: try stage.service("web").id).first)
@@ -101,7 +101,7 @@ struct PlacementTests {
         #expect(own.rows.first { $0.node == task.nodeID }?.refusal == nil)
     }
 
-    @Test func `what is gone is not found`() throws {
+    @Test func `reports an unknown task as not found`() throws {
         let stage = try Stage(managers: 1, workers: 0)
         var random = SeededGenerator(seed: 3)
         let id = TaskID(using: &random)

@@ -6,9 +6,9 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Deeds of several commands, looked ahead of.
+/// Tests forecasts of operations that consist of several commands.
 struct ScriptTests {
-    /// Makes a service, waits, scales what it has made, and asks about one thing.
+    /// A script that creates a service, waits, scales the service and reports one obstacle.
     private struct Growth: ForecastScript {
         var spec: ServiceSpec
         let delay: Duration
@@ -59,7 +59,7 @@ struct ScriptTests {
     }
 
     @Test(arguments: [LinkDefaults(), .ordinary])
-    func `a script is told what came of a command, and goes on with that`(links: LinkDefaults)
+    func `a script receives each command's result and continues from it`(links: LinkDefaults)
         throws
     {
         let stage = try Stage(links: links)
@@ -73,13 +73,13 @@ struct ScriptTests {
         #expect(forecast.services.count == 1)
         #expect((web.before, web.lowest, web.after) == (0, 0, 5))
         #expect(forecast.replicas.map(\.name) == (1...5).map { "web.\($0)" })
-        // Two of them come at once, the others after the script has waited.
+        // Two replicas start immediately, and the others start after the script's delay.
         let late = forecast.replicas.compactMap(\.after).count { $0 >= .seconds(40) }
         #expect(late == 3)
         #expect(forecast.duration > .seconds(40) && forecast.duration < .seconds(50))
     }
 
-    @Test func `what the script does is what happens when somebody does it`() throws {
+    @Test func `a script's forecast matches running the same commands`() throws {
         var stage = try Stage()
         let forecast = play(growth(after: .zero), stage)
         try stage.perform(.createService(growth(after: .zero).spec))
@@ -89,7 +89,7 @@ struct ScriptTests {
         #expect(forecast.tasks.count == 5)
     }
 
-    @Test func `a refusal is told, and ends the script`() throws {
+    @Test func `a rejected command is reported and ends the script`() throws {
         var stage = try Stage()
         try stage.create("web")
         let forecast = play(growth(after: .zero), stage)
@@ -99,8 +99,7 @@ struct ScriptTests {
         #expect(forecast.services == [])
     }
 
-    @Test func `a script that waits for ever ends at the horizon, and when nobody wants it`() throws
-    {
+    @Test func `a script that waits forever stops at the horizon or when canceled`() throws {
         let stage = try Stage()
         let script = growth(after: .seconds(100_000))
         let long = play(script, stage)

@@ -9,7 +9,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// A World that is brought into a state and then looked ahead of.
+/// A World that a test sets up and then forecasts.
 struct Stage {
     private(set) var world: World
     private var requests: RequestID = 0
@@ -49,7 +49,7 @@ struct Stage {
         _ = try #require(answer, "the request hangs").get()
     }
 
-    /// Gives commands at once, as a forecast does, without waiting for answers.
+    /// Submits commands together without waiting for responses, as a forecast does.
     mutating func give(_ commands: [ClusterCommand]) {
         for command in commands {
             requests += 1
@@ -116,7 +116,7 @@ struct Stage {
         )
     }
 
-    /// The cluster as its engine's API tells of it.
+    /// The cluster as the Engine API exposes it.
     var toldSnapshot: ClusterSnapshot {
         ClusterSnapshot(
             store: store.asToldByEngine,
@@ -131,7 +131,7 @@ struct Stage {
         MirroredWorld.forecast(ForecastRequest(commands), of: toldSnapshot) { false }
     }
 
-    /// The tasks of the forecast's services as they are, to compare.
+    /// Returns the actual tasks of the forecast's services, for comparison.
     func tasks(of forecast: Forecast) -> [Forecast.TaskEnd] {
         forecast.services.flatMap { store.tasks(of: $0.service) }.map { Forecast.TaskEnd($0) }
             .sorted { $0.id < $1.id }

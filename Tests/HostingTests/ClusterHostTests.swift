@@ -29,7 +29,7 @@ private final class Latest: Sendable {
 }
 
 @Suite struct ClusterHostTests {
-    @Test func `a new cluster takes commands and lives on`() async throws {
+    @Test func `a new cluster accepts commands and runs`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         #expect(host.isNew)
@@ -43,7 +43,7 @@ private final class Latest: Sendable {
         #expect(snapshot.epoch == WallTime(nanoseconds: 1_795_407_000_000_000_000))
     }
 
-    @Test func `a refusal comes in the engine's words and leaves no trace`() async throws {
+    @Test func `a rejected command returns the engine's error and changes nothing`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         try await host.createService("web")
@@ -53,7 +53,7 @@ private final class Latest: Sendable {
         #expect(try await host.bytes() == before)
     }
 
-    @Test func `a command that nobody can decide on waits, and can be given up`() async throws {
+    @Test func `a command waits without quorum and can be canceled`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm(managers: 3)
         let nodes = await host.store.nodes
@@ -72,7 +72,7 @@ private final class Latest: Sendable {
 
     // MARK: - Time
 
-    @Test func `the cluster's time stands still, and runs faster, as it is told`() async throws {
+    @Test func `cluster time can be paused and sped up`() async throws {
         let kit = HostKit()
         let host = try await kit.open()
         kit.clock.advance(by: .seconds(10))
@@ -88,7 +88,9 @@ private final class Latest: Sendable {
         #expect(message?.contains("the speed must be from") == true)
     }
 
-    @Test func `a paused cluster still takes commands, and carries them out later`() async throws {
+    @Test func `a paused cluster accepts commands and runs their tasks after resuming`()
+        async throws
+    {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         try await host.setClock(ClockState(isPaused: true))
@@ -100,7 +102,7 @@ private final class Latest: Sendable {
         #expect(await host.running("web") == 2)
     }
 
-    @Test func `a cluster that cannot keep up falls back instead of blocking`() async throws {
+    @Test func `an overloaded cluster falls behind instead of blocking`() async throws {
         let clock = BusyClock()
         var configuration = HostConfiguration(
             storage: .memory,
@@ -115,14 +117,14 @@ private final class Latest: Sendable {
         clock.advance(by: .seconds(10))
         let before = clock.now
         let first = await host.snapshot()
-        // A day and more was due; what was done took some milliseconds.
+        // More than a day of work was due, but the call took only milliseconds.
         #expect(clock.now - before < .milliseconds(100))
         #expect(first.now < .zero + .seconds(40_000))
         let second = await host.snapshot()
         #expect(second.now > first.now)
     }
 
-    @Test func `time can be skipped, and what is due meanwhile is done`() async throws {
+    @Test func `skipping time runs all work that becomes due`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         try await host.createService("web", replicas: 3)
@@ -132,7 +134,7 @@ private final class Latest: Sendable {
         #expect(await host.running("web") == 3)
     }
 
-    @Test func `a cluster where nothing happens sleeps`() async throws {
+    @Test func `an idle cluster sleeps`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         try await host.createService("web")
@@ -148,7 +150,7 @@ private final class Latest: Sendable {
         #expect(kit.clock.sleepCount == sleeps)
     }
 
-    @Test func `an alarm that rings before something is due is left as it is`() async throws {
+    @Test func `keeps a timer that fires before the next deadline`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         let latest = Latest(await host.snapshots())
@@ -158,13 +160,13 @@ private final class Latest: Sendable {
         for number in 0..<200 { try await host.createService("web\(number)", replicas: 0) }
         #expect(await host.store.serviceCount == 201)
         for _ in 0..<1_000 { await Task.yield() }
-        // Each command changes when something is due next; none of them by much.
+        // Each command moves the next deadline, but only slightly.
         #expect(kit.clock.sleepCount - sleeps < 20)
         await kit.run(host, .seconds(1))
         #expect(await eventually { latest.snapshot?.store.serviceCount == 201 })
     }
 
-    @Test func `the alarm rings by itself when something is due`() async throws {
+    @Test func `the timer fires automatically when work is due`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         try await host.createService("web", replicas: 1)
@@ -180,7 +182,7 @@ private final class Latest: Sendable {
 
     // MARK: - Subscribers
 
-    @Test func `a subscriber gets the present at once and the newest afterwards`() async throws {
+    @Test func `a subscriber gets the current snapshot first, then only the latest`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         var slow = await host.snapshots().makeAsyncIterator()
@@ -207,7 +209,7 @@ private final class Latest: Sendable {
         #expect(await eventually { latest.snapshot?.store.serviceCount == 50 })
     }
 
-    @Test func `streams end when the host is closed, and commands are refused`() async throws {
+    @Test func `closing the host ends streams and rejects commands`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         let stream = await host.snapshots()

@@ -1,6 +1,6 @@
 import Basics
 
-/// The names of all fields that a stored value has, however deep: its form without what it says.
+/// The structure of a stored value: the paths of all its fields at any depth, without their values.
 struct FieldOutline: Hashable, Codable {
     private struct Name: CodingKey {
         let stringValue: String
@@ -27,6 +27,6 @@ struct FieldOutline: Hashable, Codable {
         }
     }
 
-    /// Nothing writes it; ``Shared`` wants to know how.
+    /// Never called, but required by ``Shared``.
     func encode(to encoder: any Encoder) throws {}
 }

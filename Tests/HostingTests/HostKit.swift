@@ -13,7 +13,7 @@ import Glibc
 import Darwin
 #endif
 
-/// A folder that is gone with the test.
+/// A directory that is removed when the test ends.
 final class TemporaryFolder: Sendable {
     let path: String
 
@@ -59,7 +59,7 @@ final class TemporaryFolder: Sendable {
         fwrite(bytes, 1, bytes.count, file)
     }
 
-    /// Whether another program would find that somebody reads the database, or writes to it.
+    /// Returns whether another process would see a read or write lock on the database.
     func isOpenDatabase(_ name: String) -> Bool {
         #if os(Linux)
         let file = open(path + "/" + name, O_RDWR)
@@ -82,7 +82,7 @@ final class TemporaryFolder: Sendable {
     }
 }
 
-/// Opens hosts on one clock.
+/// Opens hosts that share one clock.
 struct HostKit {
     let clock = ManualClock()
     let storage: HostConfiguration.Storage
@@ -110,7 +110,7 @@ struct HostKit {
         return try await ClusterHost.open(configuration, clock: clock)
     }
 
-    /// Opens the cluster of a host that was let go of, as soon as nothing holds it any more.
+    /// Reopens the cluster of a released host as soon as its lock is free.
     func reopen(replicas: ReplicaSource = .simulation) async throws -> ClusterHost {
         for _ in 0..<10_000 {
             do {
@@ -122,7 +122,7 @@ struct HostKit {
         return try await open(replicas: replicas)
     }
 
-    /// A host with a swarm of so many managers and a worker.
+    /// Opens a host with a swarm of the given number of managers and one worker.
     func openSwarm(managers: Int = 1) async throws -> ClusterHost {
         let host = try await open()
         for number in 1...managers {
@@ -133,7 +133,7 @@ struct HostKit {
         return host
     }
 
-    /// Lets the time of a host pass, in steps, so that nothing is left to chance.
+    /// Advances a host's time in fixed steps so that the result is deterministic.
     func run(_ host: ClusterHost, _ duration: Duration) async {
         for _ in 0..<10 {
             clock.advance(by: duration / 10)
@@ -170,7 +170,7 @@ extension ClusterHost {
 
     var store: Store { snapshot().store }
 
-    /// The World as bytes, to compare it.
+    /// Returns the encoded World, for comparison.
     func bytes() throws -> [UInt8] {
         var world = worldNow()
         _ = world.apply(.timePassed, at: now)
@@ -183,7 +183,9 @@ extension ClusterHost {
     }
 }
 
-/// Waits until a condition holds, giving way to others meanwhile; `false` if it never does.
+/// Yields until the condition is true.
+///
+/// Returns `false` if it never becomes true.
 func eventually(_ condition: () async -> Bool) async -> Bool {
     for _ in 0..<100_000 {
         if await condition() { return true }
@@ -192,7 +194,7 @@ func eventually(_ condition: () async -> Bool) async -> Bool {
     return false
 }
 
-/// The message of what `body` throws; `nil` if it throws nothing.
+/// Returns the message of the error that `body` throws, or `nil` if it succeeds.
 func failure(_ body: () async throws -> Void) async -> String? {
     do {
         try await body()

@@ -6,7 +6,7 @@ import SwarmStore
 import Synchronization
 import Testing
 
-/// Reads a stream of log lines and keeps what came.
+/// Collects the lines of a log stream.
 private final class LogKeeper: Sendable {
     private struct State {
         var lines: [LogLine] = []
@@ -46,7 +46,7 @@ private final class LogKeeper: Sendable {
         return lines
     }
 
-    /// Turns the clock on in small steps until a condition holds.
+    /// Advances the clock in small steps until the condition is true.
     private func run(_ kit: HostKit, until condition: () async -> Bool) async -> Bool {
         for _ in 0..<400 {
             if await condition() { return true }
@@ -56,7 +56,7 @@ private final class LogKeeper: Sendable {
         return await condition()
     }
 
-    @Test func `the old lines of a service are those of all replicas in the order of time`()
+    @Test func `a service's past logs merge all replicas in time order`()
         async throws
     {
         let kit = HostKit()
@@ -75,7 +75,7 @@ private final class LogKeeper: Sendable {
         )
         #expect(tail.count == 6)
         #expect(Set(tail).isSubset(of: Set(lines)))
-        // Read from the beginning, a while at a time, or all at once: the same lines.
+        // Reading from the beginning in batches gives the same lines as reading them all at once.
         let whole = await all(
             session,
             LogRequest(target: .service(service), follow: false, tail: nil)
@@ -95,7 +95,7 @@ private final class LogKeeper: Sendable {
         #expect(rest == lines.filter { $0.moment >= since })
     }
 
-    @Test func `new lines follow as they are written, and those of later tasks too`() async throws {
+    @Test func `follows new lines, including those of tasks started later`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         let service = try await host.createService("web", replicas: 1)
@@ -111,7 +111,7 @@ private final class LogKeeper: Sendable {
         let version = try #require(await host.store.service(service)).meta.version
         _ = try await session.perform(.updateService(service, version: version, spec: spec))
         #expect(await run(kit) { Set(keeper.lines.map(\.task)).count == 3 })
-        // The very first lines of the new tasks are there, and no line comes twice.
+        // The first lines of the new tasks are included, and no line is duplicated.
         #expect(keeper.lines.filter { $0.text.contains("started on") }.count == 3)
         #expect(Set(keeper.lines).count == keeper.lines.count)
         let now = await host.now
@@ -122,7 +122,7 @@ private final class LogKeeper: Sendable {
         #expect(await eventually { keeper.hasEnded })
     }
 
-    @Test func `a reader who wants no old lines gets new ones only`() async throws {
+    @Test func `a tail of 0 returns only new lines`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         let service = try await host.createService("web", replicas: 1)
@@ -134,7 +134,7 @@ private final class LogKeeper: Sendable {
         #expect(keeper.lines.allSatisfy { $0.moment > now })
     }
 
-    @Test func `a task's stream ends with the task, its last words included`() async throws {
+    @Test func `a task's stream ends with the task and includes its last lines`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         let service = try await host.createService("web", replicas: 1)
@@ -147,7 +147,7 @@ private final class LogKeeper: Sendable {
         #expect(await run(kit) { keeper.hasEnded })
     }
 
-    @Test func `a stream of nothing, or of a closed host, ends`() async throws {
+    @Test func `a stream ends if its service does not exist or the host closes`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         let service = try await host.createService("web", replicas: 1)
@@ -161,7 +161,7 @@ private final class LogKeeper: Sendable {
         #expect(await eventually { keeper.hasEnded })
     }
 
-    @Test func `a reader who waits costs nothing`() async throws {
+    @Test func `a waiting reader causes no work`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         let service = try await host.createService("web", replicas: 1)
@@ -179,7 +179,7 @@ private final class LogKeeper: Sendable {
 }
 
 @Suite struct HostSessionJSONTests {
-    @Test func `every object is there in the engine's own form`() async throws {
+    @Test func `returns every object in the Engine API format`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         let session = HostSession(host)
@@ -209,7 +209,7 @@ private final class LogKeeper: Sendable {
         )
     }
 
-    @Test func `what is gone has no JSON`() async throws {
+    @Test func `returns no JSON for a missing object`() async throws {
         let session = HostSession(try await HostKit().openSwarm())
         var random = SeededGenerator(seed: 1)
         #expect(await session.json(of: .service(ServiceID(using: &random))) == nil)
@@ -219,7 +219,7 @@ private final class LogKeeper: Sendable {
         )
     }
 
-    @Test func `a stack is shown by what bears its label`() async throws {
+    @Test func `a stack's JSON contains the objects that have its label`() async throws {
         let host = try await HostKit().openSwarm()
         let session = HostSession(host)
         let labels = [StackLabel.namespace: "shop"]

@@ -33,14 +33,14 @@ import Testing
         return found
     }
 
-    /// Changes the file behind the journal's back.
+    /// Modifies the database directly, bypassing the journal.
     private func tamper(_ folder: TemporaryFolder, _ sql: String) throws {
         let journal = try Journal(path: folder.state.journalPath)
         try journal.write { try $0.execute(sql) }
         journal.close()
     }
 
-    @Test func `inputs come back in order, after a given one`() throws {
+    @Test func `replays inputs in order, starting after a given sequence number`() throws {
         let folder = try TemporaryFolder()
         let journal = try begin(folder)
         for number in 1...5 { try journal.append(input(UInt64(number))) }
@@ -54,26 +54,25 @@ import Testing
         #expect(try inputs(of: again).count == 5)
     }
 
-    @Test func `a commit is on the disk when it returns`() throws {
+    @Test func `a commit is on disk when it returns`() throws {
         let folder = try TemporaryFolder()
         let journal = try begin(folder)
-        // FULL is 2; with a write-ahead log it means a sync for each commit.
+        // FULL is 2. With a write-ahead log, it syncs on every commit.
         #expect(try journal.read { try $0.value("PRAGMA synchronous") } == .integer(2))
         #expect(try journal.read { try $0.value("PRAGMA journal_mode") } == .text("wal"))
     }
 
-    @Test func `an input is one page of the log`() throws {
+    @Test func `an input takes one page of the write-ahead log`() throws {
         let folder = try TemporaryFolder()
         let journal = try begin(folder)
         let log = folder.state.journalPath + "-wal"
         let before = try SystemFiles.modeAndSize(of: log).size
         try journal.append(input(1))
-        // With the head of its frame (sqlite.org, "Database File Format", 4.1).
+        // The size includes the frame header (sqlite.org, "Database File Format", 4.1).
         #expect(try SystemFiles.modeAndSize(of: log).size - before == 4_096 + 24)
     }
 
-    @Test func `a log that was laid out holds what was answered, and no more, after a kill`() throws
-    {
+    @Test func `a preallocated log holds exactly the acknowledged inputs after a kill`() throws {
         let folder = try TemporaryFolder()
         let journal = try begin(folder)
         let log = folder.state.journalPath + "-wal"
@@ -83,7 +82,7 @@ import Testing
         for number in 1...1_200 {
             try journal.append(input(UInt64(number)))
             guard [1, 2, 50, 1_200].contains(number) else { continue }
-            // What a process that is killed leaves behind.
+            // Copy the files as a killed process would leave them.
             let left = try TemporaryFolder()
             for name in folder.names where !name.hasSuffix("-shm") {
                 left.write(folder.bytes(of: name), to: name)
@@ -91,11 +90,11 @@ import Testing
             let found = try inputs(of: try Journal(path: left.state.journalPath))
             #expect(found == (1...number).map { input(UInt64($0)) })
         }
-        // SQLite has begun it anew meanwhile.
+        // SQLite has restarted the log in the meantime.
         #expect(try SystemFiles.modeAndSize(of: log).size == length)
     }
 
-    @Test func `a log that is there no more, or cannot be longer, is no trouble`() throws {
+    @Test func `tolerates a log that is missing or cannot be extended`() throws {
         let folder = try TemporaryFolder()
         #expect(throws: SystemError.self) { try SystemFiles.lengthen(folder.path + "/x", to: 10) }
         #expect(folder.names.isEmpty, "none was made")
@@ -109,14 +108,14 @@ import Testing
         try journal.begin(identity, first: JournalSnapshot(sequence: 0, moment: .zero, payload: []))
     }
 
-    @Test func `a new format is reached as a whole, beside a copy of the old one`() throws {
+    @Test func `migrates to a new format atomically and keeps a backup`() throws {
         let folder = try TemporaryFolder()
         let path = folder.state.journalPath
         let old = try begin(folder)
         for number in 1...3 { try old.append(input(UInt64(number))) }
         old.close()
         let next = Journal.migrations + ["ALTER TABLE inputs ADD COLUMN author TEXT"]
-        // Whatever comes in the way, a kill too, all steps have happened or none.
+        // After any interruption, including a kill, either all steps are applied or none.
         #expect(throws: HostingError.self) {
             _ = try Journal(path: path, migrations: next + ["nonsense"])
         }
@@ -127,7 +126,7 @@ import Testing
         #expect(try new.read { try $0.value("SELECT count(author) FROM inputs") } == .integer(0))
         #expect(try new.read { try $0.value("PRAGMA user_version") } == .integer(Int64(next.count)))
         new.close()
-        // The older program says both versions and leaves it as it is.
+        // An older skep reports both versions and leaves the file unchanged.
         let bytes = folder.bytes(of: "cluster.sqlite")
         let refusal = HostingError.newerFormat(path: path, found: next.count, known: next.count - 1)
         #expect(throws: refusal) { _ = try Journal(path: path) }
@@ -137,7 +136,7 @@ import Testing
         copy.close()
     }
 
-    @Test func `what cannot be written whole is not written`() throws {
+    @Test func `rolls back a write that fails partway`() throws {
         struct Refused: Error {}
         let folder = try TemporaryFolder()
         let journal = try begin(folder)
@@ -154,7 +153,7 @@ import Testing
         #expect(try journal.clockMark() == Moment(nanoseconds: 3))
     }
 
-    @Test func `every command comes back as it was`() throws {
+    @Test func `every command survives a round trip`() throws {
         var random = SeededGenerator(seed: 1)
         let node = NodeID(using: &random)
         let service = ServiceID(using: &random)
@@ -208,7 +207,7 @@ import Testing
         "UPDATE meta SET value = 2 WHERE key = 'sequence'",
         "DROP TABLE inputs",
     ])
-    func `an input that is missing or changed is noticed`(sql: String) throws {
+    func `detects a missing or modified input`(sql: String) throws {
         let folder = try TemporaryFolder()
         let journal = try begin(folder)
         for number in 1...3 { try journal.append(input(UInt64(number))) }
@@ -227,7 +226,7 @@ import Testing
         }
     }
 
-    @Test func `a mark that was changed is not believed`() throws {
+    @Test func `rejects a modified clock mark`() throws {
         let folder = try TemporaryFolder()
         try begin(folder).close()
         try tamper(folder, "UPDATE meta SET value = 9000000000000000000 WHERE key = 'clock'")
@@ -235,7 +234,7 @@ import Testing
         #expect(throws: HostingError.self) { try journal.clockMark() }
     }
 
-    @Test func `a later format is refused, and so is another program's database`() throws {
+    @Test func `rejects a newer format and another program's database`() throws {
         let folder = try TemporaryFolder()
         let path = folder.state.journalPath
         try begin(folder).close()
@@ -257,7 +256,7 @@ import Testing
         #expect(throws: HostingError.self) { try Journal(path: other.state.journalPath) }
     }
 
-    @Test func `a file that is no database is refused and left alone`() throws {
+    @Test func `rejects a file that is not a database and leaves it unchanged`() throws {
         let folder = try TemporaryFolder()
         let text = Array("my notes\n".utf8)
         folder.write(text, to: "cluster.sqlite")
@@ -267,7 +266,7 @@ import Testing
 }
 
 @Suite struct DiskFullTests {
-    @Test func `a full disk refuses commands, loses nothing and lets the cluster go on`()
+    @Test func `a full disk rejects commands, loses no data and keeps the cluster running`()
         async throws
     {
         let folder = try TemporaryFolder()
@@ -299,7 +298,7 @@ import Testing
 
 @Suite struct DamagedFileTests {
     @Test(arguments: UInt64(1)...10)
-    func `a damaged file is opened or refused in words, never more`(seed: UInt64) async throws {
+    func `a corrupt file either opens or fails with an error`(seed: UInt64) async throws {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         let host = try await kit.openSwarm()

@@ -6,14 +6,14 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Managers that need time to agree: answers come late, and all the same.
+/// Tests managers with network latency, whose responses are delayed but still arrive.
 @Suite struct LateAnswerTests {
     private let links = LinkDefaults(
         withinZone: LinkQuality(latency: .milliseconds(20)),
         betweenZones: LinkQuality(latency: .milliseconds(20))
     )
 
-    /// Opens a swarm of three managers while its clock stands still.
+    /// Opens a swarm of three managers with its clock paused.
     private func openSwarm(_ kit: HostKit) async throws -> ClusterHost {
         let host = try await kit.open(clockState: ClockState(isPaused: true), links: links)
         for number in 1...3 { try await host.addNode("node\(number)", .manager) }
@@ -21,7 +21,7 @@ import Testing
         return host
     }
 
-    @Test func `a stopped clock goes on for as long as managers need to agree`() async throws {
+    @Test func `a paused clock advances just long enough for the managers to agree`() async throws {
         let host = try await openSwarm(HostKit())
         let start = await host.now
         try await host.createService("web")
@@ -31,7 +31,7 @@ import Testing
         #expect(await host.snapshot().clock.isPaused)
     }
 
-    @Test func `what only one engine was asked is replayed so`() async throws {
+    @Test func `replays a command through the node that originally received it`() async throws {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         var host: ClusterHost? = try await openSwarm(kit)
@@ -45,7 +45,7 @@ import Testing
         #expect(try await reopened.bytes() == alive)
     }
 
-    @Test func `managers that only talk among themselves are no news`() async throws {
+    @Test func `traffic between managers alone publishes no snapshots`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm(managers: 3)
         for node in await host.store.nodes

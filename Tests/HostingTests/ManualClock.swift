@@ -2,7 +2,7 @@ import Basics
 import Hosting
 import Synchronization
 
-/// A clock that stands still until a test turns its hands.
+/// A clock that advances only when a test advances it.
 final class ManualClock: HostClock {
     private struct State {
         var now = Duration.zero
@@ -16,9 +16,9 @@ final class ManualClock: HostClock {
     var now: Duration { state.withLock { $0.now } }
     var wallTime: WallTime { state.withLock { $0.wallTime } }
 
-    /// How often somebody went to sleep.
+    /// The number of calls to sleep.
     var sleepCount: Int { state.withLock { $0.count } }
-    /// When the sleepers want to be woken, earliest first.
+    /// The wake-up times of the sleeping tasks, earliest first.
     var alarms: [Duration] { state.withLock { $0.sleepers.values.map(\.time).sorted() } }
 
     func advance(by duration: Duration) {
@@ -52,8 +52,7 @@ final class ManualClock: HostClock {
     }
 }
 
-/// A clock that goes on by a millisecond whenever somebody looks at it, as it does on a computer
-/// that is too slow.
+/// A clock that advances one millisecond on every read, to simulate a slow computer.
 final class BusyClock: HostClock {
     private let state = Mutex(Duration.zero)
 
@@ -68,7 +67,7 @@ final class BusyClock: HostClock {
 
     func advance(by duration: Duration) { state.withLock { $0 += duration } }
 
-    /// Never returns before it is canceled.
+    /// Returns only when canceled.
     func sleep(until time: Duration) async {
         let (stream, continuation) = AsyncStream.makeStream(of: Never.self)
         for await _ in stream {}

@@ -9,7 +9,7 @@ import Testing
 @testable import Hosting
 
 @Suite struct RecoveryTests {
-    /// Does a bit of everything, with time passing between.
+    /// Runs a mix of commands, with time passing between them.
     private func story(_ kit: HostKit, _ host: ClusterHost, round: Int) async throws {
         try await host.createService("web\(round)", replicas: UInt64(2 + round % 3))
         await kit.run(host, .seconds(3))
@@ -27,7 +27,7 @@ import Testing
         _ = try await host.perform(.fault(fault))
     }
 
-    @Test func `what was answered is there after a kill`() async throws {
+    @Test func `acknowledged commands survive a kill`() async throws {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         var services: [String] = []
@@ -35,7 +35,7 @@ import Testing
         for round in 0..<12 {
             try await story(kit, try #require(host), round: round)
             services.append("web\(round)")
-            // Nothing is saved and nobody says goodbye: the process is gone.
+            // Simulate a kill by dropping the host without saving or closing it.
             host = nil
             let reopened = try await kit.reopen()
             #expect(await reopened.store.services.map(\.name) == services.sorted())
@@ -47,12 +47,12 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `a replay gives the World back byte for byte`(isClosed: Bool) async throws {
+    func `a replay restores the World byte for byte`(isClosed: Bool) async throws {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         var host: ClusterHost? = try await kit.openSwarm(managers: 3)
         for round in 0..<6 { try await story(kit, try #require(host), round: round) }
-        // The last input marks the clock.
+        // The last input also records the clock.
         try await host?.createService("last")
         let alive = try await host?.bytes()
         let now = await host?.now
@@ -62,7 +62,7 @@ import Testing
         #expect(await reopened.now == now)
         #expect(try await reopened.bytes() == alive)
         #expect(reopened.notes == [])
-        // And so does a replay from the very first snapshot.
+        // A replay from the first snapshot gives the same result.
         let genesis = try await worldFromGenesis(of: folder, after: reopened)
         #expect(genesis == alive)
     }
@@ -81,7 +81,7 @@ import Testing
         return try BinaryCoder.encode(recovery.world)
     }
 
-    @Test func `time goes on from where it stopped`() async throws {
+    @Test func `time resumes where it stopped`() async throws {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         let host = try await kit.openSwarm()
@@ -97,7 +97,7 @@ import Testing
         #expect(await reopened.now == now + .seconds(1))
     }
 
-    @Test func `a kill costs a few seconds of the cluster's time at most while something happens`()
+    @Test func `a kill loses only seconds of cluster time in an active cluster`()
         async throws
     {
         let folder = try TemporaryFolder()
@@ -112,7 +112,7 @@ import Testing
         #expect(await reopened.now <= now)
     }
 
-    @Test func `a snapshot is taken now and then, and old ones go`() async throws {
+    @Test func `takes snapshots periodically and deletes old ones`() async throws {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         let host: ClusterHost? = try await kit.openSwarm()
@@ -132,7 +132,7 @@ import Testing
         #expect(await reopened.store.serviceCount == 6)
     }
 
-    @Test func `a damaged snapshot is passed over for an older one`() async throws {
+    @Test func `falls back to an older snapshot if the latest is corrupt`() async throws {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         let host = try await kit.openSwarm()
@@ -152,7 +152,7 @@ import Testing
         #expect(try await reopened.bytes() == alive)
     }
 
-    @Test func `what stands before a damaged command is saved, and the rest is told of`()
+    @Test func `recovers the commands before a corrupt one and reports the rest`()
         async throws
     {
         let folder = try TemporaryFolder()
@@ -160,7 +160,7 @@ import Testing
         var host: ClusterHost? = try await kit.openSwarm()
         for name in ["a", "b", "c"] { try await host?.createService(name) }
         host = nil
-        // As a process that was killed left it; the second service's command has changed since.
+        // Simulate a killed process, then corrupt the command that created the second service.
         var journal = try Journal(path: folder.state.journalPath)
         try journal.write {
             try $0.execute(
@@ -182,13 +182,13 @@ import Testing
         journal = try Journal(path: kept)
         #expect(try journal.read { try $0.value("SELECT count(*) FROM inputs") } != .integer(0))
         journal.close()
-        // The next time all is well.
+        // The next open is clean.
         let again = try await kit.reopen()
         #expect(again.notes == [])
         #expect(await again.store.services.map(\.name) == ["a"])
     }
 
-    @Test func `a command that only a later version knows is no damage, and nothing is written`()
+    @Test func `reports an unknown command as a version mismatch and writes nothing`()
         async throws
     {
         let folder = try TemporaryFolder()
@@ -212,7 +212,7 @@ import Testing
         #expect(!folder.names.contains { $0.contains("branch") })
     }
 
-    @Test func `a cluster of a version that is not understood is refused and left alone`()
+    @Test func `rejects a cluster from an unknown version and leaves it unchanged`()
         async throws
     {
         let folder = try TemporaryFolder()
@@ -231,9 +231,11 @@ import Testing
         #expect(try again.snapshotNumbers().count == 1)
     }
 
-    /// A cluster of five nodes that was killed after 31 commands, saved before the first of them only:
-    /// each names objects by ids that hang on all that was drawn before.
-    @Test func `what a process of the first version left when it was killed is there as a whole`()
+    /// The fixture is a five-node cluster that was killed after 31 commands, with its only snapshot
+    /// taken before the first.
+    ///
+    /// Each command uses IDs that depend on all earlier random draws.
+    @Test func `fully recovers a cluster that was killed under the first version`()
         async throws
     {
         let folder = try TemporaryFolder()
@@ -243,7 +245,7 @@ import Testing
         let host = try await HostKit(folder).open()
         #expect(host.notes == [])
         let store = await host.store
-        // As `docker service ls` had them before the kill.
+        // The output of `docker service ls` before the kill.
         let services = store.services.map {
             "\($0.id.short) \($0.name) \(store.tally(of: $0.id).running)"
         }
@@ -257,13 +259,13 @@ import Testing
         #expect(store.rules == .newest)
     }
 
-    @Test func `a cluster of older rules is told by them, and lives by the newest from then on`()
+    @Test func `replays an older cluster under its old rules, then uses the newest rules`()
         async throws
     {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         await (try kit.open()).close()
-        // As the first version left it: without a word of rules.
+        // Rewrite the snapshot as the first version stored it, with no rules version.
         var journal = try Journal(path: folder.state.journalPath)
         let number = try #require(try journal.snapshotNumbers().last)
         let first = try journal.snapshot(number)
@@ -272,7 +274,8 @@ import Testing
         let payload = try BinaryCoder.encode(world)
         try journal.write { try $0.execute("DELETE FROM snapshots") }
         try journal.save(JournalSnapshot(sequence: 0, moment: first.moment, payload: payload))
-        // What it did then, with a service that the newest rules would have replaced tasks of.
+        // Record the old version's commands, including a service whose tasks the newest rules would
+        // have replaced.
         var spec = ServiceSpec(name: "web", task: TaskSpec(container: ContainerSpec(image: "a:1")))
         var inputs: [JournalInput] = []
         func record(_ command: ClusterCommand) throws {
@@ -307,7 +310,7 @@ import Testing
         if let host { await kit.run(host, .seconds(20)) }
         try await host?.createService("new")
         let alive = try await host?.bytes()
-        // From the same old snapshot once more, over the change of rules.
+        // Replay again from the same old snapshot, across the rule change.
         host = nil
         let reopened = try await kit.reopen()
         #expect(try await reopened.bytes() == alive)
@@ -317,7 +320,7 @@ import Testing
         journal.close()
     }
 
-    @Test func `an answer that took its time is there after a kill`() async throws {
+    @Test func `a command with a delayed response survives a kill`() async throws {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         var host: ClusterHost? = try await kit.openSwarm(managers: 3)

@@ -5,10 +5,10 @@ import Testing
 
 @testable import Hosting
 
-/// Commands that were tried, and must not have happened.
+/// Checks that rejected commands have no effect.
 @Suite struct RefusedCommandTests {
     @Test(arguments: UInt64(1)...6)
-    func `a cluster is the same with and without the commands that it refused`(seed: UInt64)
+    func `a cluster is identical with and without its rejected commands`(seed: UInt64)
         async throws
     {
         var random = SeededGenerator(seed: seed)

@@ -9,11 +9,11 @@ import Testing
 
 @testable import Hosting
 
-/// A cluster whose replicas a runtime runs: Swarm's rules hold for what it reports.
+/// Checks that Swarm's rules hold for a cluster whose replicas are run by a runtime.
 @Suite struct ReplicaHostTests {
     private final class Count: Sendable { let lines = Atomic(0) }
 
-    /// A cluster with a runtime, on a clock that goes on while somebody waits for something.
+    /// A cluster with a runtime, on a clock that advances while the test waits.
     private final class Bench {
         let kit: HostKit
         let runtime: TableRuntime
@@ -42,7 +42,7 @@ import Testing
             }
         }
 
-        /// Waits for something while time passes.
+        /// Advances time until the condition is true.
         func wait(
             _ what: Comment,
             _ location: SourceLocation = #_sourceLocation,
@@ -57,7 +57,7 @@ import Testing
             Issue.record(what, sourceLocation: location)
         }
 
-        /// The program dies, and is started again.
+        /// Simulates a crash and restart of skep.
         func crash() async throws {
             await replicas?.stop()
             await host.use(nil)
@@ -74,7 +74,8 @@ import Testing
             return store.service(named: service).map { store.tasks(of: $0.id) } ?? []
         }
 
-        /// Whether so many replicas run of an image, and the runtime has these and no others.
+        /// Returns whether exactly `count` replicas of the image are running, and the runtime runs
+        /// no others.
         func runs(_ count: Int, _ service: String, image: String = "app") async -> Bool {
             let running = await tasks(service).filter { $0.state == .running }
             guard running.count == count, running.allSatisfy({ $0.image == image }) else {
@@ -106,7 +107,7 @@ import Testing
         return spec
     }
 
-    @Test func `what a service asks for runs, with its secrets open and its templates expanded`()
+    @Test func `runs a service's replicas with secrets decrypted and templates expanded`()
         async throws
     {
         let bench = try await Bench()
@@ -133,7 +134,7 @@ import Testing
         await bench.host.close()
     }
 
-    @Test func `a replica that is killed from outside is replaced`() async throws {
+    @Test func `replaces a replica that is killed externally`() async throws {
         let bench = try await Bench()
         _ = try await bench.host.perform(.createService(Self.spec(2)))
         await bench.wait("two replicas run") { await bench.runs(2, "web") }
@@ -148,7 +149,7 @@ import Testing
         await bench.host.close()
     }
 
-    @Test func `a signal by hand is sent, and stops nothing by itself`() async throws {
+    @Test func `a manual signal is delivered and does not stop the task by itself`() async throws {
         let bench = try await Bench()
         _ = try await bench.host.perform(.createService(Self.spec(1, port: 8080)))
         await bench.wait("it runs") { await bench.runs(1, "web") }
@@ -158,7 +159,7 @@ import Testing
         #expect(await bench.host.replicaWork().endpoints[task]?.isEmpty == false)
     }
 
-    @Test func `while the runtime is silent its nodes are down, also after a new start`()
+    @Test func `nodes stay down while the runtime is unresponsive, even after a restart`()
         async throws
     {
         let folder = try TemporaryFolder()
@@ -175,7 +176,9 @@ import Testing
         }
     }
 
-    @Test func `a replica is out of the load balancer before its stop signal`() async throws {
+    @Test func `removes a replica from the load balancer before sending its stop signal`()
+        async throws
+    {
         let bench = try await Bench()
         _ = try await bench.host.perform(.createService(Self.spec(1, port: 8_080)))
         await bench.wait("it is behind the port") {
@@ -190,7 +193,7 @@ import Testing
         await bench.host.close()
     }
 
-    @Test func `an update that fails is rolled back`() async throws {
+    @Test func `rolls back a failed update`() async throws {
         let bench = try await Bench()
         var spec = Self.spec(3)
         spec.update = UpdateConfig(failureAction: .rollback, monitor: .seconds(2))
@@ -214,7 +217,7 @@ import Testing
         await bench.host.close()
     }
 
-    @Test func `an update that starts first never has too few`() async throws {
+    @Test func `a start-first update never drops below the desired replica count`() async throws {
         let bench = try await Bench()
         var spec = Self.spec(4)
         spec.update = UpdateConfig(order: .startFirst)
@@ -230,7 +233,7 @@ import Testing
         await bench.host.close()
     }
 
-    @Test func `a node without power loses its replicas at once, a drained one in peace`()
+    @Test func `power loss kills a node's replicas and a drain stops them gracefully`()
         async throws
     {
         let bench = try await Bench()
@@ -261,8 +264,8 @@ import Testing
         await bench.host.close()
     }
 
-    @Test func `whenever the program dies, all is as asked after its next start`() async throws {
-        // An update of two replicas has some twenty steps.
+    @Test func `converges after a restart, whichever step skep crashed at`() async throws {
+        // An update of two replicas takes about twenty steps.
         for step in 0..<24 {
             let folder = try TemporaryFolder()
             let bench = try await Bench(folder)
@@ -290,7 +293,7 @@ import Testing
         }
     }
 
-    @Test func `replicas that run while the program does not are taken over`() async throws {
+    @Test func `adopts replicas that kept running while skep was down`() async throws {
         let folder = try TemporaryFolder()
         let bench = try await Bench(folder)
         _ = try await bench.host.perform(.createService(Self.spec(3)))
@@ -301,14 +304,14 @@ import Testing
         bench.runtime.end(ended, code: 0)
         await bench.wait("what ended is replaced") { await bench.runs(3, "web") }
         #expect(bench.runtime.running.intersection(before) == before.subtracting([ended]))
-        // Its clock is the wall's, also for the time in which nobody looked.
+        // Cluster time matches real time, including the period when skep was down.
         let snapshot = await bench.host.snapshot()
         let behind = bench.kit.clock.wallTime - snapshot.wallTime(of: snapshot.now)
         #expect(behind <= .milliseconds(100))
         await bench.host.close()
     }
 
-    @Test func `lines are those of the runtime`() async throws {
+    @Test func `reads logs from the runtime`() async throws {
         let bench = try await Bench()
         _ = try await bench.host.perform(.createService(Self.spec(2)))
         await bench.wait("two replicas run") { await bench.runs(2, "web") }
@@ -321,7 +324,7 @@ import Testing
         await bench.host.close()
     }
 
-    @Test func `who follows a service from its beginning misses no line`() async throws {
+    @Test func `following a service from its creation misses no lines`() async throws {
         let bench = try await Bench()
         let id = try await bench.host.perform(.createService(Self.spec(2))).createdID
         let service = try #require(id.flatMap { ServiceID($0) })
@@ -335,7 +338,9 @@ import Testing
         await bench.host.close()
     }
 
-    @Test func `its time is the wall's, and its folder is for real replicas only`() async throws {
+    @Test func `runs in real time only and its directory cannot be opened as a simulation`()
+        async throws
+    {
         let folder = try TemporaryFolder()
         let bench = try await Bench(folder)
         let host = bench.host

@@ -6,9 +6,9 @@ import Testing
 
 @testable import Hosting
 
-/// Looking ahead through a session, and what its host then does.
+/// Compares a session's forecasts with what its host then does.
 @Suite struct SessionForecastTests {
-    @Test func `a session's forecast of a drain is what its host then does, task for task`()
+    @Test func `a session's drain forecast matches the outcome for every task`()
         async throws
     {
         let kit = HostKit()
@@ -35,8 +35,7 @@ import Testing
         #expect(tasks == forecast.tasks)
     }
 
-    @Test func `a session explains a placement, and says when there is no such task`() async throws
-    {
+    @Test func `a session explains a placement and reports an unknown task`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         let service = try await host.createService("web", replicas: 2)

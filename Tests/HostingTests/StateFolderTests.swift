@@ -12,7 +12,7 @@ import Darwin
 #endif
 
 @Suite struct StateFolderTests {
-    @Test func `the folder is where the XDG specification wants it`() throws {
+    @Test func `the state directory follows the XDG specification`() throws {
         #expect(
             try StateFolder.standard(environment: ["XDG_STATE_HOME": "/s", "HOME": "/h"]).path
                 == "/s/skep"
@@ -24,7 +24,7 @@ import Darwin
         #expect(throws: HostingError.noHome) { try StateFolder.standard(environment: [:]) }
     }
 
-    @Test func `the folder and what is in it are the owner's alone`() async throws {
+    @Test func `the state directory and its files are private to the owner`() async throws {
         let outside = try TemporaryFolder()
         let old = umask(0)
         defer { umask(old) }
@@ -46,7 +46,7 @@ import Darwin
         for name in ["deep/er/state", "deep/er", "deep"] { rmdir(outside.path + "/" + name) }
     }
 
-    @Test func `who opens a cluster again is told who has it and what to do`() async throws {
+    @Test func `opening a cluster twice reports its holder and what to do`() async throws {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         var host: ClusterHost? = try await kit.open()
@@ -65,7 +65,7 @@ import Darwin
         #expect(host?.isNew == false)
     }
 
-    @Test func `a cluster that was asked for again, and looked into, stays locked for others`()
+    @Test func `a cluster stays locked after failed opens and reads of its files`()
         async throws
     {
         let folder = try TemporaryFolder()
@@ -77,10 +77,10 @@ import Darwin
         let other = HostConfiguration(storage: .folder(link), name: "x", seed: 1, catalog: .init())
         #expect(await failure { _ = try await kit.open() } != nil)
         #expect(await failure { _ = try await ClusterHost.open(other) } != nil)
-        // Closing any descriptor of the journal lets go of SQLite's own locks.
+        // Closing any descriptor of the journal releases SQLite's own locks.
         _ = folder.bytes(of: "cluster.sqlite")
         #expect(folder.isOpenDatabase("cluster.sqlite"))
-        // People delete lock files.
+        // Users sometimes delete lock files.
         unlink(folder.path + "/lock")
         #expect(await failure { _ = try await kit.open() } != nil)
         await host.close()
@@ -88,7 +88,7 @@ import Darwin
         #expect(!folder.names.contains("cluster.sqlite-wal"), "SQLite could tidy up")
     }
 
-    @Test func `only a cluster that nobody has open is discarded`() async throws {
+    @Test func `discards a cluster only if it is not open`() async throws {
         let outside = try TemporaryFolder()
         let state = StateFolder(path: outside.path + "/demo")
         let configuration = HostConfiguration(
@@ -107,7 +107,7 @@ import Darwin
         #expect(outside.names == [], "none is made to be deleted")
     }
 
-    @Test func `a folder that cannot be made or used is named`() async throws {
+    @Test func `reports the path of a directory that cannot be created or used`() async throws {
         let folder = try TemporaryFolder()
         folder.write([1], to: "file")
         for path in [folder.path + "/file", folder.path + "/file/below", "/proc/skep"] {
@@ -126,7 +126,7 @@ import Darwin
 }
 
 @Suite struct SecretVaultTests {
-    @Test func `what is sealed can be opened with the same key only`() throws {
+    @Test func `sealed data opens only with the same key`() throws {
         let folder = try TemporaryFolder()
         let path = folder.state.keyPath
         let vault = try SecretVault(creating: path)
@@ -146,7 +146,7 @@ import Darwin
         #expect(throws: (any Error).self) { try vault.open(changed) }
     }
 
-    @Test func `a key that others can read is refused, with what to do`() throws {
+    @Test func `rejects a key that other users can read and suggests chmod`() throws {
         let folder = try TemporaryFolder()
         let path = folder.state.keyPath
         _ = try SecretVault(creating: path)
@@ -157,7 +157,7 @@ import Darwin
     }
 
     @Test(arguments: [0, 31, 33])
-    func `a key of another length is refused`(length: Int) throws {
+    func `rejects a key of the wrong length`(length: Int) throws {
         let folder = try TemporaryFolder()
         folder.write(Array(repeating: 7, count: length), to: "secrets.key")
         chmod(folder.state.keyPath, 0o600)
@@ -186,7 +186,7 @@ import Darwin
         #expect(folder.bytes(of: "cluster.sqlite").contains(Array("createSecret".utf8)))
     }
 
-    @Test func `a key that is gone or another one is noticed, and the rest goes on`() async throws {
+    @Test func `detects a missing or replaced key and keeps the cluster usable`() async throws {
         let folder = try TemporaryFolder()
         let kit = HostKit(folder)
         let host = try await kit.openSwarm()
@@ -206,7 +206,7 @@ import Darwin
         }
     }
 
-    @Test func `a secret that comes without its data is refused`() async throws {
+    @Test func `rejects a secret without data`() async throws {
         let host = try await HostKit().openSwarm()
         for data in [SecretData.withheld, .sealed([1], size: 1)] {
             let message = await failure {

@@ -7,14 +7,15 @@ import Testing
 
 @testable import Hosting
 
-/// What a released skep has stored opens whole in this one.
+/// Checks that state stored by a released version of skep opens completely in this version.
 @Suite struct StoredStateTests {
     private static let fixtures = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "Fixtures")
 
-    /// The folder was written by the first release, and the lines beside it by its served API while its
-    /// clock stood still, just before it ended.
-    @Test func `a folder of format 1 that was closed holds what was in it`() async throws {
+    /// The first release wrote the state directory.
+    ///
+    /// The expected lines came from its served API, with the clock paused just before it exited.
+    @Test func `a cleanly closed format 1 directory keeps all its contents`() async throws {
         let folder = try TemporaryFolder()
         for (fixture, name) in [("closed.sqlite", "cluster.sqlite"), ("closed.key", "secrets.key")]
         {
@@ -23,7 +24,7 @@ import Testing
         }
         let host = try await HostKit(folder).open()
         #expect(host.notes == [])
-        // Where its clock stood still.
+        // The time at which the clock was paused.
         #expect(await host.now == Moment(nanoseconds: 28_435_157_274))
         let lines = try String(
             contentsOf: Self.fixtures.appending(path: "closed.txt"),
@@ -41,9 +42,10 @@ import Testing
         journal.close()
     }
 
-    /// A field that is new, gone or called otherwise is a new form, which later releases have to read: the page
-    /// `docs/dev/stored-forms.md` says what belongs to it.
-    @Test func `what is written has just the fields of the newest fixture`() throws {
+    /// Adding, removing or renaming a field creates a new format that later releases must read.
+    ///
+    /// See `docs/dev/stored-forms.md` for the required steps.
+    @Test func `a new snapshot has exactly the fields of the newest fixture`() throws {
         let fixture = Self.fixtures.appending(path: "newest.snapshot")
         let stored = Array(try Data(contentsOf: fixture))
         let written = try BinaryCoder.encode(BinaryCoder.decode(World.self, from: stored))

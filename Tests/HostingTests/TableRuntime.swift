@@ -3,15 +3,15 @@ import Replicas
 import SwarmModel
 import Synchronization
 
-/// A runtime that runs nothing: its replicas are rows of a table, and outlive who asked for them.
+/// A fake runtime whose replicas are rows in a table that outlive the caller.
 ///
-/// What a replica does hangs on its image: `missing` is not there, `crash` ends at once, `sick` is
-/// never well; all others run until they are stopped.
+/// The image determines a replica's behavior: `missing` does not exist, `crash` exits immediately
+/// and `sick` is never healthy. All others run until stopped.
 final class TableRuntime: ReplicaRuntime {
     struct Row {
         var replica: Replica
         var goal: ReplicaGoal
-        /// What would be told of it now.
+        /// The events that describe the replica's current status.
         var standing: [ReplicaReport.Event]
         var isRunning = false
     }
@@ -20,22 +20,22 @@ final class TableRuntime: ReplicaRuntime {
         var rows: [TaskID: Row] = [:]
         var reader: AsyncStream<ReplicaReport>.Continuation?
         var deeds: [String] = []
-        /// How many calls are still heard before whoever makes them is dead; `nil` = all.
+        /// The number of calls to accept before the caller counts as killed, or `nil` for no limit.
         var callsLeft: Int?
         var port: UInt32 = 20_000
     }
 
     private let state = Mutex(State())
 
-    // MARK: - What tests do
+    // MARK: - Test controls
 
-    /// Lets who uses it now do so many more things, as if it were killed then.
+    /// Simulates killing the caller after the given number of calls.
     func killCaller(after calls: Int) { state.withLock { $0.callsLeft = calls } }
 
-    /// Whether the caller is as good as dead.
+    /// Whether the caller counts as killed.
     var isCallerDead: Bool { state.withLock { $0.callsLeft == 0 } }
 
-    /// Somebody else comes.
+    /// Accepts calls again, as if from a new caller.
     func revive() {
         state.withLock { state in
             state.callsLeft = nil
@@ -43,7 +43,7 @@ final class TableRuntime: ReplicaRuntime {
         }
     }
 
-    /// The process ends by itself, or by somebody's hand.
+    /// Simulates the process exiting or being killed externally.
     func end(_ task: TaskID, code: Int32) {
         state.withLock { Self.end(task, code, &$0) }
     }
@@ -54,12 +54,14 @@ final class TableRuntime: ReplicaRuntime {
 
     var rows: [TaskID: Row] { state.withLock { $0.rows } }
 
-    /// What it was told, in order; a test may add what else happened.
+    /// The calls received, in order.
+    ///
+    /// A test can add its own entries.
     var deeds: [String] { state.withLock { $0.deeds } }
 
     func note(_ deed: String) { state.withLock { $0.deeds.append(deed) } }
 
-    // MARK: - What hosts do
+    // MARK: - Host interface
 
     func reports() async -> AsyncStream<ReplicaReport> {
         let (stream, continuation) = AsyncStream.makeStream(of: ReplicaReport.self)
@@ -123,7 +125,7 @@ final class TableRuntime: ReplicaRuntime {
 
     func removeEverything() async { state.withLock { $0.rows = [:] } }
 
-    // MARK: - What replicas do
+    // MARK: - Replica behavior
 
     private static func hears(_ state: inout State) -> Bool {
         guard let left = state.callsLeft else { return true }

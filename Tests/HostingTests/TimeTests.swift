@@ -6,9 +6,9 @@ import Testing
 
 @testable import Hosting
 
-/// Going back to a moment, and going on from there.
+/// Tests rewinding to an earlier time and continuing from there.
 @Suite struct TimeTests {
-    @Test func `a branch is the World of that moment, byte for byte, and survives a kill`()
+    @Test func `a branch restores the World byte for byte and survives a kill`()
         async throws
     {
         let folder = try TemporaryFolder()
@@ -18,7 +18,8 @@ import Testing
         await kit.run(try #require(host), .seconds(20))
         let moment = try #require(await host?.now)
         let bytes = try await host?.bytes()
-        // What is asked in the very moment belongs to it.
+        // Advance the clock first, because a command at exactly the branch time belongs to the
+        // branch.
         kit.clock.advance(by: .milliseconds(1))
         try await host?.createService("late", replicas: 2)
         await kit.run(try #require(host), .seconds(30))
@@ -28,7 +29,7 @@ import Testing
         #expect(await host?.now == moment)
         #expect(await host?.snapshot().clock.isPaused == true)
         #expect(await host?.snapshot().era == 1)
-        // What was given up is kept, and what goes on is on the disk.
+        // The abandoned timeline is kept in a backup, and the new timeline is saved to disk.
         #expect(kept?.hasSuffix(".branch-1") == true)
         let file = try #require(folder.names.first { $0.hasSuffix(".branch-1") })
         #expect(folder.mode(of: file) == 0o600)
@@ -40,7 +41,7 @@ import Testing
         #expect(try await reopened.bytes() == alive)
     }
 
-    @Test func `any moment can be gone back to, also between two that were kept`() async throws {
+    @Test func `can rewind to any time, including between snapshots`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         try await host.createService("web", replicas: 4)
@@ -57,7 +58,7 @@ import Testing
         }
     }
 
-    @Test func `what is too long ago, or yet to come, is refused`() async throws {
+    @Test func `rejects a time outside the recorded history`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         let now = await host.now
@@ -67,8 +68,7 @@ import Testing
         #expect(await host.now == now)
     }
 
-    @Test func `a step by event goes to the next thing that is seen, and no further`() async throws
-    {
+    @Test func `stepping by event advances exactly to the next visible change`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()
         try await host.setClock(ClockState(isPaused: true))

@@ -7,7 +7,7 @@ import Testing
 @Suite struct VirtualClockTests {
     private let start = Moment(nanoseconds: 1_000)
 
-    @Test func `at speed 1 the cluster's time is the host's`() {
+    @Test func `at speed 1, cluster time advances with host time`() {
         let clock = VirtualClock(showing: start, at: .seconds(5), state: ClockState())
         #expect(clock.moment(at: .seconds(5)) == start)
         #expect(clock.moment(at: .seconds(7)) == start + .seconds(2))
@@ -15,7 +15,7 @@ import Testing
         #expect(clock.time(of: start - .seconds(1)) == .seconds(5))
     }
 
-    @Test func `a clock that is paused reaches no later moment`() {
+    @Test func `a paused clock does not advance`() {
         var clock = VirtualClock(showing: start, at: .zero, state: ClockState())
         clock.change(to: ClockState(isPaused: true), at: .seconds(1))
         #expect(clock.moment(at: .seconds(100)) == start + .seconds(1))
@@ -25,7 +25,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...20)
-    func `an alarm set for a moment never rings before it`(seed: UInt64) {
+    func `a timer never fires before its cluster time`(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         for _ in 0..<500 {
             let speed = Double(random.next() % 1_000_000 + 1) / 1_000

@@ -6,9 +6,9 @@ import Testing
 
 @testable import Hosting
 
-/// What is kept so that the cluster can go back.
+/// Tests the history that is kept for rewinding the cluster.
 @Suite struct WorldHistoryTests {
-    @Test func `inputs of a long day are bounded, and what is kept can still be made again`() {
+    @Test func `limits a long day's inputs and can still rebuild the retained history`() {
         var world = World(seed: 3, catalog: ImageCatalog(), name: "a")
         var history = WorldHistory(world, sequence: 0, at: .zero)
         let count = WorldHistory.inputsKept * 3
@@ -29,8 +29,7 @@ import Testing
         #expect(history.world(at: history.earliest - .milliseconds(1)) == nil)
     }
 
-    @Test func `a day's Worlds are few, from the beginning on, and each moment can be made again`()
-    {
+    @Test func `keeps few Worlds over a day and can rebuild any time since the start`() {
         var world = World(seed: 5, catalog: ImageCatalog(), name: "a")
         var history = WorldHistory(world, sequence: 0, at: .zero)
         for minute in 1...1_440 {

@@ -11,7 +11,7 @@ import Testing
         } catch { return error.description }
     }
 
-    @Test func `an unknown key is named with its line and the nearest known one`() {
+    @Test func `reports an unknown key with its line number and a suggestion`() {
         let text = """
             images:
               web:
@@ -26,7 +26,7 @@ import Testing
         )
     }
 
-    @Test func `a key that is like no other is named alone`() {
+    @Test func `reports an unknown key without a suggestion if none is similar`() {
         let text = "images:\n  web:\n    tags: [latest]\n    colour: red\n"
         #expect(error(text) == "mine.yml:4: images › web: unknown key \"colour\"")
     }
@@ -58,24 +58,26 @@ import Testing
         ("images: {web: {tags: [a], exits: {after: 1s}}}", "it must be a list"),
         ("images: {web: {tags: [a], exits: [{after: 1s}]}}", "it needs after and code"),
     ])
-    func `a value that cannot be read says what it should be`(text: String, words: String) throws {
+    func `an invalid value's error describes the expected format`(text: String, words: String)
+        throws
+    {
         let message = try #require(error(text))
         #expect(message.contains(words), "\(message)")
         #expect(message.hasPrefix("mine.yml:1: "))
     }
 
-    @Test func `a text that is not YAML says where it stops`() throws {
+    @Test func `reports the location of invalid YAML`() throws {
         let message = try #require(error("images:\n  web: {tags: [a\n"))
         #expect(message.hasPrefix("mine.yml:"))
         #expect(message.contains("not valid YAML"))
     }
 
-    @Test func `an empty file is an empty catalogue`() throws {
+    @Test func `an empty file is an empty catalog`() throws {
         #expect(try ImageCatalogFile.parse("", file: "x").entries.isEmpty)
         #expect(try ImageCatalogFile.parse("images:\n", file: "x").entries.isEmpty)
     }
 
-    @Test func `a user's catalogue replaces whole repositories and adds others`() throws {
+    @Test func `a user's catalog replaces whole repositories and adds new ones`() throws {
         let mine = try ImageCatalogFile.parse(
             "images: {nginx: {tags: [mine]}, shop/cart: {tags: {v1: {stop: {code: 9}}}}}",
             file: "mine.yml"
@@ -87,7 +89,7 @@ import Testing
         #expect(merged.profile(of: "redis:7") == ImageCatalog.standard.profile(of: "redis:7"))
     }
 
-    @Test func `a tag says only what differs from its repository`() throws {
+    @Test func `a tag inherits unspecified settings from its repository`() throws {
         let catalog = try ImageCatalogFile.parse(
             """
             images:

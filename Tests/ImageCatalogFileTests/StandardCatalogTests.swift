@@ -13,14 +13,13 @@ import Testing
         ImageCatalog.standard.profile(of: image)
     }
 
-    @Test func `the text in the program is images-catalog yml; images-embed sh makes it so`() throws
-    {
+    @Test func `the embedded catalog matches catalog.yml (update it with embed.sh)`() throws {
         let file = Self.root.appending(path: "images/catalog.yml")
         let text = try String(contentsOf: file, encoding: .utf8)
         #expect(text == ImageCatalog.standardText + "\n")
     }
 
-    @Test func `the standard catalogue can be read`() throws {
+    @Test func `parses the standard catalog`() throws {
         let catalog = try ImageCatalogFile.parse(ImageCatalog.standardText, file: "catalog.yml")
         #expect(catalog == ImageCatalog.standard)
         #expect(catalog.entries.count >= 14)
@@ -35,7 +34,7 @@ import Testing
         "busybox", "postgres:16", "docker.io/library/nginx:latest", "skep/logburst",
         "skep/hostile-logs", "somebody/unknown", "registry:5000/team/app:9",
     ])
-    func `it exists`(image: String) {
+    func `finds a known image`(image: String) {
         #expect(profile(image) != nil)
     }
 
@@ -44,11 +43,11 @@ import Testing
         "diamol/numbers-api:v6", "nginx:0.9", "alpine:bad", "somebody/unknown:missing",
         "somebody/unknown:no-such-tag", "somebody/unknown:bad",
     ])
-    func `it does not exist`(image: String) {
+    func `does not find a missing image`(image: String) {
         #expect(profile(image) == nil)
     }
 
-    @Test func `the API breaks in v5 only, and not with Broken=false`() throws {
+    @Test func `the numbers API fails only in v5, unless Broken=false`() throws {
         let good = try #require(profile("diamol/numbers-api:v4"))
         let bad = try #require(profile("diamol/ch14-numbers-api:v5"))
         #expect(good.health.failure == nil)
@@ -58,7 +57,7 @@ import Testing
         #expect(profile("diamol/numbers-api")?.healthCheck == nil)
     }
 
-    @Test func `what the notes rely on is there`() throws {
+    @Test func `contains the image behaviors that the notes rely on`() throws {
         let time = try #require(profile("diamol/ch12-timecheck:2.0"))
         #expect(time.stopExitCode == 143)
         #expect(

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Lessons
 
-/// A cluster that lives, and conditions on it as a lesson writes them.
+/// A running cluster on which lesson conditions are evaluated.
 private struct Pupil {
     var world = World(seed: 3, catalog: .standard, name: "lesson", preloadsImages: true)
     private var requests: RequestID = 0
@@ -81,7 +81,7 @@ private struct Pupil {
         return spec
     }
 
-    @Test func `says live which parts hold`() throws {
+    @Test func `reports which parts of a goal currently hold`() throws {
         var pupil = try Pupil()
         let goal = "{service: web, image: nginx:1.27, running: all}"
         #expect(try pupil.verdict(goal).findings.map(\.english) == ["there is no service web"])
@@ -99,7 +99,7 @@ private struct Pupil {
         #expect(try !pupil.verdict("{service: web, image: nginx:1.26}").holds)
     }
 
-    /// Conditions on three nodes with a service of two replicas at port 8080.
+    /// The conditions are evaluated on three nodes with a two-replica service on port 8080.
     @Test(arguments: [
         ("{nodes: 3, status: ready}", true), ("{nodes: 2, role: worker}", true),
         ("{node: node1, role: manager, leader: yes}", true),
@@ -118,7 +118,7 @@ private struct Pupil {
         ("{tasks: \">= 1\", service: web, for: 5m}", false),
         ("{never: [{service: web, running: 2}]}", false), ("{never: [{service: x}]}", true),
     ])
-    func `decides conditions`(condition: String, holds: Bool) throws {
+    func `evaluates conditions`(condition: String, holds: Bool) throws {
         var pupil = try Pupil()
         try pupil.perform(.createService(Self.service("web", 2, port: 8_080)))
         pupil.pass(.seconds(30))
@@ -127,7 +127,7 @@ private struct Pupil {
         #expect(!verdict.findings.isEmpty)
     }
 
-    @Test func `what held once goes on to hold`() throws {
+    @Test func `a once condition stays true after it has held`() throws {
         var pupil = try Pupil()
         let goal = "{once: [{service: web}]}"
         #expect(try !pupil.verdict(goal).holds)
@@ -139,13 +139,13 @@ private struct Pupil {
         #expect(try !pupil.verdict("{service: web}").holds)
     }
 
-    @Test func `time that is waited for is told`() throws {
+    @Test func `reports the remaining wait time`() throws {
         var pupil = try Pupil()
         pupil.pass(.seconds(10))
         #expect(try pupil.verdict("{passed: 30s}").pause == .seconds(20))
     }
 
-    @Test func `a goal of several kinds of parts holds among other services`() throws {
+    @Test func `a goal with mixed conditions holds alongside other services`() throws {
         var pupil = try Pupil(nodes: 5)
         for number in 1...8 {
             try pupil.perform(
@@ -159,7 +159,7 @@ private struct Pupil {
         #expect(try pupil.verdict(goal).holds)
     }
 
-    @Test func `what has happened once stays so, though it is over`() throws {
+    @Test func `a never condition stays false after it was violated`() throws {
         var pupil = try Pupil()
         let goal = "{never: [{service: web}]}"
         #expect(try pupil.verdict(goal).holds)
@@ -172,7 +172,7 @@ private struct Pupil {
         #expect(late.findings.map(\.english).first?.hasPrefix("has happened: ") == true)
     }
 
-    @Test func `a task without a node is not called starting`() throws {
+    @Test func `does not report an unscheduled task as starting`() throws {
         var pupil = try Pupil()
         var spec = Self.service("web", 2)
         spec.task.placement.constraints = ["node.hostname==nowhere"]
@@ -182,7 +182,7 @@ private struct Pupil {
         #expect(words == ["web: 2 wanted, 0 running, 2 without a node"])
     }
 
-    @Test func `time is looked at again when it may have changed something`() throws {
+    @Test func `schedules a recheck when elapsed time can change the result`() throws {
         var pupil = try Pupil()
         try pupil.perform(.createService(Self.service("web", 1)))
         pupil.pass(.seconds(20))

@@ -31,7 +31,7 @@ import Testing
         return (lesson, problems.map(\.description))
     }
 
-    @Test func `a sound file is read whole`() throws {
+    @Test func `parses a valid file completely`() throws {
         let (lesson, problems) = Self.read(Self.good, file: "lessons/07-one.yml")
         #expect(problems.isEmpty)
         #expect(lesson.number == 7 && lesson.name == "one")
@@ -60,7 +60,7 @@ import Testing
         #expect(step.text.text(in: "ko").hasSuffix("쓰세요."))
     }
 
-    /// A part of the sound file, what stands in its place, and the complaint.
+    /// A part of the valid file, its replacement and the expected error.
     @Test(arguments: [
         (
             "service: web", "servise: web",
@@ -93,14 +93,14 @@ import Testing
         ),
         ("title: {en: One, ko: 하나}", "title: [", "own.yml:"),
     ])
-    func `each mistake is told with its line`(part: String, wrong: String, complaint: String) {
+    func `reports each error with its line number`(part: String, wrong: String, complaint: String) {
         let text = Self.good.replacing(part, with: wrong)
         #expect(text != Self.good)
         let problems = Self.read(text).problems
         #expect(problems.contains { $0.hasPrefix(complaint) }, "\(problems)")
     }
 
-    @Test func `a solution uses only what was told in backquotes`() {
+    @Test func `a solution may use only commands that were taught in code spans`() {
         let lesson = Self.read(Self.good).lesson
         #expect(lesson.untaughtWords(after: []).isEmpty)
         let other = Self.good.replacing("docker service scale web=3", with: "docker node ls -q")
@@ -116,7 +116,7 @@ import Testing
         ("3", [3], [2, 4]), (">= 2", [2, 9], [1]), ("> 0", [1], [0]), ("<2", [0, 1], [2]),
         ("2..4", [2, 4], [1, 5]), ("all", [5], [4]),
     ])
-    func `numbers are asked for in several ways`(text: String, fitting: [Int], other: [Int]) throws
+    func `parses every form of numeric condition`(text: String, fitting: [Int], other: [Int]) throws
     {
         let wanted = LessonProperty.Wanted.number(try #require(LessonNumber(text)))
         for number in fitting { #expect(LessonFact.number(number, of: 5).fits(wanted)) }

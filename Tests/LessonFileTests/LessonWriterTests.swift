@@ -18,7 +18,7 @@ import Testing
         "--reserve-cpu 0.5 --reserve-memory 1G --limit-pids 9 --replicas-max-per-node 1 --placement-pref spread=node.labels.a nginx",
         "--network name=net,alias=db --endpoint-mode dnsrr -u 7 -w /tmp --read-only --stop-grace-period 3s nginx",
     ])
-    func `a service of a lesson is the one that it was taken from`(words: String) async throws {
+    func `a service written to a lesson matches the original service`(words: String) async throws {
         let configuration = HostConfiguration(
             storage: .memory,
             name: "here",

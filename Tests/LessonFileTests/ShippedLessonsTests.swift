@@ -3,7 +3,7 @@ import LessonFile
 import Lessons
 import Testing
 
-/// The lessons that come with the program, as they lie in `lessons/`.
+/// Tests the bundled lessons in `lessons/`.
 @Suite struct ShippedLessonsTests {
     private static let root = URL(filePath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
@@ -16,7 +16,8 @@ import Testing
         }
     }
 
-    @Test func `each is sound, in English and Korean, and uses what was taught`() throws {
+    @Test func `each lesson is valid, has English and Korean text and uses taught commands`() throws
+    {
         var earlier: [Lesson] = []
         for (file, text) in try Self.lessons() {
             let (lesson, problems) = LessonFile.read(text, file: file) {
@@ -38,7 +39,7 @@ import Testing
         #expect(!earlier.isEmpty)
     }
 
-    @Test func `the texts in the program are those of the files; lessons-embed sh makes them so`()
+    @Test func `the embedded lessons match their files (update them with embed.sh)`()
         throws
     {
         for (file, text) in try Self.lessons() {

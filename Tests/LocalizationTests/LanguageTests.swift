@@ -10,15 +10,15 @@ import Testing
         (["LANG": "C.UTF-8"], .english),
         (["LANG": "kok_IN"], .english),
         ([:], .english),
-        // The first one that says something decides.
+        // The first non-empty variable takes precedence.
         (["LC_ALL": "C", "LANG": "ko_KR.UTF-8"], .english),
         (["LC_ALL": "", "LC_MESSAGES": "ko_KR", "LANG": "en_US"], .korean),
     ])
-    func `the environment chooses the language`(environment: [String: String], language: Language) {
+    func `the environment selects the language`(environment: [String: String], language: Language) {
         #expect(Language.preferred(in: environment) == language)
     }
 
-    @Test func `an entry is an English line and one below it`() {
+    @Test func `an entry is an English line followed by its translation`() {
         let catalogue = TranslationCatalog([
             """
             # Boxes
@@ -35,7 +35,7 @@ import Testing
         #expect(catalogue.text("Drain", [], gaps: nil) == nil)
     }
 
-    @Test func `texts without an entry are told, signs are none`() {
+    @Test func `reports missing translations except for symbol-only text`() {
         let gaps = MissingTranslations()
         let catalogue = TranslationCatalog([])
         for key in ["Drain node %@", " ", "%@/%@", "✓ ", "×%@", "노드 web"] {
@@ -44,7 +44,7 @@ import Testing
         #expect(gaps.all == ["Drain node %@"])
     }
 
-    @Test func `each Korean text shows each value of the English one once`() {
+    @Test func `each Korean text uses each placeholder exactly once`() {
         let korean = TranslationCatalog.korean
         for key in korean.keys {
             let count = key.ranges(of: "%@").count

@@ -5,9 +5,9 @@ import Machines
 import SwarmModel
 import Testing
 
-/// Dockerfiles, word by word.
+/// Tests Dockerfile parsing.
 @Suite struct DockerfileTests {
-    @Test func `lines go on, comments do not count, and flags are apart`() throws {
+    @Test func `joins continuation lines, skips comments and separates flags`() throws {
         let reader = try DockerfileReader(
             """
             # escape=`
@@ -27,7 +27,7 @@ import Testing
         #expect(reader.lines[2].list == ["sh", "-c", "x"])
     }
 
-    @Test func `a word that is no instruction is named with its line`() {
+    @Test func `reports an unknown instruction with its line number`() {
         let refusal = MachineKit.refusal { () throws(EngineError) in
             try DockerfileReader("FROM alpine\n\nRUNX exit 3\n")
         }
@@ -40,11 +40,11 @@ import Testing
         ("${NO:-$A}", ["1"]), ("${A:+yes}", ["yes"]), ("${NO:+yes}|", ["|"]), ("a\\ b", ["a b"]),
         ("\\$A", ["$A"]), ("", []),
     ])
-    func `variables and quotes are those of a shell`(text: String, words: [String]) {
+    func `expands variables and quotes as a shell does`(text: String, words: [String]) {
         #expect(DockerfileWords(["A": "1"]).words(text) == words)
     }
 
-    @Test func `settings are changed as the instructions say`() throws {
+    @Test func `applies instructions to the image configuration`() throws {
         let config = try ImageSettings.applying(
             [
                 "EXPOSE 80 53/udp 7000-7001", "VOLUME /a /b", "WORKDIR /x", "WORKDIR y",
@@ -71,7 +71,7 @@ import Testing
         #expect(refusal?.message == "RUN is not a valid change command")
     }
 
-    @Test func `a context's files are copied as they are meant`() throws {
+    @Test func `copies files from the build context to the right paths`() throws {
         let now = WallTime(nanoseconds: 0)
         var files = FileTree.empty
         for path in ["/Dockerfile", "/a.txt", "/b.txt", "/sub/c.txt"] {
@@ -97,8 +97,9 @@ import Testing
         #expect(MachineKit.refusal { () throws(EngineError) in try copied(["none"], "/x") } != nil)
     }
 
-    /// What `gzip -n` packed: a text of few words, and the numbers to a hundred.
-    @Test func `packed archives are unpacked`() throws {
+    /// The inputs were compressed with `gzip -n`: a short repetitive text, and the numbers up to
+    /// 100.
+    @Test func `decompresses gzip archives`() throws {
         let packed = try #require(Base64.decode("H4sIAAAAAAAAA8tIzcnJV8hAJ7kAAIhZCxgAAAA="))
         #expect(try Gunzip.unpacked(packed) == Array("hello hello hello hello\n".utf8))
         let numbers = try #require(

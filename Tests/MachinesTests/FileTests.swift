@@ -4,7 +4,7 @@ import Machines
 import SwarmModel
 import Testing
 
-/// What containers write, and who sees it.
+/// Tests the files that containers write, and which containers can see them.
 @Suite struct MachineFileTests {
     private func write(
         _ text: String,
@@ -25,7 +25,7 @@ import Testing
         } ?? nil
     }
 
-    @Test func `only what was written is a difference from the image`() throws {
+    @Test func `only written files count as changes from the image`() throws {
         var kit = MachineKit()
         let id = try kit.run()
         #expect(kit.container(id)?.changes == [])
@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test(arguments: ["data:/shared", "/srv/data:/shared"])
-    func `who mounts the same sees the same`(bind: String) throws {
+    func `containers that share a mount see the same files`(bind: String) throws {
         var kit = MachineKit()
         let writer = try kit.run("ww", ["Binds": [.string(bind)]])
         let reader = try kit.run("rr", ["Binds": [.string(bind + ":ro")]])
@@ -51,7 +51,7 @@ import Testing
         #expect((refusal == nil) == (bind.first == "/"))
     }
 
-    @Test func `an image made of a container has its files, but not its volumes'`() throws {
+    @Test func `a committed image includes the container's files but not its volumes`() throws {
         var kit = MachineKit()
         let id = try kit.run("", ["Binds": ["data:/data"]])
         try write("kept", to: "/kept", in: id, &kit)
@@ -67,7 +67,7 @@ import Testing
         #expect(kit.container(new)?.changes == [])
     }
 
-    @Test func `images that are saved can be loaded, here and elsewhere`() throws {
+    @Test func `a saved image can be loaded on the same or another machine`() throws {
         var kit = MachineKit()
         let id = try kit.run()
         try write("kept", to: "/kept", in: id, &kit)
@@ -89,7 +89,7 @@ import Testing
         #expect(refusal != nil)
     }
 
-    @Test func `a name of an image goes, and the image with its last one`() throws {
+    @Test func `removing a tag deletes the image only if it was the last tag`() throws {
         var kit = MachineKit()
         let id = try #require(kit.engine.images.lookUp("busybox")?.id)
         try kit.engine.tag("busybox", as: "mine:1", at: kit.now)
@@ -119,7 +119,7 @@ import Testing
         )
     }
 
-    @Test func `what is kept is what there was`() throws {
+    @Test func `machine state survives a round trip`() throws {
         var kit = MachineKit()
         let id = try kit.run("box", ["Binds": ["data:/data"]])
         try write("x", to: "/data/x", in: id, &kit)

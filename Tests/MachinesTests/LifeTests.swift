@@ -3,9 +3,9 @@ import Machines
 import SwarmModel
 import Testing
 
-/// What becomes of containers that no swarm started.
+/// Tests the lifecycle of standalone containers.
 @Suite struct LifeTests {
-    @Test func `a container is created, runs and ends, and events tell of it`() throws {
+    @Test func `creating, starting and exiting a container emits events`() throws {
         var kit = MachineKit()
         _ = kit.engine.takeEvents()
         let id = try kit.run("box")
@@ -24,7 +24,7 @@ import Testing
         )
     }
 
-    @Test func `a name is one container's, with its slash or without`() throws {
+    @Test func `container names are unique, with or without a leading slash`() throws {
         var kit = MachineKit()
         let id = try kit.create("web")
         let taken = MachineKit.refusal { () throws(EngineError) in try kit.create("/web") }
@@ -47,7 +47,7 @@ import Testing
         ("no", 0, 1 as Int32, false), ("always", 0, 0, true), ("on-failure", 0, 0, false),
         ("on-failure", 0, 1, true), ("on-failure", 2, 1, true), ("unless-stopped", 0, 0, true),
     ])
-    func `the policy decides whether it starts again`(
+    func `the restart policy decides whether a container restarts`(
         name: String,
         maximum: Int,
         code: Int32,
@@ -67,16 +67,16 @@ import Testing
         #expect(delays == (restarts ? Array(all.prefix(maximum > 0 ? maximum : 4)) : []))
     }
 
-    @Test func `who stops a container does not want it to come again`() throws {
+    @Test func `a manually stopped container does not restart`() throws {
         var kit = MachineKit()
         let id = try kit.run("", ["RestartPolicy": ["Name": "always"]])
         kit.engine.noteStop(id)
         #expect(kit.engine.ended(id, 137, at: kit.now) == nil)
-        // But for the next start of the engine.
+        // It does restart the next time the engine starts.
         #expect(kit.engine.cameUp(at: kit.now) == [id])
     }
 
-    @Test func `what ran has ended when the engine comes up again`() throws {
+    @Test func `running containers have exited after an engine restart`() throws {
         var kit = MachineKit()
         let plain = try kit.run("plain")
         let steady = try kit.run("steady", ["RestartPolicy": ["Name": "unless-stopped"]])
@@ -90,7 +90,7 @@ import Testing
         #expect(kit.container(new)?.run.phase == .created)
     }
 
-    @Test func `a container is removed when it does not run`() throws {
+    @Test func `removes a container only if it is not running`() throws {
         var kit = MachineKit()
         let id = try kit.run("box")
         let refusal = MachineKit.refusal { () throws(EngineError) in
@@ -106,7 +106,7 @@ import Testing
         #expect(kit.engine.listed.isEmpty)
     }
 
-    @Test func `health follows the checks, and a start period forgives`() throws {
+    @Test func `health follows the probes and ignores failures in the start period`() throws {
         var kit = MachineKit()
         let check: JSONValue = [
             "Test": ["CMD-SHELL", "x"], "Retries": 2, "StartPeriod": 10_000_000_000,
@@ -128,7 +128,7 @@ import Testing
         )
     }
 
-    @Test func `an image's settings are a container's, as far as that says nothing`() throws {
+    @Test func `a container inherits the image settings that it does not override`() throws {
         var kit = MachineKit()
         var wish = MachineEngine.Commit()
         wish.name = "app:1"

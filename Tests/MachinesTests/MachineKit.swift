@@ -4,7 +4,7 @@ import ContainerShell
 import Machines
 import SwarmModel
 
-/// A machine with a few images, and a clock that tests turn.
+/// A machine with a few images and a clock that tests advance.
 struct MachineKit {
     var engine: MachineEngine
     var now = WallTime(nanoseconds: 1_800_000_000_000_000_000)
@@ -20,7 +20,7 @@ struct MachineKit {
         )
     }
 
-    /// Makes a container and lets it begin.
+    /// Creates and starts a container.
     mutating func run(
         _ name: String = "",
         image: String = "alpine",
@@ -49,7 +49,7 @@ struct MachineKit {
 
     func container(_ id: ContainerID) -> SingleContainer? { engine.containers[id] }
 
-    /// What an act is refused with.
+    /// Returns the error that the action throws, or `nil` if it succeeds.
     static func refusal<Result>(_ act: () throws(EngineError) -> Result) -> EngineError? {
         do throws(EngineError) {
             _ = try act()

@@ -3,9 +3,9 @@ import Machines
 import SwarmModel
 import Testing
 
-/// Addresses, names and ports of containers on a machine's own networks.
+/// Tests the addresses, names and ports of containers on a machine's local networks.
 @Suite struct MachineNetworkTests {
-    @Test func `each container has an address of its own, and gives it back`() throws {
+    @Test func `each container gets its own address and releases it on exit`() throws {
         var kit = MachineKit()
         let first = try kit.run("aa")
         let second = try kit.run("bb")
@@ -16,9 +16,9 @@ import Testing
         #expect(address(try kit.run("cc")) == "172.17.0.2")
     }
 
-    /// Whatever comes and goes, nobody shares an address.
+    /// Addresses must stay unique through any sequence of starts and exits.
     @Test(arguments: 1...20 as ClosedRange<UInt64>)
-    func `no address is given twice`(seed: UInt64) throws {
+    func `never assigns an address twice`(seed: UInt64) throws {
         var kit = MachineKit(seed: seed)
         var chance = SeededGenerator(seed: seed)
         let subnet: JSONValue = ["Config": [["Subnet": "10.9.0.0/29"]]]
@@ -33,13 +33,13 @@ import Testing
             let addresses = kit.engine.members(of: network.id).map(\.endpoint.address)
             #expect(Set(addresses).count == running.count)
             #expect(addresses.count == running.count)
-            // The subnet has room for eight, less its own, the gateway's and the last one.
+            // The subnet has eight addresses, minus the network, gateway and broadcast addresses.
             #expect(running.count <= 5)
             #expect(!addresses.contains("10.9.0.1"))
         }
     }
 
-    @Test func `containers find each other by name on networks of the user's own`() throws {
+    @Test func `containers resolve each other by name on user-defined networks`() throws {
         var kit = MachineKit()
         _ = try kit.engine.createNetwork(["Name": "shop"], at: kit.now)
         let places: JSONValue = ["EndpointsConfig": ["shop": ["Aliases": ["db"]]]]
@@ -51,7 +51,7 @@ import Testing
             #expect(kit.engine.addresses(of: name, seenFrom: asker) == [address], "\(name)")
             #expect(kit.engine.addresses(of: name, seenFrom: other) == [], "\(name)")
         }
-        // The usual bridge has no names.
+        // The default bridge network has no name resolution.
         #expect(kit.engine.addresses(of: "asker", seenFrom: other) == [])
         try kit.engine.join(other, "shop", nil, [], at: kit.now)
         #expect(kit.engine.addresses(of: "db", seenFrom: other) == [address])
@@ -59,7 +59,7 @@ import Testing
         #expect(kit.engine.addresses(of: "db", seenFrom: other) == [])
     }
 
-    @Test func `a place on the swarm's network is the swarm's to give`() throws {
+    @Test func `joining a swarm network requires an attachment from the swarm`() throws {
         var kit = MachineKit()
         let id = try kit.create("box", ["NetworkMode": "shop_default"])
         #expect(kit.engine.foreignNetworks(of: id) == ["shop_default"])
@@ -80,7 +80,7 @@ import Testing
         #expect(kit.engine.attachments(of: id) == [place.attachment])
     }
 
-    @Test func `a port of the machine is one container's`() throws {
+    @Test func `only one container can bind a host port`() throws {
         var kit = MachineKit()
         let ports: JSONValue = ["PortBindings": ["80/tcp": [["HostPort": "8080"]]]]
         let first = try kit.run("aa", ports)
@@ -119,7 +119,7 @@ import Testing
             ),
         ] as [(JSONValue, Int)]
     )
-    func `what no network can be is refused`(body: JSONValue, status: Int) throws {
+    func `rejects invalid networks`(body: JSONValue, status: Int) throws {
         var kit = MachineKit()
         let refusal = MachineKit.refusal { () throws(EngineError) in
             try kit.engine.createNetwork(body, at: kit.now)

@@ -3,9 +3,10 @@ import SwarmModel
 package import SwarmStore
 
 extension Store {
-    /// What is left of it on the way through the Engine API.
+    /// The store as it appears through the Engine API.
     ///
-    /// No versions of specs, no endpoints of tasks, and of a task's times the last one only.
+    /// Spec versions and task endpoints are dropped, and only the latest timestamp of each task is
+    /// kept.
     package var asToldByEngine: Store {
         let epoch = WallTime(nanoseconds: 0)
         var told = Store(cluster: cluster)

@@ -23,7 +23,7 @@ struct MaintenanceTests {
         return Maintenance(plan, owner: "first", steadiness: .seconds(5))
     }
 
-    /// Approves all risks and runs until the maintenance is over, or wants its command run.
+    /// Approves all risks and runs until the maintenance ends or requests that its command be run.
     private mutating func follow(
         _ maintenance: inout Maintenance,
         until isReached: (Maintenance) -> Bool = { _ in false }

@@ -39,7 +39,7 @@ struct MoveTests {
     }
 
     @Test
-    mutating func `an interrupted move of data replaces one task, and a new drain finishes it`()
+    mutating func `an interrupted data move replaces one task, and a new drain finishes it`()
         throws
     {
         try cluster.create(replicas: 12) { $0.task.container.mounts = [Self.bind] }
@@ -81,7 +81,7 @@ struct MoveTests {
         #expect(try cluster.service().spec.update == UpdateConfig(delay: .seconds(2)))
     }
 
-    @Test func `seven services move in less than twice the time of one`() throws {
+    @Test func `seven services move in less than twice the time of one service`() throws {
         func duration(services: Int) throws -> Duration {
             var cluster = cluster
             for number in 1...services {

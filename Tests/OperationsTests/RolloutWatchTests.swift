@@ -7,13 +7,15 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// How a wait for a rollout ends.
+/// Tests the outcomes of waiting for a rollout.
 @Suite struct RolloutWatchTests {
     private func state(_ watch: RolloutWatch) throws -> ServiceWatch.State {
         try #require(watch.services.first).state
     }
 
-    @Test func `a new service is done when all its tasks have run for a while`() async throws {
+    @Test func `a new service is done once all its tasks have run for the monitor period`()
+        async throws
+    {
         let cluster = try await Waiting()
         try await cluster.create("web:1.0")
         var watch = try await cluster.watch("web")
@@ -24,7 +26,9 @@ import Testing
         #expect(lines.suffix(2) == ["web: all run, and are watched for a while", "web: done"])
     }
 
-    @Test func `an update is done when Swarm says so, and each slot is told once`() async throws {
+    @Test func `an update is done when Swarm completes it, and each slot is reported once`()
+        async throws
+    {
         let cluster = try await Waiting()
         try await cluster.create("web:1.0")
         await cluster.pass(.seconds(30))
@@ -39,7 +43,7 @@ import Testing
         )
     }
 
-    @Test func `an update that pauses has failed, with the task's own error`() async throws {
+    @Test func `a paused update fails with the task's error`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:1.0")
         await cluster.pass(.seconds(30))
@@ -55,7 +59,7 @@ import Testing
         #expect(lines.contains(failure.words))
     }
 
-    @Test func `an engine that tells of the pause before the task's end is given a moment`()
+    @Test func `waits briefly for the task's failure if the pause is reported first`()
         async throws
     {
         let cluster = try await Waiting()
@@ -78,7 +82,7 @@ import Testing
         #expect(watch.services.first?.failures.count == 1)
     }
 
-    @Test func `an update that is rolled back has failed once the old tasks are back`()
+    @Test func `a rolled-back update fails once the old tasks are restored`()
         async throws
     {
         let cluster = try await Waiting()
@@ -102,7 +106,7 @@ import Testing
         #expect(present.outcome == .done, "the old tasks are as they should be")
     }
 
-    @Test func `what finds no node never ends, and says why`() async throws {
+    @Test func `keeps waiting for unschedulable tasks and reports the reason`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:1.0") {
             $0.task.placement.constraints = ["node.labels.disk == ssd"]
@@ -114,7 +118,7 @@ import Testing
         #expect(watch.line.hasPrefix("web 0/3 no suitable node"))
     }
 
-    @Test func `a crash loop goes on, and each end is told`() async throws {
+    @Test func `keeps waiting during a crash loop and reports each exit`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:crash", replicas: 1)
         var watch = try await cluster.watch("web")
@@ -123,7 +127,7 @@ import Testing
         #expect(lines.count(where: { $0.hasSuffix("task: non-zero exit (1)") }) > 3)
     }
 
-    @Test func `a later deployment ends the wait for the one before`() async throws {
+    @Test func `a later deployment supersedes the wait for an earlier one`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:1.0")
         await cluster.pass(.seconds(30))
@@ -141,7 +145,7 @@ import Testing
         #expect(second.outcome == .done)
     }
 
-    @Test func `a removed service ends the wait`() async throws {
+    @Test func `removing the service ends the wait`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:1.0")
         var watch = try await cluster.watch("web")
@@ -151,7 +155,7 @@ import Testing
         #expect(try state(watch) == .superseded("its removal"))
     }
 
-    @Test func `a scaling by somebody else is followed, unless the number is what is waited for`()
+    @Test func `follows another client's scaling unless waiting for a specific count`()
         async throws
     {
         let cluster = try await Waiting()
@@ -166,7 +170,7 @@ import Testing
         #expect(scaling.outcome == .superseded)
     }
 
-    @Test func `fewer replicas are done when the others have been told to go`() async throws {
+    @Test func `a scale-down is done once the extra tasks are marked for removal`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:1.0", replicas: 5)
         await cluster.pass(.seconds(30))
@@ -183,7 +187,7 @@ import Testing
         #expect(watch.outcome == .done && watch.services.first?.up == 2)
     }
 
-    @Test func `a task that was meant to end counts as done`() async throws {
+    @Test func `a task that is expected to exit counts as done`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:oneshot", replicas: 1) {
             $0.task.restart = RestartPolicy(condition: .onFailure)
@@ -202,7 +206,7 @@ import Testing
         #expect(job.outcome == .done && job.services.first?.up == 2)
     }
 
-    @Test func `a global job is done when it has ended on every node`() async throws {
+    @Test func `a global job is done when it has completed on every node`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("alpine", name: "job") {
             $0.mode = .globalJob
@@ -216,7 +220,7 @@ import Testing
         #expect(job.outcome == .done && job.services.first?.up == 3)
     }
 
-    @Test func `a global job is not done before its tasks are seen`() async throws {
+    @Test func `a global job is not done before its tasks appear`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("alpine", name: "job") { $0.mode = .globalJob }
         var job = try await cluster.watch("job")
@@ -226,7 +230,7 @@ import Testing
         #expect(job.outcome == nil)
     }
 
-    @Test func `a job that waits for a lost node says so`() async throws {
+    @Test func `reports a job that is waiting for a down node`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("alpine", name: "job") {
             $0.mode = .replicatedJob(maxConcurrent: 3, totalCompletions: 3)
@@ -240,7 +244,7 @@ import Testing
         #expect(lines.contains { $0.contains("replaces no task of a job on a node that is down") })
     }
 
-    @Test func `a task that ends badly and is not started again has failed`() async throws {
+    @Test func `fails if a task exits with an error and is not restarted`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:exit7", replicas: 1) {
             $0.task.restart = RestartPolicy(condition: .none)
@@ -255,7 +259,7 @@ import Testing
         )
     }
 
-    @Test func `a settled service is done at the first look`() async throws {
+    @Test func `a converged service is done on the first check`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:1.0")
         await cluster.pass(.seconds(60))
@@ -264,7 +268,7 @@ import Testing
         #expect(watch.outcome == .done)
     }
 
-    @Test func `a rollback that was asked for is an end like any other`() async throws {
+    @Test func `a requested rollback completes like any other update`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:1.0")
         await cluster.pass(.seconds(30))
@@ -280,7 +284,7 @@ import Testing
         #expect(try await cluster.service().spec.task.container.image == "web:1.0")
     }
 
-    @Test func `an update that is held is said to be so`() async throws {
+    @Test func `reports a manually paused update`() async throws {
         let cluster = try await Waiting()
         try await cluster.create("web:1.0") { $0.update = UpdateConfig(delay: .seconds(5)) }
         await cluster.pass(.seconds(30))

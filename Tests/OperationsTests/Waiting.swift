@@ -9,11 +9,11 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Three nodes whose clock goes on only while somebody waits.
+/// A three-node cluster whose clock advances only while the test waits.
 struct Waiting {
     let session: HostSession
 
-    /// Long enough for whatever comes to an end here.
+    /// A timeout that is long enough for every rollout in these tests that finishes.
     private static let patience = Duration.seconds(600)
 
     init() async throws {
@@ -35,7 +35,7 @@ struct Waiting {
         try #require(await session.snapshot().store.service(named: name))
     }
 
-    /// Makes a service that has settled.
+    /// Creates a service without waiting for it to converge.
     func create(
         _ image: String,
         replicas: UInt64 = 3,
@@ -63,7 +63,7 @@ struct Waiting {
         )
     }
 
-    /// Begins to follow services as they are now.
+    /// Starts watching services from their current state.
     func watch(
         _ names: String...,
         after occasion: ServiceWatch.Occasion = .change,
@@ -82,9 +82,9 @@ struct Waiting {
         )
     }
 
-    /// Lets time pass until the watch has an end, or for so long.
+    /// Advances time until the watch has an outcome or `limit` has passed.
     ///
-    /// - Returns: the lines of what happened.
+    /// - Returns: the progress lines.
     func follow(
         _ watch: inout RolloutWatch,
         for limit: Duration = patience

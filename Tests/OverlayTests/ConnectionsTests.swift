@@ -7,7 +7,7 @@ import Testing
 struct ConnectionsTests {
     static let port = PortConfig(targetPort: 80, publishedPort: 8_010)
 
-    /// `web` with three tasks, two on node3 and one on node2; node1 has none.
+    /// A `web` service with three tasks: two on node3, one on node2 and none on node1.
     struct Mesh {
         var fabric = Fabric()
         let front: NetworkID
@@ -28,7 +28,7 @@ struct ConnectionsTests {
         }
     }
 
-    @Test func `ALC-3 any node's published port reaches every task in turn`() throws {
+    @Test func `ALC-3 a published port on any node reaches every task in turn`() throws {
         let mesh = try Mesh()
         var turns = BalancerTurns()
         for node in 1...3 {
@@ -37,11 +37,11 @@ struct ConnectionsTests {
                     == mesh.tasks + [mesh.tasks[0]]
             )
         }
-        // Each node keeps a round of its own.
+        // Each node has its own round-robin position.
         #expect(try mesh.fabric.reached(mesh.target(1), 1, &turns) == [mesh.tasks[1]])
     }
 
-    @Test func `ALC-24 the way leads over the asked node's own address on ingress`() throws {
+    @Test func `ALC-24 the route goes through the entry node's own ingress address`() throws {
         let mesh = try Mesh()
         let entry = try Connections(mesh.fabric).entry(to: mesh.target(2))
         let route = try entry.route.get()
@@ -58,7 +58,7 @@ struct ConnectionsTests {
         )
     }
 
-    @Test func `AGT-29 a task leaves the round before it stops`() throws {
+    @Test func `AGT-29 a task leaves the rotation before it stops`() throws {
         var mesh = try Mesh()
         var turns = BalancerTurns()
         #expect(try mesh.fabric.reached(mesh.target(1), 1, &turns) == [mesh.tasks[0]])
@@ -67,12 +67,12 @@ struct ConnectionsTests {
             try mesh.fabric.reached(mesh.target(1), 3, &turns)
                 == [mesh.tasks[2], mesh.tasks[0], mesh.tasks[2]]
         )
-        // The last one that was served may be gone altogether.
+        // The most recently used task may no longer be in the rotation.
         mesh.fabric.out = [mesh.tasks[2]]
         #expect(try mesh.fabric.reached(mesh.target(1), 1, &turns) == [mesh.tasks[0]])
     }
 
-    @Test func `without a task the connection is refused, on a machine that is off it is lost`()
+    @Test func `a connection is refused without tasks and has no route to a down node`()
         throws
     {
         var mesh = try Mesh()
@@ -93,7 +93,7 @@ struct ConnectionsTests {
         )
     }
 
-    @Test func `the mesh does not reach across a cut`() throws {
+    @Test func `the routing mesh does not cross a partition`() throws {
         var mesh = try Mesh()
         mesh.fabric.cut = [(mesh.fabric.nodes[0], mesh.fabric.nodes[2])]
         var turns = BalancerTurns()
@@ -102,7 +102,7 @@ struct ConnectionsTests {
         )
     }
 
-    @Test func `ALC-40 a host-mode port answers on its own node only`() throws {
+    @Test func `ALC-40 a host-mode port responds only on its own node`() throws {
         var fabric = Fabric()
         let host = PortConfig(targetPort: 80, publishedPort: 8_080, publishMode: .host)
         let proxy = fabric.service("proxy", on: [], ports: [host])
@@ -118,7 +118,7 @@ struct ConnectionsTests {
         )
     }
 
-    @Test func `a port that is published for udp takes no connections`() throws {
+    @Test func `a port published for UDP refuses TCP connections`() throws {
         var fabric = Fabric()
         let udp = PortConfig(transport: .udp, targetPort: 53, publishedPort: 5_353)
         let dns = fabric.service("dns", on: [], ports: [udp])
@@ -130,7 +130,7 @@ struct ConnectionsTests {
     }
 
     @Test(arguments: ["web", "tasks.web"])
-    func `ALC-30 inside of a network a name reaches every task in turn`(name: String) throws {
+    func `ALC-30 a name within a network reaches every task in turn`(name: String) throws {
         var mesh = try Mesh()
         let other = mesh.fabric.service("other", on: [mesh.front])
         let asker = try mesh.fabric.task(of: other, 1, on: 1)
@@ -143,7 +143,7 @@ struct ConnectionsTests {
         #expect(route.way == (name == "web" ? .virtualIP : .direct))
     }
 
-    @Test func `an address reaches whoever has it on a common network`() throws {
+    @Test func `an address reaches its owner on a shared network`() throws {
         var mesh = try Mesh()
         let other = mesh.fabric.service("other", on: [mesh.front])
         let asker = try mesh.fabric.task(of: other, 1, on: 1)
@@ -169,7 +169,7 @@ struct ConnectionsTests {
         }
     }
 
-    @Test func `the turns are saved in order, and a service that is gone has none`() throws {
+    @Test func `forgetting a service clears its round-robin positions`() throws {
         let mesh = try Mesh()
         var turns = BalancerTurns()
         for node in 1...3 { _ = try mesh.fabric.reached(mesh.target(node), node, &turns) }

@@ -5,7 +5,8 @@ import SwarmStore
 import Testing
 
 struct EmbeddedDNSTests {
-    /// `api` with three tasks and `web` with one, both on `shop`; `lone` on another network.
+    /// Services `api` (three tasks) and `web` (one task) on the `shop` network, and `lone` on
+    /// another network.
     struct Shop {
         var fabric = Fabric()
         let shop: NetworkID
@@ -29,7 +30,7 @@ struct EmbeddedDNSTests {
         }
     }
 
-    @Test func `ALC-30 a service's name and its aliases stand for its virtual address`() throws {
+    @Test func `ALC-30 a service's name and aliases resolve to its VIP`() throws {
         let shop = try Shop()
         let address = try shop.fabric.virtualIP(of: shop.api, on: shop.shop)
         for name in ["shop_api", "api", "API", "Shop_Api", "api."] {
@@ -40,7 +41,7 @@ struct EmbeddedDNSTests {
         }
     }
 
-    @Test func `ALC-30 in mode dnsrr the name stands for every task`() throws {
+    @Test func `ALC-30 in dnsrr mode, the name resolves to every task`() throws {
         let shop = try Shop(mode: .dnsrr)
         let answer = try shop.fabric.answer("api", from: shop.web)
         #expect(answer.kind == .roundRobin)
@@ -51,7 +52,7 @@ struct EmbeddedDNSTests {
     }
 
     @Test(arguments: [EndpointSpec.Mode.vip, .dnsrr])
-    func `tasks.NAME stands for every task in either mode`(mode: EndpointSpec.Mode) throws {
+    func `tasks.NAME resolves to every task in both modes`(mode: EndpointSpec.Mode) throws {
         let shop = try Shop(mode: mode)
         let wanted = try shop.tasks.map { try shop.fabric.address(of: $0, on: shop.shop) }
         for name in ["tasks.shop_api", "tasks.api", "TASKS.Api"] {
@@ -61,7 +62,7 @@ struct EmbeddedDNSTests {
         }
     }
 
-    @Test func `a name may be followed by its network's`() throws {
+    @Test func `a name can be qualified with its network name`() throws {
         let shop = try Shop()
         let address = try shop.fabric.virtualIP(of: shop.api, on: shop.shop)
         #expect(try shop.fabric.addresses("api.shop_default", from: shop.web) == [address])
@@ -71,7 +72,7 @@ struct EmbeddedDNSTests {
         #expect(try shop.fabric.addresses("api.other", from: shop.web) == [])
     }
 
-    @Test func `LIF-50 a container answers to its whole name and to its short id`() throws {
+    @Test func `LIF-50 a container resolves by its full name and its short ID`() throws {
         let shop = try Shop()
         let task = try shop.fabric.store.task(shop.tasks[1]).orThrow()
         let address = try shop.fabric.address(of: task.id, on: shop.shop)
@@ -87,7 +88,7 @@ struct EmbeddedDNSTests {
         #expect(slot.note.contains(task.name))
     }
 
-    @Test func `an address is answered with the container's name and network`() throws {
+    @Test func `a reverse lookup returns the container's name and network`() throws {
         let shop = try Shop()
         let task = try shop.fabric.store.task(shop.tasks[0]).orThrow()
         let address = try shop.fabric.address(of: task.id, on: shop.shop)
@@ -98,7 +99,7 @@ struct EmbeddedDNSTests {
         #expect(try shop.fabric.answer(virtual, from: shop.web).kind == .unknown)
     }
 
-    @Test func `nothing is seen across networks`() throws {
+    @Test func `names do not resolve across networks`() throws {
         let shop = try Shop()
         let answer = try shop.fabric.answer("shop_api", from: shop.lone)
         #expect(answer.kind == .unknown)
@@ -106,7 +107,7 @@ struct EmbeddedDNSTests {
         #expect(answer.searched == [shop.other])
     }
 
-    @Test func `ALC-3 the ingress network has no names`() throws {
+    @Test func `ALC-3 the ingress network has no name resolution`() throws {
         var fabric = Fabric()
         let ports = [PortConfig(targetPort: 80, publishedPort: 8_010)]
         let one = fabric.service("one", on: [], ports: ports)
@@ -116,7 +117,7 @@ struct EmbeddedDNSTests {
         #expect(answer.searched == [])
     }
 
-    @Test func `ALC-23 networks of the nodes' own have no names of the swarm's`() throws {
+    @Test func `ALC-23 swarm names do not resolve on node-local networks`() throws {
         var fabric = Fabric()
         let local = fabric.network("local", driver: "bridge")
         let one = fabric.service("one", on: [local])
@@ -124,7 +125,7 @@ struct EmbeddedDNSTests {
         #expect(try fabric.answer("one", from: task).kind == .unknown)
     }
 
-    @Test func `AGT-29 a task that is told to stop has no name, and the last takes the service's`()
+    @Test func `AGT-29 a stopping task does not resolve, nor does a service with no tasks left`()
         throws
     {
         var shop = try Shop()
@@ -136,13 +137,13 @@ struct EmbeddedDNSTests {
         #expect(answer.note.contains("shop_api has no running, healthy task"))
     }
 
-    @Test func `what a node does not hear of has no name there`() throws {
+    @Test func `tasks behind a partition do not resolve`() throws {
         var shop = try Shop()
         shop.fabric.cut = [(shop.fabric.nodes[0], shop.fabric.nodes[2])]
         #expect(try shop.fabric.addresses("tasks.api", from: shop.web).count == 2)
     }
 
-    @Test func `one alias of two services stands for both`() throws {
+    @Test func `an alias shared by two services resolves to both`() throws {
         var shop = try Shop()
         let second = shop.fabric.service("shop_api2", on: [shop.shop], aliases: ["api"])
         try shop.fabric.task(of: second, 1, on: 1)
@@ -154,7 +155,7 @@ struct EmbeddedDNSTests {
         )
     }
 
-    @Test func `the networks are asked in the task's own order`() throws {
+    @Test func `searches networks in the task's attachment order`() throws {
         var fabric = Fabric()
         let networks = [fabric.network("b"), fabric.network("a")]
         let one = fabric.service("one", on: [networks[0]], aliases: ["db"])
@@ -169,7 +170,7 @@ struct EmbeddedDNSTests {
         )
     }
 
-    @Test func `a container's own hosts file comes first`() throws {
+    @Test func `a container's hosts file takes precedence`() throws {
         var fabric = Fabric()
         let network = fabric.network("net")
         let one = fabric.service("one", on: [network]) {
@@ -181,7 +182,7 @@ struct EmbeddedDNSTests {
         #expect(answer.records.map(\.address) == ["192.0.2.7"])
     }
 
-    @Test func `a host name of the service's is a name of each container`() throws {
+    @Test func `a service's hostname resolves to each of its containers`() throws {
         var fabric = Fabric()
         let network = fabric.network("net")
         let one = fabric.service("one", on: [network]) { $0.task.container.hostname = "broker" }
@@ -194,7 +195,7 @@ struct EmbeddedDNSTests {
         )
     }
 
-    @Test func `names outside of the swarm are not resolved, and it says that this is simulated`()
+    @Test func `external names do not resolve, with a note about the simulation`()
         throws
     {
         let shop = try Shop()
@@ -203,7 +204,7 @@ struct EmbeddedDNSTests {
         #expect(answer.note == "simulated: names outside of the swarm are not resolved")
     }
 
-    @Test func `only a running container can ask`() throws {
+    @Test func `only a running container can send queries`() throws {
         var shop = try Shop()
         let dead = try shop.fabric.task(of: shop.api, 4, on: 1, .failed)
         #expect(throws: EngineError.self) { try shop.fabric.answer("api", from: dead) }

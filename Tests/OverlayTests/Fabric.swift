@@ -3,16 +3,16 @@ import Overlay
 import SwarmModel
 import SwarmStore
 
-/// Machines, networks and tasks with addresses, put together by hand.
+/// A manually assembled set of nodes, networks and tasks with addresses.
 struct Fabric: OverlayState {
     var store: Store
     private var random = SeededGenerator(seed: 5)
     private(set) var nodes: [NodeID] = []
     private(set) var ingress: NetworkID
     var down: Set<NodeID> = []
-    /// Pairs of machines that do not hear of each other.
+    /// Pairs of nodes that cannot reach each other.
     var cut: [(NodeID, NodeID)] = []
-    /// Tasks that are out of the load balancers though they run.
+    /// Running tasks that were removed from the load balancers.
     var out: Set<TaskID> = []
     private var hosts = 10
 
@@ -58,7 +58,7 @@ struct Fabric: OverlayState {
     }
 }
 
-// MARK: - Building
+// MARK: - Setup
 
 extension Fabric {
     mutating func network(_ name: String, driver: String = "overlay") -> NetworkID {
@@ -68,7 +68,7 @@ extension Fabric {
         return network.id
     }
 
-    /// A service with a virtual address on each network, unless it is to have none.
+    /// Adds a service with a VIP on each network, unless its mode is dnsrr.
     mutating func service(
         _ name: String,
         on networks: [NetworkID],
@@ -99,7 +99,7 @@ extension Fabric {
         return "10.0.1.\(hosts)/24"
     }
 
-    /// A task in a slot on the node of that number (from 1), with an address on each network.
+    /// Adds a task to a slot on the given node (numbered from 1), with an address on each network.
     @discardableResult
     mutating func task(
         of id: ServiceID,
@@ -142,7 +142,7 @@ extension Fabric {
     mutating func remove(_ service: ServiceID) { store.remove(service) }
 }
 
-// MARK: - Looking
+// MARK: - Inspection
 
 extension Fabric {
     func answer(_ name: String, from task: TaskID) throws -> NameAnswer {
@@ -162,7 +162,7 @@ extension Fabric {
             .first { $0.network == network }.orThrow().address.withoutPrefix
     }
 
-    /// The tasks that so many connections in a row reach.
+    /// Returns the tasks that `count` consecutive connections reach.
     func reached(
         _ target: RequestTarget,
         _ count: Int,

@@ -6,7 +6,7 @@ import Testing
 
 typealias Bytes = NIOAsyncChannel<ByteBuffer, ByteBuffer>
 
-/// Connections as clients make them.
+/// A TCP client for tests.
 enum TestClient {
     static func connect(to port: UInt32) async throws -> Bytes {
         try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
@@ -21,7 +21,8 @@ enum TestClient {
             }
     }
 
-    /// Says a word and that this was all; gives what comes back until the other side has said all.
+    /// Sends a word, half-closes the connection, and returns the response up to the end of the
+    /// stream.
     static func ask(_ port: UInt32, _ word: String = "?") async throws -> String {
         try await connect(to: port).executeThenClose { input, output in
             try await output.write(ByteBuffer(string: word))
@@ -33,7 +34,7 @@ enum TestClient {
     }
 }
 
-/// Clients that ask again and again.
+/// Clients that send requests continuously.
 final class TestCrowd: Sendable {
     private let isOver = Mutex(false)
     private let port: UInt32
@@ -50,7 +51,7 @@ final class TestCrowd: Sendable {
         return answers
     }
 
-    /// Lets each have its last answer; gives all that there were.
+    /// Stops the clients after their current request and returns all responses.
     func end() async throws -> [String] {
         isOver.withLock { $0 = true }
         var answers: [String] = []
@@ -59,7 +60,8 @@ final class TestCrowd: Sendable {
     }
 }
 
-/// A replica that says its name once a client has said all, and then what the client said.
+/// A replica that waits for the client to finish sending, then responds with its name and the
+/// client's input.
 final class TestReplica: Sendable {
     let port: UInt32
     private let listener: any Channel
@@ -80,7 +82,9 @@ final class TestReplica: Sendable {
         self.port = UInt32(listener.localAddress?.port ?? 0)
     }
 
-    /// Takes no connections any more; those that there are go on.
+    /// Stops accepting connections.
+    ///
+    /// Existing connections stay open.
     func leave() async throws { try await listener.close() }
 }
 
@@ -106,7 +110,7 @@ private final class NamingHandler: ChannelInboundHandler {
     }
 }
 
-/// A balancer at a free port, and what it tells of that.
+/// A balancer on a free port, with the stream of that port's states.
 struct TestBalancer {
     let port: ListeningPort
     let balancer: PortBalancer
@@ -125,13 +129,14 @@ struct TestBalancer {
         balancer.follow(PortTable([port: backends]))
     }
 
-    /// Opens the port; returns when it is open.
+    /// Opens the port and waits until it is open.
     func open(_ backends: [PortTable.Backend]) async {
         follow(backends)
         for await state in states where state == .open { return }
     }
 
-    /// One that no connection takes for its own end meanwhile, as those above 32767 may be.
+    /// Returns a free port below the ephemeral range (above 32767), so that no outgoing connection
+    /// can take it.
     static func freePort() async throws -> UInt32 {
         for _ in 0..<100 {
             let port = UInt32.random(in: 20_000..<30_000)
@@ -144,7 +149,7 @@ struct TestBalancer {
     }
 }
 
-/// Sends every datagram back.
+/// Echoes every datagram.
 final class EchoHandler: ChannelInboundHandler {
     typealias InboundIn = AddressedEnvelope<ByteBuffer>
     typealias OutboundOut = AddressedEnvelope<ByteBuffer>

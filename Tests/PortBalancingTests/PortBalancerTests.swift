@@ -5,7 +5,7 @@ import PortBalancing
 import SwarmModel
 import Testing
 
-/// Published ports on this machine's loopback, with replicas that come and go.
+/// Tests published ports on the loopback interface while replicas are added and removed.
 @Suite(.timeLimit(.minutes(2))) struct PortBalancerTests {
     private func replicas(_ names: [String]) async throws -> [TestReplica] {
         var replicas: [TestReplica] = []
@@ -13,7 +13,7 @@ import Testing
         return replicas
     }
 
-    @Test func `each connection goes to the next in turn`() async throws {
+    @Test func `distributes connections round-robin`() async throws {
         let test = try await TestBalancer()
         await test.open(try await replicas(["a", "b", "c"]).map(\.backend))
         var answers = ""
@@ -22,7 +22,7 @@ import Testing
         await test.balancer.close()
     }
 
-    @Test func `who refuses is passed over`() async throws {
+    @Test func `skips a replica that refuses connections`() async throws {
         let test = try await TestBalancer()
         let three = try await replicas(["a", "b", "c"])
         try await three[1].leave()
@@ -33,7 +33,7 @@ import Testing
         await test.balancer.close()
     }
 
-    @Test func `a client waits for a replica that is on its way`() async throws {
+    @Test func `a client waits for a replica to become available`() async throws {
         let test = try await TestBalancer()
         await test.open([])
         async let answer = TestClient.ask(test.port.number, "!")
@@ -43,20 +43,21 @@ import Testing
         await test.balancer.close()
     }
 
-    @Test func `a client is sent away when nobody comes`() async throws {
+    @Test func `closes the connection if no replica becomes available in time`() async throws {
         let test = try await TestBalancer(patience: .milliseconds(100))
         await test.open([])
         #expect(try await TestClient.ask(test.port.number) == "")
         await test.balancer.close()
     }
 
-    @Test func `a connection outlives its replica's place in the table`() async throws {
+    @Test func `a connection survives its replica's removal from the table`() async throws {
         let test = try await TestBalancer()
         let two = try await replicas(["old", "new"])
         await test.open([two[0].backend])
         try await TestClient.connect(to: test.port.number).executeThenClose { input, output in
             try await output.write(ByteBuffer(string: "1"))
-            // It is with the old one once another client is.
+            // Once a later client has reached the old replica, the first connection must have
+            // reached it too.
             #expect(try await TestClient.ask(test.port.number, "") == "old")
             test.follow([two[1].backend])
             #expect(try await TestClient.ask(test.port.number, "") == "new")
@@ -70,7 +71,7 @@ import Testing
         await test.balancer.close()
     }
 
-    @Test func `a big transfer arrives whole in both directions`() async throws {
+    @Test func `a large transfer arrives intact in both directions`() async throws {
         let test = try await TestBalancer()
         await test.open([try await TestReplica("").backend])
         let word = String(repeating: "0123456789abcdef", count: 2 << 20)
@@ -78,7 +79,7 @@ import Testing
         await test.balancer.close()
     }
 
-    @Test func `a port that is taken names its holder, and is opened when it is free`()
+    @Test func `reports the holder of a port in use and opens the port once it is free`()
         async throws
     {
         let port = try await TestBalancer.freePort()
@@ -99,7 +100,7 @@ import Testing
         await test.balancer.close()
     }
 
-    @Test func `datagrams reach a replica, and their answers the client`() async throws {
+    @Test func `relays datagrams to a replica and its responses to the client`() async throws {
         let replica = try await DatagramBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .channelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
@@ -136,7 +137,7 @@ import Testing
         try await replica.close()
     }
 
-    @Test func `a port that is closed is free again at once`() async throws {
+    @Test func `a closed port can be reused immediately`() async throws {
         let test = try await TestBalancer()
         await test.open([try await TestReplica("a").backend])
         await test.balancer.close()
@@ -144,7 +145,7 @@ import Testing
         try await next.leave()
     }
 
-    /// Ten replicas are replaced one by one, the new one first, while clients ask all the time.
+    /// Ten replicas are replaced one by one, start-first, while clients send requests continuously.
     @Test func `a rolling update loses no request`() async throws {
         let test = try await TestBalancer()
         var current = try await replicas((1...10).map { "old\($0)" })

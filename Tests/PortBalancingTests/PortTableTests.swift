@@ -4,7 +4,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Who answers at which published port, decided from the cluster alone.
+/// Tests the mapping from published ports to replicas, which is derived from cluster state alone.
 @Suite struct PortTableTests {
     private var store: Store
     private var random = SeededGenerator(seed: 3)
@@ -23,7 +23,7 @@ import Testing
         return service
     }
 
-    /// A task whose port 80 is known at a port of this machine.
+    /// Adds a task whose port 80 is mapped to a local port.
     @discardableResult
     private mutating func task(
         of service: Service,
@@ -52,7 +52,7 @@ import Testing
         PortTable(store, endpoints: endpoints).backends[ListeningPort(number)]?.map(\.port)
     }
 
-    @Test mutating func `tasks that run and are to run take turns by their slots`() {
+    @Test mutating func `lists running tasks with desired state running, in slot order`() {
         let web = service("web", [PortConfig(targetPort: 80, publishedPort: 8_080)])
         task(of: web, 2, at: 1_002)
         task(of: web, 1, at: 1_001)
@@ -68,7 +68,7 @@ import Testing
         #expect(ports(8_081) == nil)
     }
 
-    @Test mutating func `ports of a node's own lead to its task, by the number it chose`() {
+    @Test mutating func `a host-mode port routes to its task under the assigned number`() {
         let port = PortConfig(targetPort: 80, publishMode: .host)
         let agent = service("agent", [port])
         let id = task(of: agent, 1, at: 1_001)
@@ -82,7 +82,7 @@ import Testing
         #expect(ports(32_768) == [1_001])
     }
 
-    @Test mutating func `another port of a replica is not taken for the published one`() {
+    @Test mutating func `does not route a published port to a replica's other port`() {
         let web = service("web", [PortConfig(targetPort: 443, publishedPort: 8_443)])
         task(of: web, 1, at: 1_001)
         #expect(ports(8_443) == [])

@@ -4,7 +4,7 @@ import Testing
 
 @testable import PortBalancing
 
-/// Two joined channels without sockets: who is read, and when.
+/// Tests flow control between two joined channels, without sockets.
 @Suite struct RelaySideTests {
     private final class ReadCounter: ChannelOutboundHandler {
         typealias OutboundIn = ByteBuffer
@@ -21,7 +21,7 @@ import Testing
         return (channel, side, reads)
     }
 
-    @Test func `nobody is read while the other side takes no more`() throws {
+    @Test func `stops reading while the other side is not writable`() throws {
         let (client, clientSide, clientReads) = try channel()
         let (backend, backendSide, _) = try channel()
         clientSide.join(backendSide)
@@ -35,7 +35,7 @@ import Testing
         #expect(clientReads.count == before + 1)
     }
 
-    @Test func `what comes before there is a backend is not lost`() throws {
+    @Test func `buffers data that arrives before the backend connects`() throws {
         let (client, clientSide, _) = try channel()
         try client.writeInbound(ByteBuffer(string: "early"))
         let (backend, backendSide, _) = try channel()

@@ -8,7 +8,9 @@ import SwarmModel
 import Testing
 
 @Suite(.timeLimit(.minutes(2))) struct AdoptionTests {
-    @Test func `the next run finds what runs and how the others ended`() async throws {
+    @Test func `a new runtime adopts running replicas and learns the others' exit codes`()
+        async throws
+    {
         let first = try await RuntimeKit()
         let long = first.replica("exec sleep 900")
         let short = first.replica("read line < \(first.scratch.path)/gate; exit 5", seed: 2)
@@ -16,7 +18,7 @@ import Testing
         let started = await first.start(long)
         await first.start(short)
         await first.runtime.leave()
-        // It ends while nobody is there.
+        // The replica exits while no runtime is attached.
         first.openGate()
 
         let second = try await RuntimeKit(after: first)
@@ -27,7 +29,7 @@ import Testing
         await second.runtime.removeEverything()
     }
 
-    @Test func `a shim that is killed takes its replica along`() async throws {
+    @Test func `killing a shim also kills its replica`() async throws {
         let kit = try await RuntimeKit()
         let replica = kit.replica("(setsid sleep 900 &); exec sleep 901")
         guard case .started(_, let pid, _) = await kit.start(replica) else {
@@ -47,12 +49,13 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `a recycled number is not killed`() async throws {
+    @Test func `does not kill a process that reused a recorded PID`() async throws {
         let first = try await RuntimeKit()
         let replica = first.replica("exec sleep 900")
         await first.start(replica)
         await first.runtime.removeEverything()
-        // A record as a power cut leaves it, whose process has this one's number now.
+        // Write a record as a power failure would leave it, with a PID that now belongs to this
+        // unrelated process.
         let stranger = try ChildProcess.start(
             ["sleep", "900"],
             environment: ["PATH": "/usr/bin:/bin"],
@@ -82,9 +85,10 @@ import Testing
         #expect(kill(stranger.id, 0) == 0)
     }
 
-    /// Whoever asks is killed at random moments: no replica is started twice, and in the end those
-    /// run that are to.
-    @Test func `fifty kills leave what was asked for`() async throws {
+    /// The runtime's caller is killed at random times.
+    ///
+    /// No replica may start twice, and the desired replicas must be running at the end.
+    @Test func `converges to the desired state after fifty kills`() async throws {
         let scratch = try ScratchFolder("kills")
         var generator = SeededGenerator(seed: 20)
         let tasks = (0..<10).map { _ in TaskID(using: &generator) }
@@ -100,7 +104,7 @@ import Testing
                 environment: ["PATH": "/usr/bin:/bin"],
                 streams: .init(input: nothing, output: nothing, errors: nothing)
             )
-            // From before it has read a record to when it has nothing left to do.
+            // The delay ranges from before the runner reads a record until after it has finished.
             usleep(UInt32(generator.next() % 80_000))
             runner.end()
         }

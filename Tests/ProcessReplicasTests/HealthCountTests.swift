@@ -11,7 +11,7 @@ import Testing
         return check
     }
 
-    @Test func `three failures in a row make it unwell, one success well`() throws {
+    @Test func `three consecutive failures mean unhealthy and one success means healthy`() throws {
         var count = try #require(HealthCount(check(), isWell: nil))
         #expect(count.words == ["/bin/sh", "-c", "true"])
         let answers = [false, false, true, false, false, false, false, true]
@@ -20,7 +20,7 @@ import Testing
         #expect(count.isWell == true)
     }
 
-    @Test func `who still comes up may fail, and is asked more often`() throws {
+    @Test func `the start period ignores failures and probes more often`() throws {
         let slow = check {
             $0.startPeriod = .seconds(30)
             $0.startInterval = .seconds(2)
@@ -33,19 +33,19 @@ import Testing
         let first = count.take(succeeded: true, after: .seconds(29))
         #expect(first)
         #expect(count.pause(after: .seconds(29)) == .seconds(10))
-        // It has been well once, so the period is over.
+        // The first success ended the start period.
         let second = count.take(succeeded: false, after: .seconds(29))
         #expect(second)
         #expect(count.isWell == false)
     }
 
-    @Test func `who is not to be asked is not`() {
+    @Test func `skips replicas that have no health check`() {
         #expect(HealthCount(nil, isWell: nil) == nil)
         #expect(HealthCount(HealthConfig(test: ["NONE"]), isWell: nil) == nil)
         #expect(HealthCount(HealthConfig(), isWell: nil) == nil)
     }
 
-    @Test func `limits are told to the kernel as runc tells them`() {
+    @Test func `writes cgroup limits as runc does`() {
         var resources = ResourceRequirements()
         #expect(ControlGroups.settings(resources) == [])
         let limits = ResourceLimits(nanoCPUs: 1_500_000_000, memoryBytes: 1 << 26, pids: 20)

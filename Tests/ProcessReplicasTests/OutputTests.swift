@@ -6,9 +6,9 @@ import SwarmModel
 import Testing
 
 @Suite(.timeLimit(.minutes(2))) struct OutputTests {
-    @Test func `a log is bounded, and followed across its new beginnings`() async throws {
+    @Test func `a log is bounded and can be followed across rotations`() async throws {
         let kit = try await RuntimeKit { $0.logLimit = 500_000 }
-        // Some megabytes, more than the log holds.
+        // Write a few megabytes, which is more than the log limit.
         let replica = kit.replica("read go < gate; seq 1 400000; exec sleep 900")
         kit.makeGate()
         await kit.start(replica)
@@ -37,7 +37,7 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `any bytes are taken, and a line without an end is cut`() async throws {
+    @Test func `accepts arbitrary bytes and splits overlong lines`() async throws {
         let kit = try await RuntimeKit()
         let script = #"""
             printf 'a\377\000b\n\n'
@@ -53,7 +53,7 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `who follows is told of the end when the replica is removed`() async throws {
+    @Test func `a followed log ends when the replica is removed`() async throws {
         let kit = try await RuntimeKit()
         let replica = kit.replica("echo one; exec sleep 900")
         await kit.start(replica)
@@ -61,7 +61,7 @@ import Testing
         var lines: [String] = []
         for await batch in stream {
             lines += batch.map(\.text)
-            // It is removed while its log is read.
+            // Remove the replica while its log is being read.
             Task { await kit.runtime.remove(replica.task) }
         }
         #expect(lines == ["one"])

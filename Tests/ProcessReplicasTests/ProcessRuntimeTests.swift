@@ -6,7 +6,7 @@ import SwarmModel
 import Testing
 
 @Suite(.timeLimit(.minutes(2))) struct ProcessRuntimeTests {
-    @Test func `a command runs, says what it says, and tells its exit code`() async throws {
+    @Test func `runs a command and reports its output and exit code`() async throws {
         let kit = try await RuntimeKit()
         let replica = kit.replica("echo out; echo bad >&2; printf half; exit 7")
         guard case .started(let id, let pid, _) = await kit.start(replica) else {
@@ -26,11 +26,11 @@ import Testing
         #expect(!FileManager.default.fileExists(atPath: kit.scratch.path + "/state"))
     }
 
-    @Test func `what cannot be started has docker's code and words`() async throws {
+    @Test func `a failed start has docker's exit code and error message`() async throws {
         let kit = try await RuntimeKit()
         let missing = kit.replica("") {
             $0.container.command = ["nosuch"]
-            // What is no folder is passed by.
+            // `PATH` entries that are not directories are skipped.
             $0.container.environment = ["PATH=/etc/passwd:/usr/bin:/bin"]
         }
         let words = #"exec: "nosuch": executable file not found in $PATH"#
@@ -48,11 +48,11 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `the stop signal ends it, and a kill what does not heed it`() async throws {
+    @Test func `sends the stop signal, then kills a replica that ignores it`() async throws {
         let kit = try await RuntimeKit()
         let polite = kit.replica("trap 'echo bye; exit 3' TERM; while :; do sleep 0.02; done")
         await kit.start(polite)
-        // The trap is set when the shell has come to the loop: its first child tells.
+        // The shell's first child shows that it has reached the loop, so the trap is set.
         await Processes.wait(for: 2, of: polite.task)
         #expect(await kit.stop(polite) == .ended(code: 3, error: ""))
         #expect(await kit.lines(of: polite) == ["bye"])
@@ -66,7 +66,7 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `no child survives its replica, whatever session it has fled to`() async throws {
+    @Test func `no child outlives its replica, even in another session`() async throws {
         let kit = try await RuntimeKit()
         let script = """
             (setsid sh -c "trap '' TERM HUP; sleep 900 & exec sleep 901" &)
@@ -82,7 +82,7 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `a replica that was never started ends at once`() async throws {
+    @Test func `a replica that was never started stops immediately`() async throws {
         let kit = try await RuntimeKit()
         let replica = kit.replica("sleep 900")
         await kit.runtime.bring(replica, to: .ready)
@@ -95,7 +95,7 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `each is reached at its own address and port`() async throws {
+    @Test func `each replica gets its own address and port`() async throws {
         let kit = try await RuntimeKit()
         var endpoints: Set<ReplicaReport.Endpoint> = []
         for seed in 1...3 as ClosedRange<UInt64> {
@@ -125,7 +125,7 @@ import Testing
     }
 
     @Test(arguments: ["$HOST", "0.0.0.0"])
-    func `who listens on its port is reached`(address: String) async throws {
+    func `a replica that listens on its port is reachable`(address: String) async throws {
         let kit = try await RuntimeKit()
         let server = #"""
             my $server = IO::Socket::INET->new(
@@ -149,7 +149,7 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `thirty start at once and end at once`() async throws {
+    @Test func `starts and stops thirty replicas concurrently`() async throws {
         let kit = try await RuntimeKit()
         let replicas = (1...30).map { kit.replica("exec sleep 900", seed: $0) }
         for replica in replicas { await kit.runtime.bring(replica, to: .running) }

@@ -7,16 +7,16 @@ import Replicas
 import SwarmModel
 import Synchronization
 
-/// A runtime with a folder of its own, what it has reported, and replicas for it.
+/// A runtime with its own directory, a record of its reports, and helpers that create replicas.
 final class RuntimeKit: Sendable {
     let scratch: ScratchFolder
     let runtime: ProcessRuntime
     let reports: ReportBook
-    /// No two kits have a task in common: processes are known by their tasks.
+    /// Keeps task IDs unique across kits, because processes are identified by their task.
     private let number: UInt64
     private static let numbers = Atomic<UInt64>(0)
 
-    /// Makes a runtime, on the folder of an earlier one if there is one.
+    /// Creates a runtime, reusing the directory of `earlier` if given.
     init(
         after earlier: RuntimeKit? = nil,
         _ change: (inout ProcessSettings) -> Void = { _ in }
@@ -36,7 +36,7 @@ final class RuntimeKit: Sendable {
         return settings
     }
 
-    /// A replica with a command for the shell.
+    /// Returns a replica that runs a shell script.
     func replica(
         _ script: String,
         seed: UInt64 = 1,
@@ -56,7 +56,7 @@ final class RuntimeKit: Sendable {
         return replica
     }
 
-    /// Starts it; what was reported then.
+    /// Starts the replica and returns the resulting event.
     @discardableResult
     func start(_ replica: Replica) async -> ReplicaReport.Event {
         await runtime.bring(replica, to: .running)
@@ -73,17 +73,17 @@ final class RuntimeKit: Sendable {
         return await reports.end(of: replica.task)
     }
 
-    /// Makes a pipe, `gate`, at which a replica's script can wait.
+    /// Creates a named pipe, `gate`, on which a replica's script can block.
     func makeGate() { mkfifo(scratch.path + "/gate", 0o600) }
 
-    /// Lets go on whoever reads at the gate, when it has come there.
+    /// Waits for a reader to open the gate, then unblocks it.
     func openGate() {
         let gate = open(scratch.path + "/gate", O_WRONLY | O_CLOEXEC)
         write(gate, "go\n", 3)
         close(gate)
     }
 
-    /// All that it has written.
+    /// Returns all log lines of the replica.
     func lines(of replica: Replica) async -> [String] {
         var lines: [String] = []
         for await batch in await runtime.lines(of: replica.task, follow: false, tail: nil) {
@@ -93,7 +93,7 @@ final class RuntimeKit: Sendable {
     }
 }
 
-/// What a runtime has reported, to be waited for.
+/// Collects a runtime's reports so that tests can wait for them.
 actor ReportBook {
     private var reports: [ReplicaReport] = []
     private var waiting: [Wish] = []
@@ -117,7 +117,7 @@ actor ReportBook {
         reports.filter { $0.task == task }.map(\.event)
     }
 
-    /// The first event that matches, be it long past or yet to come.
+    /// Returns the first matching event, waiting for it if necessary.
     func first(of task: TaskID, _ match: @escaping @Sendable (ReplicaReport.Event) -> Bool) async
         -> ReplicaReport.Event
     {
@@ -132,14 +132,16 @@ actor ReportBook {
     }
 }
 
-/// Processes of this machine.
+/// Finds processes on the local machine.
 enum Processes {
-    /// Waits until a task has so many: one that has just been started may not have come that far.
+    /// Waits until a task has `count` processes.
+    ///
+    /// A task that just started may not have spawned them all yet.
     static func wait(for count: Int, of task: TaskID) async {
         while of(task).count != count { try? await Task.sleep(for: .milliseconds(5)) }
     }
 
-    /// Those that a task's command and its children have become.
+    /// Returns the PIDs of a task's command and its children.
     static func of(_ task: TaskID) -> [Int32] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
         let mark = Data("SKEP_TASK=\(task)\0".utf8)

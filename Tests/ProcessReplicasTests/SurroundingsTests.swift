@@ -6,14 +6,14 @@ import Replicas
 import SwarmModel
 import Testing
 
-/// What a replica finds around it: secrets, volumes, a user, limits.
+/// Tests a replica's environment: secrets, volumes, user and limits.
 @Suite(.timeLimit(.minutes(2))) struct SurroundingsTests {
     private func secret(_ path: String, _ text: String) -> ReplicaFile {
         let target = FileTarget(name: path, uid: "0", gid: "0", mode: 0o440)
         return ReplicaFile(path: path, target: target, isSecret: true, data: Array(text.utf8))
     }
 
-    @Test func `secrets are files in memory, where they are expected, and gone with it`()
+    @Test func `secrets are in-memory files at their target paths, removed with the replica`()
         async throws
     {
         let kit = try await RuntimeKit()
@@ -33,7 +33,7 @@ import Testing
         #expect(place.hasSuffix("/\(replica.task)"))
         #expect(!FileManager.default.fileExists(atPath: place))
         #expect(!FileManager.default.fileExists(atPath: "/etc/web"))
-        // Nothing of it on the disk but what the replica itself has written.
+        // The secret is not on disk, except where the replica printed it to its log.
         let state = kit.scratch.path + "/state"
         let search = try await Command(["grep", "-rlI", "-D", "skip", "hush", state]).run()
         #expect(search.output == "\(state)/replicas/\(replica.task)/log\n")
@@ -62,7 +62,7 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `it runs as whom its service says, where that may be`() async throws {
+    @Test func `runs as the service's user where permitted`() async throws {
         let kit = try await RuntimeKit()
         let replica = kit.replica("id -u; id -g; echo $HOME; cat /run/secrets/db; pwd") {
             $0.container.user = "daemon"
@@ -88,7 +88,7 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `what nothing holds it to is said in its log`() async throws {
+    @Test func `logs the limits that cannot be enforced`() async throws {
         let kit = try await RuntimeKit { $0.cgroup = "" }
         let replica = kit.replica("ulimit -n; exit 0") {
             $0.resources.limits = ResourceLimits(nanoCPUs: 500_000_000, memoryBytes: 1 << 26)
@@ -102,7 +102,7 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `its health is told when it changes`() async throws {
+    @Test func `reports health changes`() async throws {
         let kit = try await RuntimeKit()
         let flag = kit.scratch.path + "/well"
         let replica = kit.replica("exec sleep 900") {
@@ -124,7 +124,7 @@ import Testing
         await kit.runtime.removeEverything()
     }
 
-    @Test func `a check that hangs is ended in its time`() async throws {
+    @Test func `kills a hanging health check at its timeout`() async throws {
         let kit = try await RuntimeKit()
         let replica = kit.replica("exec sleep 900") {
             $0.container.healthCheck = HealthConfig(

@@ -1,11 +1,11 @@
-/// An authority, another one, and certificates of both, made by `openssl`.
+/// Two certificate authorities and certificates from both, created with `openssl`.
 package struct CertificateAuthority: Sendable {
     package let folder: ScratchFolder
 
-    /// Makes `server` and `client` for `localhost`, `elsewhere` for another host, `late`, whose time is over, and
-    /// `stranger`, by the other authority.
+    /// Creates `server` and `client` for `localhost`, `elsewhere` for another host, the expired
+    /// `late`, and `stranger`, which the other authority signs.
     ///
-    /// - Throws: a ``ProgramFault`` with what openssl said.
+    /// - Throws: a ``ProgramFault`` with OpenSSL's error output.
     package init() async throws {
         folder = try ScratchFolder("tls")
         let script = """
@@ -33,6 +33,6 @@ package struct CertificateAuthority: Sendable {
         guard answer.code == 0 else { throw ProgramFault(answer.errors) }
     }
 
-    /// A certificate's file, or its key's: `client`, `client-key`.
+    /// Returns the path of a certificate or key, such as `client` or `client-key`.
     package func file(_ name: String) -> String { "\(folder.path)/\(name).pem" }
 }

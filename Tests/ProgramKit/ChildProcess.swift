@@ -1,21 +1,21 @@
 package import Glibc
 import Synchronization
 
-/// A program beside the tests, in a process group of its own.
+/// A child process of the tests, in its own process group.
 ///
-/// It inherits its three streams and nothing else of ours. `Foundation.Process` is not used, since a
-/// program that one thread starts can get there what another thread has just opened for its own:
-/// whoever waits for the end of such a pipe then waits for a program that it does not know.
+/// It inherits only its three standard streams. `Foundation.Process` is avoided because a child
+/// started by one thread can inherit a pipe that another thread just opened. A reader waiting for
+/// that pipe to close would then wait for an unrelated process.
 package struct ChildProcess: Sendable {
     package let id: pid_t
 
-    /// A process has no more than so many files open, unless it asks for more.
+    /// The default limit on a process's open files.
     private static let mostDescriptors: Int32 = 1_024
 
-    /// Held while a program starts, and while something is opened that none may inherit.
+    /// Held while spawning a process, and while opening descriptors that no child may inherit.
     private static let opening = Mutex(())
 
-    /// What a program reads and writes.
+    /// The standard streams of a process.
     package struct Streams: Sendable {
         package var input: Int32
         package var output: Int32
@@ -28,16 +28,16 @@ package struct ChildProcess: Sendable {
         }
     }
 
-    /// Starts a program that is looked for on the `PATH` of its own environment.
+    /// Starts a program, which is looked up on the `PATH` in `environment`.
     ///
     /// - Parameters:
     ///   - words: the program and its arguments.
-    ///   - environment: all of it.
-    ///   - directory: where it runs; ours if `nil`.
-    ///   - streams: stay open here.
-    /// - Returns: the program, which must be waited for.
-    /// - Throws: a ``ProgramFault`` when there is no process to be had. A program that is not there
-    ///   ends with 127.
+    ///   - environment: the complete environment.
+    ///   - directory: the working directory, or `nil` to inherit it.
+    ///   - streams: the standard streams, which stay open in the parent.
+    /// - Returns: the process, which the caller must wait for.
+    /// - Throws: a ``ProgramFault`` if the process cannot be created. A missing program exits with
+    ///   127.
     package static func start(
         _ words: [String],
         environment: [String: String],
@@ -78,7 +78,7 @@ package struct ChildProcess: Sendable {
         return ChildProcess(id: id)
     }
 
-    /// Opens what no program inherits unless it is given it.
+    /// Opens descriptors that children inherit only if they are passed explicitly.
     static func unshared(_ open: () -> [Int32]) -> [Int32] {
         opening.withLock { _ in
             let descriptors = open()
@@ -87,9 +87,9 @@ package struct ChildProcess: Sendable {
         }
     }
 
-    /// A pipe's ends, which no program inherits unless it is given one.
+    /// Returns the ends of a pipe, which children inherit only if they are passed explicitly.
     ///
-    /// - Throws: a ``ProgramFault`` if there is none to be had.
+    /// - Throws: a ``ProgramFault`` if the pipe cannot be created.
     package static func pipe() throws(ProgramFault) -> (reading: Int32, writing: Int32) {
         let ends = unshared {
             var ends: [Int32] = [-1, -1]
@@ -99,16 +99,18 @@ package struct ChildProcess: Sendable {
         return (ends[0], ends[1])
     }
 
-    /// Waits for its end; blocks, and is to be called once.
+    /// Blocks until the process exits.
     ///
-    /// - Returns: its exit code; 128 and the signal's number if one ended it.
+    /// Call it only once.
+    ///
+    /// - Returns: the exit code, or 128 plus the signal number if a signal ended the process.
     package func wait() -> Int32 {
         var status: Int32 = 0
         while waitpid(id, &status, 0) < 0, errno == EINTR {}
         return Self.exitCode(status)
     }
 
-    /// Ends it as if the power were cut, and waits for that; blocks.
+    /// Sends SIGKILL and blocks until the process exits.
     package func end() {
         kill(id, SIGKILL)
         _ = wait()
@@ -120,7 +122,7 @@ package struct ChildProcess: Sendable {
     }
 }
 
-/// Why a program was not run.
+/// An error that prevented a program from running.
 package struct ProgramFault: Error, CustomStringConvertible {
     package let description: String
     package init(_ description: String) { self.description = description }

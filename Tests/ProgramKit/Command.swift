@@ -1,14 +1,14 @@
 import Foundation
 
-/// A program that is run to its end, for what it says.
+/// A program that is run to completion to capture its output.
 package struct Command: Sendable {
-    /// The program, looked for on the `PATH` of the environment, and its arguments.
+    /// The program, which is looked up on the environment's `PATH`, and its arguments.
     package var words: [String]
-    /// All of it.
+    /// The complete environment.
     package var environment: [String: String]
-    /// Where it runs; where the tests do if `nil`.
+    /// The working directory, or `nil` to use that of the tests.
     package var directory: String?
-    /// It is ended after so many seconds, and answers 124 then.
+    /// The timeout in seconds, after which the program is terminated with exit code 124.
     package var patience: Int
 
     package init(
@@ -23,30 +23,30 @@ package struct Command: Sendable {
         self.patience = patience
     }
 
-    /// What a program said, and how it ended.
+    /// A program's output and exit code.
     package struct Answer: Sendable {
         package let output: String
         package let errors: String
         package let code: Int32
     }
 
-    /// Runs it while the caller's thread is free for others.
+    /// Runs the program without blocking the caller's thread.
     ///
-    /// - Throws: a ``ProgramFault`` if there is no process or no file for it.
+    /// - Throws: a ``ProgramFault`` if the process or its output file cannot be created.
     package func run() async throws -> Answer { try await OwnThread.run { try runHere() } }
 
-    /// The same, its errors among its output, as a terminal shows them.
+    /// Runs the program with stderr merged into stdout, as a terminal shows them.
     package func runMerged() async throws -> Answer {
         try await OwnThread.run { try runHere(mergesErrors: true) }
     }
 
-    /// Runs it; blocks the caller's thread.
+    /// Runs the program and blocks the caller's thread.
     ///
-    /// - Parameter mergesErrors: whether its errors are written where its output is.
-    /// - Returns: what it said.
-    /// - Throws: a ``ProgramFault`` if there is no process or no file for it.
+    /// - Parameter mergesErrors: whether to merge stderr into stdout.
+    /// - Returns: the output and exit code.
+    /// - Throws: a ``ProgramFault`` if the process or its output file cannot be created.
     package func runHere(mergesErrors: Bool = false) throws(ProgramFault) -> Answer {
-        // Files, not pipes: what the program leaves running may hold them open.
+        // Use files instead of pipes, because background processes may keep them open.
         let output = try OutputFile()
         let errors = mergesErrors ? output : try OutputFile()
         let nothing = open("/dev/null", O_RDONLY | O_CLOEXEC)
@@ -71,7 +71,7 @@ package struct Command: Sendable {
     }
 }
 
-/// A file without a name.
+/// An unlinked temporary file.
 private final class OutputFile {
     let descriptor: Int32
 

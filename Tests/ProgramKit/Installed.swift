@@ -1,19 +1,19 @@
 import Foundation
 
-/// What this machine has.
+/// Finds the programs that are installed on this machine.
 package enum Installed {
-    /// Where a program is; those of the system's own folders count, too.
+    /// Returns the path of a program on the `PATH` or in the system's `sbin` directories.
     package static func path(of name: String) -> String? {
         let places = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":")
         return (places.map(String.init) + ["/usr/sbin", "/sbin"]).map { "\($0)/\(name)" }
             .first { FileManager.default.isExecutableFile(atPath: $0) }
     }
 
-    /// skep: `SKEP_BINARY`, else the one that was built together with the tests.
+    /// The path of skep: `SKEP_BINARY` if set, otherwise the binary built with the tests.
     package static let skep =
         ProcessInfo.processInfo.environment["SKEP_BINARY"] ?? built("skep")
 
-    /// Where a program is that was built together with the tests.
+    /// Returns the path of a program that was built with the tests.
     package static func built(_ name: String) -> String {
         let products = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
             .deletingLastPathComponent()
@@ -23,7 +23,7 @@ package enum Installed {
             .appending(path: "../../.build/debug/\(name)").standardized.path
     }
 
-    /// Whether python3 finds docker-py.
+    /// Whether python3 can import docker-py.
     package static let hasDockerPy =
         (try? Command(["python3", "-c", "import docker"]).runHere())?.code == 0
 }

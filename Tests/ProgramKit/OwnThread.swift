@@ -1,8 +1,8 @@
 import Foundation
 
-/// Runs what blocks where it holds nobody else up.
+/// Runs blocking work on a dedicated thread so that it does not stall other tasks.
 package enum OwnThread {
-    /// - Throws: what the body throws.
+    /// - Throws: any error that `body` throws.
     package static func run<Value: Sendable>(
         _ body: @escaping @Sendable () throws -> Value
     ) async throws -> Value {

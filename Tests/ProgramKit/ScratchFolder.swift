@@ -1,12 +1,12 @@
 import Foundation
 
-/// A folder that is gone with its owner.
+/// A temporary directory that is removed when this object is released.
 package final class ScratchFolder: Sendable {
-    /// Short, since a socket's path must be.
+    /// The path, kept short because socket paths have a length limit.
     package let path: String
 
-    /// - Parameter purpose: a word of its name.
-    /// - Throws: a ``ProgramFault`` if it cannot be made.
+    /// - Parameter purpose: a word to include in the directory name.
+    /// - Throws: a ``ProgramFault`` if the directory cannot be created.
     package init(_ purpose: String) throws(ProgramFault) {
         var template = Array("/tmp/skep-\(purpose)-XXXXXX".utf8CString)
         guard let made = mkdtemp(&template) else { throw ProgramFault("no folder: \(errno)") }

@@ -3,7 +3,7 @@ import ProgramKit
 import Testing
 
 @Suite struct CommandTests {
-    @Test func `what a program says and how it ends is told`() async throws {
+    @Test func `captures a program's output and exit code`() async throws {
         let command = Command(["sh", "-c", "echo out; echo err >&2; exit 3"])
         let apart = try await command.run()
         #expect(apart.output == "out\n" && apart.errors == "err\n" && apart.code == 3)
@@ -15,22 +15,22 @@ import Testing
         #expect(try await Command(["sh", "-c", "kill -9 $$"]).run().code == 137)
     }
 
-    @Test func `a program that does not end is ended`() async throws {
+    @Test func `terminates a program that exceeds its timeout`() async throws {
         let answer = try await Command(["sh", "-c", "echo begun; sleep 1000"], patience: 1).run()
         #expect(answer.output == "begun\n" && answer.code == 124)
     }
 
-    @Test func `what a program leaves running holds nobody up`() async throws {
+    @Test func `does not wait for a program's background processes`() async throws {
         let answer = try await Command(["sh", "-c", "sleep 1000 & echo $!"]).run()
         let left = try #require(pid_t(answer.output.trimmingCharacters(in: .newlines)))
         #expect(kill(left, SIGKILL) == 0, "it had ended")
     }
 
-    @Test func `a program inherits nothing that another thread opens`() async throws {
+    @Test func `a program does not inherit descriptors that other threads open`() async throws {
         let open = try await withThrowingTaskGroup(of: [String].self) { group in
             for _ in 0..<200 {
                 group.addTask {
-                    // `ls` itself opens the folder that it lists.
+                    // `ls` opens one descriptor itself, for the directory that it lists.
                     let answer = try await Command(["ls", "/proc/self/fd"]).run()
                     return answer.output.split(separator: "\n").map(String.init)
                 }

@@ -3,7 +3,9 @@ import Testing
 
 @testable import DockerCommands
 
-/// The small texts that docker's columns are made of; what is expected is what docker printed.
+/// Tests the cell formatting of Docker's tables.
+///
+/// The expected values are Docker's real output.
 @Suite struct AnswerTextTests {
     private func port(
         _ published: UInt32,
@@ -13,7 +15,7 @@ import Testing
         PortConfig(transport: transport, targetPort: target, publishedPort: published)
     }
 
-    @Test func `neighbouring ports are put together as long as both sides go on`() {
+    @Test func `merges adjacent ports into a range while both sides are consecutive`() {
         let ports = [port(81, 81), port(80, 80), port(82, 80)]
         #expect(PublishedRanges.text(ports) == "*:80-81->80-81/tcp, *:82->80/tcp")
         let others = [
@@ -27,7 +29,7 @@ import Testing
         #expect(PublishedRanges.text([port(.max, .max), port(.max, .max)]).hasPrefix("*:"))
     }
 
-    @Test func `a container's ports stand in the order of those inside`() {
+    @Test func `sorts a container's ports by container port`() {
         let ports = [port(9300, 9201), port(9201, 9201), port(9200, 9200), port(53, 53, .udp)]
         #expect(
             ContainerPorts.text(ports, exposed: ["80/tcp"])
@@ -44,7 +46,7 @@ import Testing
         (8_589_934_592, "8GiB", "8.59GB"), (1_610_612_736, "1.5GiB", "1.61GB"),
         (73_250_000, "69.86MiB", "73.2MB"), (134_217_728, "128MiB", "134MB"),
     ])
-    func `sizes have so many digits and no zeros at their end`(
+    func `formats sizes with fixed precision and no trailing zeros`(
         bytes: Int64,
         binary: String,
         decimal: String
@@ -53,7 +55,7 @@ import Testing
         #expect(SizeText.decimal(bytes) == decimal)
     }
 
-    @Test func `columns are as wide as the lines beside one another need`() {
+    @Test func `sizes columns to fit each block of adjacent lines`() {
         #expect(
             Tabulated.text("a\tb\nlonger than ten\tc\n") == """
                 a                 b
@@ -61,7 +63,7 @@ import Testing
 
                 """
         )
-        // A line without the column parts it in two.
+        // A line without the column splits it into two blocks.
         #expect(
             Tabulated.text("longer than ten\tb\nx\na\tb") == """
                 longer than ten   b
@@ -77,7 +79,10 @@ import Testing
         ("docker.io/library/nginx:1.27", "nginx:1.27"), ("nginx", "nginx"),
         ("registry.example:5000/a/b:1", "registry.example:5000/a/b:1"), ("<none>", "<none>"),
     ])
-    func `an image is shown without what goes without saying`(image: String, shown: String) {
+    func `omits the default registry and the digest from an image name`(
+        image: String,
+        shown: String
+    ) {
         #expect(image.asShownImage == shown)
     }
 }

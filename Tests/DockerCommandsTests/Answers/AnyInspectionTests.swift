@@ -4,18 +4,18 @@ import Testing
 
 @testable import DockerCommands
 
-/// `docker inspect` finds things whatever they are.
+/// Tests that `docker inspect` finds objects of any type.
 @Suite struct AnyInspectionTests {
     private let cluster: ServedCluster
 
-    /// - Throws: what is wrong with the cluster's JSON.
+    /// - Throws: an error if the cluster's JSON is invalid.
     init() throws { cluster = try ServedCluster.shared.get() }
 
     private func answer(_ line: String) throws -> ShellRun.Outcome {
         try #require(try cluster.answer(Invocation(typed: line, words: 1)))
     }
 
-    @Test func `services, nodes and networks are found by name in one line`() throws {
+    @Test func `finds services, nodes and networks by name in one command`() throws {
         let answer = try answer("inspect --format '{{.ID}}' once node2")
         let service = try #require(cluster.engine.store.service(named: "once"))
         let node = try #require(cluster.engine.store.nodes.first { $0.displayName == "node2" })
@@ -23,7 +23,7 @@ import Testing
         #expect(try self.answer("inspect --format '{{.Driver}}' ingress").output == "overlay\n")
     }
 
-    @Test func `a container tells how it is, wherever it runs`() throws {
+    @Test func `reports the state of a container on any node`() throws {
         for task in cluster.engine.store.allTasks where task.state == .running {
             let id = try #require(task.status.container?.id)
             let format = "'{{.State.Status}} {{.Config.Image}} {{.Name}}'"
@@ -34,7 +34,7 @@ import Testing
         }
     }
 
-    /// Errors as docker words them.
+    /// The expected errors use Docker's wording.
     @Test(arguments: [
         ("nothing", "Error: No such object: nothing"),
         ("--type service nothing", "Error response from daemon: service nothing not found"),
@@ -46,12 +46,13 @@ import Testing
         ),
         ("--type plugin nothing", "Error response from daemon: plugin \"nothing\" not found"),
     ])
-    func `what is not there is missing by its kind`(words: String, error: String) throws {
+    func `reports a missing object with the error for its type`(words: String, error: String) throws
+    {
         let answer = try answer("inspect \(words)")
         #expect(answer == ShellRun.Outcome(output: "[]\n", errors: error + "\n", status: 1))
     }
 
-    @Test func `a kind that docker has not is refused with those it has`() throws {
+    @Test func `rejects an unknown type and lists the valid types`() throws {
         let answer = try answer("inspect --type foo nothing")
         #expect(
             answer.errors == "unknown type: \"foo\": must be one of \"config\", \"container\", "

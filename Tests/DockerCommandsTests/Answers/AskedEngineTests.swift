@@ -6,11 +6,12 @@ import Testing
 
 @testable import DockerCommands
 
-/// Whose engine is asked matters, and what it cannot answer.
+/// Tests how the output depends on which engine is queried, and the queries that an engine cannot
+/// serve.
 @Suite struct AskedEngineTests {
     private var engine: AskedEngine
 
-    /// - Throws: what is wrong with the cluster's JSON.
+    /// - Throws: an error if the cluster's JSON is invalid.
     init() throws { engine = try ServedCluster.shared.get().engine }
 
     private func answer(_ line: String) throws -> ShellRun.Outcome {
@@ -21,7 +22,7 @@ import Testing
         try #require(engine.store.nodes.first { $0.description.hostname == hostname }).id
     }
 
-    @Test mutating func `a worker tells of its own containers only`() throws {
+    @Test mutating func `a worker reports only its own containers`() throws {
         engine.node = try id(of: "node4")
         engine.machine = nil
         let refusal = "Error response from daemon: \(EngineError.notAManager.message)\n"
@@ -39,7 +40,7 @@ import Testing
         )
     }
 
-    @Test mutating func `without a leader nobody reads the swarm`() throws {
+    @Test mutating func `swarm reads fail without a leader`() throws {
         engine.snapshot.managers.leader = nil
         #expect(
             try answer("service ls").errors
@@ -49,7 +50,7 @@ import Testing
         #expect(try answer("node ls").errors.hasSuffix("context deadline exceeded\n"))
     }
 
-    @Test mutating func `containers are listed where no machine tells of them`() throws {
+    @Test mutating func `lists containers even without data from the node's machine`() throws {
         engine.machine = nil
         #expect(
             try answer("container ls --format '{{.Names}} {{.State}}' --filter name=shop_agent")
@@ -58,13 +59,13 @@ import Testing
         #expect(try answer("image ls --format '{{.Repository}}'").output.contains("nginx\n"))
     }
 
-    @Test mutating func `a real engine's own networks are not made up`() throws {
+    @Test mutating func `does not invent local networks for a real engine`() throws {
         engine.snapshot.source = .live(context: "prod")
         #expect(try answer("network ls --filter scope=local -q").output == "")
         #expect(try answer("network inspect bridge").status == 1)
     }
 
-    @Test mutating func `the unlock key is told once managers are locked`() throws {
+    @Test mutating func `prints the unlock key once autolock is enabled`() throws {
         var cluster = engine.store.cluster
         cluster.unlockKey = "SWMKEY-1-l49G5klPZ3mqeSUdKhGz/YvNDTuMc63F9YPQD+K60+M"
         engine.snapshot.store.update(cluster)
@@ -83,7 +84,7 @@ import Testing
         )
     }
 
-    @Test func `an object that is gone by now is missing`() throws {
+    @Test func `reports an object that was deleted after the lookup as missing`() throws {
         let line = Invocation(typed: "service inspect once")
         #expect(DockerAnswers.objects(for: line, by: engine).count == 1)
         let answer = try #require(DockerAnswers.answer(line, by: engine))
@@ -91,7 +92,7 @@ import Testing
         #expect(answer.errors == "Error: no such service: once\n")
     }
 
-    @Test mutating func `the beginning of an id must be one object's`() throws {
+    @Test mutating func `an ID prefix must be unambiguous`() throws {
         let known = try #require(engine.store.service(named: "once"))
         let digits = "\(known.id)"
         let other = try #require(ServiceID(digits.dropLast() + (digits.hasSuffix("0") ? "1" : "0")))
@@ -109,7 +110,7 @@ import Testing
     }
 
     @Test(.timeLimit(.minutes(1)))
-    mutating func `stars stand for any part of an image's name but a slash`() throws {
+    mutating func `an asterisk matches any part of an image name except a slash`() throws {
         let name = String(repeating: "a", count: 60)
         engine.machine?.images = [ImageInfo(reference: "shop/\(name):1")]
         let stars = String(repeating: "*a", count: 30)
@@ -121,13 +122,13 @@ import Testing
         }
     }
 
-    @Test func `a filter has a name and a value`() throws {
+    @Test func `a filter requires a name and a value`() throws {
         let answer = try answer("service ls --filter name")
         #expect(answer.errors.hasPrefix(#"invalid argument "name" for "-f, --filter" flag: bad"#))
         #expect(answer.status == 125)
     }
 
-    @Test func `what changes something is answered elsewhere`() {
+    @Test func `does not handle commands that change the cluster`() {
         for command in [["service", "create"], ["swarm", "leave"], ["stack", "deploy"], []] {
             let line = Invocation(command: command)
             #expect(!DockerAnswers.covers(line))

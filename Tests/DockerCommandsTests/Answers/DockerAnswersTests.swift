@@ -2,11 +2,11 @@ import Testing
 
 @testable import DockerCommands
 
-/// The same lines to docker, and to skep without it, on the same cluster.
+/// Compares the output of Docker and skep for the same commands on the same cluster.
 @Suite struct DockerAnswersTests {
     private let cluster: ServedCluster
 
-    /// - Throws: what is wrong with the cluster's JSON.
+    /// - Throws: an error if the cluster's JSON is invalid.
     init() throws { cluster = try ServedCluster.shared.get() }
 
     private func compare(_ real: RealOutput, words: Int = 2) throws {
@@ -19,32 +19,31 @@ import Testing
     }
 
     @Test(arguments: RealOutput.services + RealOutput.nodes + RealOutput.stacks)
-    func `services, tasks, nodes and stacks are listed as by docker`(real: RealOutput) throws {
+    func `lists services, tasks, nodes and stacks as docker does`(real: RealOutput) throws {
         try compare(real)
     }
 
     @Test(arguments: RealOutput.data + RealOutput.networks + RealOutput.containers)
-    func `what services use is listed as by docker`(real: RealOutput) throws {
+    func `lists the resources that services use as docker does`(real: RealOutput) throws {
         try compare(real)
     }
 
     @Test(arguments: RealOutput.inspectedServices + RealOutput.inspectedNodes)
-    func `services and nodes are inspected as by docker`(real: RealOutput) throws {
+    func `inspects services and nodes as docker does`(real: RealOutput) throws {
         try compare(real)
     }
 
     @Test(arguments: RealOutput.inspectedData + RealOutput.inspectedNetworks)
-    func `what services use is inspected as by docker`(real: RealOutput) throws {
+    func `inspects the resources that services use as docker does`(real: RealOutput) throws {
         try compare(real)
     }
 
     @Test(arguments: RealOutput.engine)
-    func `an engine tells of itself as to docker`(real: RealOutput) throws {
+    func `prints engine information as docker does`(real: RealOutput) throws {
         try compare(real, words: real.line.hasPrefix("swarm") ? 2 : 1)
     }
 
-    @Test func `the versions are this program's, and the engine says that it is simulated`() throws
-    {
+    @Test func `reports skep's version and marks the engine as simulated`() throws {
         let answer = try cluster.answer(Invocation(command: ["version"]))
         #expect(
             answer?.output == """

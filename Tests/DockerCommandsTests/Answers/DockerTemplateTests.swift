@@ -5,7 +5,8 @@ import Testing
 
 @testable import DockerCommands
 
-/// Docker's templates know more values than GoTemplate, and say the same where both know them.
+/// Docker's templates support more value types than GoTemplate, and must match it on the types that
+/// both support.
 @Suite struct DockerTemplateTests {
     private static let pieces = [
         "{{.A}}", "{{.B}}", "{{.N}}", "{{.M}}", " text ", "{{if .A}}", "{{if eq .N 3}}", "{{else}}",
@@ -44,7 +45,7 @@ import Testing
     }
 
     @Test(arguments: 0..<4 as Range<UInt64>)
-    func `templates of all kinds give what GoTemplate gives`(seed: UInt64) throws {
+    func `random templates produce the same output as GoTemplate`(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var compared = 0
         for _ in 0..<700 {

@@ -2,16 +2,16 @@ import Testing
 
 @testable import DockerCommands
 
-/// What docker 28.2.2 printed when it was asked for the ``ServedCluster``.
+/// The output of Docker 28.2.2 for a command run against the ``ServedCluster``.
 struct RealOutput: CustomTestStringConvertible {
-    /// The words behind `docker`, as they were typed.
+    /// The arguments after `docker`, as typed.
     let line: String
     let answer: ShellRun.Outcome
 
     /// - Parameters:
-    ///   - line: the words behind `docker`.
-    ///   - output: standard output without its last line end; `nil` = nothing.
-    ///   - errors: standard error without its last line end.
+    ///   - line: the arguments after `docker`.
+    ///   - output: stdout without its final newline, or `nil` if empty.
+    ///   - errors: stderr without its final newline.
     ///   - status: the exit code.
     init(_ line: String, output: String? = nil, errors: String? = nil, status: Int32 = 0) {
         self.line = line
@@ -33,7 +33,9 @@ extension Invocation {
         "-a": "all", "-l": "latest", "-n": "last", "-q": "quiet", "-s": "size",
     ]
 
-    /// Takes a line apart whose command has `words` words; single quotes hold spaces together.
+    /// Parses a line whose command name has `words` words.
+    ///
+    /// Single quotes group text that contains spaces.
     init(typed line: String, words: Int = 2) {
         var parts = [""]
         var isQuoted = false

@@ -5,15 +5,17 @@ import SwarmStore
 
 @testable import DockerCommands
 
-/// The cluster that docker was asked for: four nodes with a stack, a job, a service that fails, one
-/// that lacks a node, and a node that is drained.
+/// The cluster that Docker's output was recorded against.
+///
+/// It has four nodes, one of them drained, and runs a stack, a job, a failing service and a service
+/// with no suitable node.
 struct ServedCluster {
     let engine: AskedEngine
     private let nodes: [JSONValue]
     private var store: Store { engine.store }
     private var epoch: WallTime { engine.snapshot.epoch }
 
-    /// Made once, as every example is about the same one.
+    /// Created once, because all examples use the same cluster.
     static let shared = Result { try ServedCluster() }
 
     private init() throws {
@@ -108,7 +110,7 @@ struct ServedCluster {
         return machine
     }
 
-    /// An object as a session has it.
+    /// Returns an object's JSON as a session would provide it.
     private func json(of reference: ObjectReference) throws -> String? {
         func text(_ value: (some Encodable)?) throws -> String? {
             try value.map { try OrderedJSON.indented($0) }
@@ -131,7 +133,7 @@ struct ServedCluster {
         }
     }
 
-    /// Answers as whoever joins the parts has it answered.
+    /// Runs a command the way the production caller does, loading the objects that it needs first.
     func answer(_ line: Invocation) throws -> ShellRun.Outcome? {
         var texts: [ObjectReference: String] = [:]
         for reference in DockerAnswers.objects(for: line, by: engine) {

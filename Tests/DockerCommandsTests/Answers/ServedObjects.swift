@@ -1,4 +1,4 @@
-/// What a served cluster answered when docker was asked for the ``RealOutput``s.
+/// The API responses of the served cluster at the time the ``RealOutput``s were recorded.
 enum ServedObjects {
     /// `GET /swarm`.
     static let swarm = #"""
@@ -182,7 +182,7 @@ enum ServedObjects {
         "CompletedAt":"2026-12-20T14:15:32.260639321Z","Message":"update completed"}}]
         """#
 
-    /// `GET /networks`, without what each node has by itself.
+    /// `GET /networks`, without node-local networks.
     static let networks = #"""
         [{"Name":"ingress","Id":"qbptaime6pit2q5kcree6rm0a",
         "Created":"2026-12-20T14:15:14.059851488Z","Scope":"swarm","Driver":"overlay",

@@ -1,5 +1,5 @@
 extension ServedObjects {
-    /// `GET /tasks`, with as much of their specs as lists show.
+    /// `GET /tasks`, with only the spec fields that listings show.
     static let tasks = #"""
         [{"ID":"y2toqzhavp18zd08xjddywuh0","Version":{"Index":248},
         "CreatedAt":"2026-12-20T14:15:21.177827344Z",

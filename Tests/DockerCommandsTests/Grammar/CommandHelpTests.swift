@@ -6,7 +6,7 @@ struct CommandHelpTests {
     @Test(arguments: [
         ["docker", "ps", "--help"], ["docker", "help", "ps"], ["docker", "ps", "-h"],
     ])
-    func `help is laid out as docker's`(words: [String]) throws {
+    func `help uses docker's layout`(words: [String]) throws {
         let help = """
             Usage:  docker ps [OPTIONS]
 
@@ -28,7 +28,7 @@ struct CommandHelpTests {
         #expect(try DockerGrammar.read(words) == .help(help))
     }
 
-    @Test func `long texts go on below their beginning`() {
+    @Test func `wraps long descriptions with a hanging indent`() {
         let help = DockerGrammar.help(for: ["stack", "deploy"], width: 60) ?? ""
         #expect(
             help.contains(
@@ -42,7 +42,7 @@ struct CommandHelpTests {
         )
     }
 
-    @Test func `a group shows its commands`() throws {
+    @Test func `a group's help lists its commands`() throws {
         let help = """
             Usage:  docker config COMMAND
 
@@ -59,7 +59,7 @@ struct CommandHelpTests {
         #expect(try DockerGrammar.read(["docker", "config"]) == .help(help))
     }
 
-    /// One character is one column only as long as there are no others.
+    /// Counting characters as columns is valid only while the help text is ASCII.
     @Test func `every line of help fits its width`() throws {
         let table = CommandTable.docker
         for command in table.commands {
@@ -71,7 +71,7 @@ struct CommandHelpTests {
         #expect(table.commands.count { !$0.isGroup } > 60)
     }
 
-    @Test func `all of the description is understood`() {
+    @Test func `the whole command table parses correctly`() {
         for command in CommandTable.docker.commands {
             #expect(!command.summary.isEmpty && !command.summary.contains(" : "))
             for flag in command.flags {
@@ -81,7 +81,7 @@ struct CommandHelpTests {
         }
     }
 
-    @Test func `flags that docker takes without showing them are taken and not shown`() throws {
+    @Test func `accepts docker's hidden flags without listing them`() throws {
         let help = try #require(DockerGrammar.help(for: ["volume", "create"]))
         #expect(!help.contains("--name"))
         let line = ["docker", "volume", "create", "--name", "v1"]

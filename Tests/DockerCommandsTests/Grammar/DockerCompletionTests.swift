@@ -54,19 +54,19 @@ struct DockerCompletionTests {
         ("docker nothing ", []),
         ("ls ", []),
     ])
-    func `the last word of a line is completed`(line: String, candidates: [String]) {
+    func `completes the last word of a line`(line: String, candidates: [String]) {
         #expect(Self.complete(line) == candidates)
     }
 
     private static let manager = ["node.role==manager", "node.role==worker"]
 
-    @Test func `where nothing has a name, the flags are shown`() {
+    @Test func `suggests flags if the command takes no names`() {
         #expect(
             Self.complete("docker stack config ") == ["--compose-file", "--skip-interpolation"]
         )
     }
 
-    @Test func `each candidate says what it is`() {
+    @Test func `each candidate has a description`() {
         let names = DockerCompletion(of: "docker service rm we") { _, _ in
             [.init("web", summary: "3/3")]
         }

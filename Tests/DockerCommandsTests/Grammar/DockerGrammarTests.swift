@@ -26,7 +26,7 @@ struct DockerGrammarTests {
         "service create -tp 80:80 --name web img", "service create -p=80:80 --tty=1 --name web img",
         "service create -tp80:80 --name web -- img",
     ])
-    func `a flag may be written in several ways`(line: String) throws {
+    func `accepts every flag syntax`(line: String) throws {
         #expect(
             try Self.read(line)
                 == Invocation(
@@ -37,7 +37,7 @@ struct DockerGrammarTests {
         )
     }
 
-    @Test func `flags may follow arguments, but not where a program follows`() throws {
+    @Test func `flags can follow arguments unless a container command follows`() throws {
         let update = try Self.read("service update web --force --detach=false")
         #expect(update.arguments == ["web"])
         #expect(update.flags == ["force": ["true"], "detach": ["false"]])
@@ -60,7 +60,7 @@ struct DockerGrammarTests {
         ("stack down x", ["stack", "rm"]), ("service remove x", ["service", "rm"]),
         ("system info", ["info"]), ("-v", ["version"]),
     ])
-    func `a command has one name, whatever it is called by`(line: String, name: [String]) throws {
+    func `resolves aliases to the canonical command name`(line: String, name: [String]) throws {
         #expect(try Self.read(line).command == name)
     }
 
@@ -84,7 +84,7 @@ struct DockerGrammarTests {
         ),
         ("ps -n x", "\"x\" for \"-n, --last\"", "ParseInt", "invalid syntax"),
     ])
-    func `numbers and switches are checked`(
+    func `validates numbers and boolean flags`(
         line: String,
         place: String,
         function: String,
@@ -105,7 +105,7 @@ struct DockerGrammarTests {
         (".", "invalid duration \".\""), ("1.5.5s", "missing unit in duration \"1.5.5s\""),
         ("", "invalid duration \"\""), ("9999999h", "invalid duration \"9999999h\""),
     ])
-    func `durations are checked`(value: String, reason: String) {
+    func `validates durations`(value: String, reason: String) {
         let message = Self.failure("service create --update-delay=\(value) a")?.message
         let start = "invalid argument \"\(value)\" for \"--update-delay\" flag: time: "
         #expect(message?.hasPrefix(start + reason + "\n") == true)
@@ -115,7 +115,7 @@ struct DockerGrammarTests {
         ("0x10", "16"), ("0b11", "3"), ("017", "15"), ("0o17", "15"), ("1_000", "1000"), ("0", "0"),
         ("08", nil), ("0x", nil), ("1__0", nil), ("_1", nil), ("", nil), ("１", nil),
     ])
-    func `numbers are read as Go reads them`(typed: String, number: String?) {
+    func `parses numbers as Go does`(typed: String, number: String?) {
         let call = try? Self.read("service create --replicas=\(typed) a")
         #expect(call?.value("replicas") == number)
     }
@@ -215,7 +215,7 @@ struct DockerGrammarTests {
             """
         ),
     ])
-    func `what does not fit gets docker's answer`(line: String, status: Int32, message: String) {
+    func `invalid usage produces docker's error`(line: String, status: Int32, message: String) {
         #expect(Self.failure(line) == CommandFailure(message, status: status))
     }
 
@@ -231,7 +231,7 @@ struct DockerGrammarTests {
         ("compose up", "'docker stack deploy -c FILE STACK'"),
         ("service ls --nothing-like-it", nil),
     ])
-    func `it is said what was meant, if that is clear`(line: String, meant: String?) {
+    func `suggests the intended command if it is unambiguous`(line: String, meant: String?) {
         let message = Self.failure(line)?.message ?? ""
         let hint = message.split(separator: "\n").last.flatMap { last in
             last.hasPrefix("Did you mean ") ? String(last.dropFirst(13).dropLast()) : nil
@@ -240,13 +240,13 @@ struct DockerGrammarTests {
     }
 
     @Test(arguments: ["-H tcp://node:2375 ps", "--context other ps", "-D ps"])
-    func `no other cluster can be named`(line: String) {
+    func `rejects global flags such as --host and --context`(line: String) {
         let failure = Self.failure(line)
         #expect(failure?.status == 125)
         #expect(failure?.message.hasSuffix("docker works on the cluster that is open") == true)
     }
 
-    @Test func `a value that is checked later is refused in the same words`() throws {
+    @Test func `a value that is validated later is rejected in the same format`() throws {
         let call = try Self.read("service create --publish x a")
         let failure = DockerGrammar.refusal(
             of: "x",
@@ -266,9 +266,9 @@ struct DockerGrammarTests {
         #expect(failure.status == 125)
     }
 
-    /// Any line that the description allows, written in any way, is read as what it was made of.
+    /// Any line that the command table allows must parse back to its parts, in every syntax.
     @Test(arguments: UInt64(0)..<300)
-    func `a line made from the description is read back`(seed: UInt64) throws {
+    func `a line generated from the command table parses back`(seed: UInt64) throws {
         var chance = SeededGenerator(seed: seed)
         let commands = CommandTable.docker.commands.filter { !$0.isGroup }
         let command = try #require(commands.randomElement(using: &chance))

@@ -2,9 +2,9 @@ import Testing
 
 @testable import DockerCommands
 
-/// The docker lines that learners of Swarm write down, as they write them.
+/// Tests Docker commands exactly as Swarm learners write them in their notes.
 struct DockerNotesTests {
-    /// Hands every need of a line an answer, and keeps the docker lines that were asked for.
+    /// Runs a line with stubbed results and returns the Docker commands that it invoked.
     private static func calls(_ line: String) throws -> [DockerReading] {
         var run = ShellRun(try ShellScript.read(line))
         var readings: [DockerReading] = []
@@ -57,7 +57,7 @@ struct DockerNotesTests {
         docker node promote node5
         """.split(separator: "\n").map(String.init)
 
-    @Test(arguments: lines) func `a line of the notes is understood`(line: String) throws {
+    @Test(arguments: lines) func `parses each line from the notes`(line: String) throws {
         let readings = try Self.calls(line)
         #expect(readings.count == (line.contains("$(") ? 2 : 1))
         for reading in readings {
@@ -68,7 +68,7 @@ struct DockerNotesTests {
         }
     }
 
-    @Test func `the id of the newest container takes its place in the line`() throws {
+    @Test func `substitutes the ID of the newest container into the line`() throws {
         let line = "docker container rm -f $(docker container ls --last 1 -q)"
         #expect(
             try Self.calls(line) == [
@@ -89,7 +89,7 @@ struct DockerNotesTests {
         )
     }
 
-    @Test func `files that Compose joins are joined as those of a stack`() throws {
+    @Test func `treats docker-compose config as docker stack config`() throws {
         let line = "docker-compose -f a.yml -f b.yml --log-level ERROR config > stack.yml"
         #expect(
             try Self.calls(line) == [
@@ -103,7 +103,7 @@ struct DockerNotesTests {
         )
     }
 
-    /// What the notes get wrong, with docker's answer and what was meant.
+    /// Mistakes in the notes, each with Docker's error and the suggested correction.
     @Test(arguments: [
         (
             "docker service create -name timecheck --replicas 1 diamol/ch12-timecheck:1.0",
@@ -114,7 +114,7 @@ struct DockerNotesTests {
             "'docker network create --driver overlay test-12'"
         ),
     ])
-    func `a slip gets docker's answer and what was meant`(
+    func `a typo produces docker's error and a suggestion`(
         line: String,
         answer: String,
         meant: String
@@ -125,7 +125,7 @@ struct DockerNotesTests {
         #expect(failure?.status == 125)
     }
 
-    @Test func `a variable of the shell is refused by name`() {
+    @Test func `rejects a shell variable and names it in the error`() {
         let failure = #expect(throws: CommandFailure.self) {
             try Self.calls("docker swarm init --advertise-addr $ip")
         }

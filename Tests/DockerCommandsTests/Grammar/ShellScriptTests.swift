@@ -4,7 +4,9 @@ import Testing
 @testable import DockerCommands
 
 struct ShellScriptTests {
-    /// What a line asks for, one need a line; each program prints `printed`.
+    /// Returns a trace of the line's requests, one entry each.
+    ///
+    /// Every program prints `printed`.
     private static func trace(
         _ line: String,
         printed: String = "",
@@ -45,11 +47,11 @@ struct ShellScriptTests {
         ("", []),
         (" ; ", []),
     ])
-    func `a line is taken apart as sh does`(line: String, trace: [String]) throws {
+    func `splits a line as sh does`(line: String, trace: [String]) throws {
         #expect(try Self.trace(line) == trace)
     }
 
-    @Test func `a command after && runs only when the one before it succeeded`() throws {
+    @Test func `a command after && runs only if the previous command succeeded`() throws {
         let line = "docker a && docker b || docker c; docker d"
         let trace = try Self.trace(line, status: 1)
         #expect(trace == ["docker¦a", "docker¦c", "docker¦d", "status 1"])
@@ -61,12 +63,12 @@ struct ShellScriptTests {
         ("docker rm a$(docker ps -q)b", "docker¦rm¦aone¦twob"),
         ("docker rm $(docker ps -q | head -1)", "docker¦rm¦one"),
     ])
-    func `what an inner command prints takes its place`(line: String, last: String) throws {
+    func `substitutes the output of an inner command`(line: String, last: String) throws {
         let trace = try Self.trace(line, printed: "one\ntwo\n")
         #expect(trace.prefix(2) == ["docker¦ps¦-q", last])
     }
 
-    @Test func `an inner command that prints nothing leaves no word`() throws {
+    @Test func `an unquoted substitution with no output adds no argument`() throws {
         let line = "docker rm $(docker ps -q) \"$(docker ps -q)\""
         #expect(try Self.trace(line).last == "docker¦rm¦")
     }
@@ -86,12 +88,12 @@ struct ShellScriptTests {
         ("wc -l", "3\n"),
         ("grep web | wc -l", "2\n"),
     ])
-    func `the output is chosen from`(filter: String, chosen: String) throws {
+    func `filters the output through a pipe`(filter: String, chosen: String) throws {
         let trace = try Self.trace("docker ls | \(filter)", printed: "web\nweb2\nAPI+\n")
         #expect(trace == ["docker¦ls", chosen])
     }
 
-    @Test func `grep fails when it finds nothing`() throws {
+    @Test func `grep fails if no line matches`() throws {
         #expect(try Self.trace("docker ls | grep x") == ["docker¦ls", "status 1"])
     }
 
@@ -112,7 +114,7 @@ struct ShellScriptTests {
         ("docker a)", "a ) without its ("),
         (String(repeating: "$(", count: 10_000), "so many $(…) in each other"),
     ])
-    func `any other form of the shell is refused by name`(line: String, form: String) {
+    func `rejects unsupported shell syntax and names it in the error`(line: String, form: String) {
         let failure = #expect(throws: CommandFailure.self) { try ShellScript.read(line) }
         #expect(failure?.message.hasPrefix("\(form) cannot be used here") == true)
     }
@@ -126,12 +128,12 @@ struct ShellScriptTests {
         ("docker a &&", "there is no command beside &&"),
         ("docker a >", "there is no file name behind >"),
     ])
-    func `a line that is not whole says what it lacks`(line: String, message: String) {
+    func `reports the missing part of an incomplete line`(line: String, message: String) {
         let failure = #expect(throws: CommandFailure.self) { try ShellScript.read(line) }
         #expect(failure?.message == message)
     }
 
-    @Test func `only what nothing else reads is shown as it comes`() throws {
+    @Test func `streams output only if it is not piped, redirected or captured`() throws {
         func isShown(_ line: String) throws -> Bool? {
             guard case .run(let call) = ShellRun(try ShellScript.read(line)).next() else {
                 return nil
@@ -144,8 +146,8 @@ struct ShellScriptTests {
         #expect(try isShown("docker rm $(docker ps -q)") == false)
     }
 
-    /// Whatever is typed is answered, and what may follow goes on with it.
-    @Test(arguments: UInt64(0)..<200) func `no line is too odd`(seed: UInt64) throws {
+    /// Any input must produce a result or an error, and its completions must extend it.
+    @Test(arguments: UInt64(0)..<200) func `handles arbitrary input lines`(seed: UInt64) throws {
         var chance = SeededGenerator(seed: seed)
         let signs = [
             "docker ", "service ", "create ", "ls ", "--format=", "-", "'", "\"", "$(", ")", "|",

@@ -22,7 +22,7 @@ import Testing
         }
     }
 
-    /// `kind object name: field old → new, …`.
+    /// Formats each change as `kind object name: field old → new, …`.
     private func words(_ plan: CommandPlan) -> [String] {
         plan.changes.map { change in
             let fields = change.differences.map { "\($0.field) \($0.old) → \($0.new)" }
@@ -31,7 +31,7 @@ import Testing
         }
     }
 
-    // MARK: - What somebody is asked about
+    // MARK: - Changes to confirm
 
     @Test(arguments: [
         (
@@ -73,13 +73,13 @@ import Testing
         ),
         ("docker volume rm v1", ["remove volume v1: "]),
     ])
-    func `a plan says what becomes different`(line: String, expected: [String]) throws {
+    func `a plan lists the changes`(line: String, expected: [String]) throws {
         let found = words(try plan(line))
         #expect(found.count == expected.count)
         for (one, other) in zip(found, expected) { #expect(one.hasPrefix(other), "\(one)") }
     }
 
-    @Test func `a change that changes nothing has no fields`() throws {
+    @Test func `a no-op update lists no fields`() throws {
         #expect(words(try plan("docker service scale web=2")) == ["update service web: "])
     }
 
@@ -91,27 +91,27 @@ import Testing
         ("docker swarm leave --force", true), ("docker service scale web=0", false),
         ("docker node update --availability drain node2", false),
     ])
-    func `what is gone for good is marked`(line: String, isDestructive: Bool) throws {
+    func `marks irreversible removals as destructive`(line: String, isDestructive: Bool) throws {
         #expect(try plan(line).isDestructive == isDestructive)
     }
 
-    @Test func `docker waits for services unless it is told not to`() throws {
+    @Test func `docker waits for services unless --detach is given`() throws {
         #expect(try plan("docker service scale web=5").awaitsServices)
         #expect(try !plan("docker service scale -d web=5").awaitsServices)
         #expect(try plan("docker service create nginx").awaitsServices)
         #expect(try !plan("docker service rm web").awaitsServices)
     }
 
-    @Test func `lines that only show something have no plan`() throws {
+    @Test func `read-only commands have no plan`() throws {
         #expect(try !CommandPlan.isFor(TypedLine.read("docker swarm join-token worker")))
         #expect(try CommandPlan.isFor(TypedLine.read("docker swarm join-token --rotate worker")))
         #expect(try !CommandPlan.isFor(TypedLine.read("docker service ls")))
         #expect(try CommandPlan.isFor(TypedLine.read("docker service rm web")))
     }
 
-    // MARK: - What is asked for
+    // MARK: - Requests
 
-    @Test func `the registry is asked about images as docker asks`() throws {
+    @Test func `queries the registry for an image when docker would`() throws {
         func options(_ line: String) throws -> [Bool] {
             let options = try #require(try plan(line).steps.first).options
             return [options.resolvesImage, options.sendsRegistryAuth]
@@ -123,7 +123,7 @@ import Testing
         #expect(try options("docker service update --image x web") == [true, false])
     }
 
-    @Test func `an engine is asked about networks that the cluster does not list`() throws {
+    @Test func `queries the engine for networks that the cluster does not list`() throws {
         let line = try TypedLine.read(
             "docker service create --network n1 --network name=host nginx"
         )
@@ -139,20 +139,20 @@ import Testing
         #expect(command.createdService?.task.networks.map(\.target).contains(host) == true)
     }
 
-    @Test func `relative sources of mounts begin at the folder`() throws {
+    @Test func `resolves relative mount sources against the working directory`() throws {
         let line = "docker service create --mount type=bind,src=../conf/./a,dst=/a nginx"
         let spec = try #require(try plan(line).commands.first?.createdService)
         #expect(spec.task.container.mounts.map(\.source) == ["/srv/conf/a"])
     }
 
-    @Test func `a volume without a name gets one that is free`() throws {
+    @Test func `generates an unused name for an anonymous volume`() throws {
         let command = try #require(try plan("docker volume create").commands.first)
         let volume = try #require(command.createdVolume)
         #expect(volume.name.utf8.count == 64)
         #expect(volume.labels == ["com.docker.volume.anonymous": ""])
     }
 
-    @Test func `pruned volumes are those that no container has`() throws {
+    @Test func `prunes only volumes that no container uses`() throws {
         let all = try plan("docker volume prune -f --all")
         #expect(all.changes == [PlannedChange(.remove, "volume", "v1")])
         #expect(all.isDestructive)
@@ -178,12 +178,13 @@ import Testing
         ("docker swarm init --force-new-cluster --autolock", "--autolock"),
         ("docker swarm ca --rotate --ca-cert root.pem", "--ca-cert"),
     ])
-    func `what the cluster cannot be told is refused by name`(line: String, name: String) throws {
+    func `rejects unsupported flags and names them in the error`(line: String, name: String) throws
+    {
         let failure = try #require(try failure(line))
         #expect(failure.message.contains(name), "\(failure.message)")
     }
 
-    @Test func `objects are found by the beginning of their id, and not by two`() throws {
+    @Test func `finds objects by ID prefix and rejects an ambiguous prefix`() throws {
         var store = try ObjectExampleTests.cluster()
         let id = try #require(store.service(named: "web")).id
         let short = String(id.description.prefix(4))
@@ -195,7 +196,7 @@ import Testing
         #expect(steps.map(\.refusal) == [words])
     }
 
-    @Test func `a locked swarm's new key is told with advice`() throws {
+    @Test func `prints a locked swarm's new key with instructions`() throws {
         var store = try ObjectExampleTests.cluster()
         var cluster = store.cluster
         cluster.spec.locksManagers = true
@@ -221,9 +222,9 @@ import Testing
         )
     }
 
-    // MARK: - On the way
+    // MARK: - Execution
 
-    @Test func `a second change of a service has the version that the first has made`() throws {
+    @Test func `a second update of a service uses the version from the first`() throws {
         var store = try ObjectExampleTests.cluster()
         var run = CommandRun(try plan("docker service scale web=1 web=4", in: store), for: store)
         var versions: [UInt64] = []
@@ -242,11 +243,11 @@ import Testing
         #expect(run.output == "web scaled to 1\nweb scaled to 4\n")
     }
 
-    @Test func `what was thought about for a while is still done`() throws {
+    @Test func `applies a plan if only the service's status changed since planning`() throws {
         let store = try ObjectExampleTests.cluster()
         var run = CommandRun(try plan("docker service scale web=5", in: store), for: store)
         let id = try #require(store.service(named: "web")).id
-        // The swarm itself notes how an update goes, which makes a new version.
+        // The swarm records the update status itself, which increments the version.
         var later = store
         var service = try #require(later.service(id))
         service.updateStatus = UpdateStatus(state: .completed, message: "")
@@ -255,7 +256,7 @@ import Testing
         #expect(run.next(in: later)?.command?.updatedService?.1 == 2)
     }
 
-    @Test func `what somebody else has changed meanwhile is not overwritten`() throws {
+    @Test func `does not overwrite a concurrent change by another client`() throws {
         let store = try ObjectExampleTests.cluster()
         var run = CommandRun(try plan("docker service scale web=5", in: store), for: store)
         var later = store
@@ -278,7 +279,7 @@ import Testing
             "Error response from daemon: no\nError response from daemon: no\n"
         ),
     ])
-    func `refusals are told as docker tells them`(line: String, expected: String) throws {
+    func `reports errors as docker does`(line: String, expected: String) throws {
         let store = try ObjectExampleTests.cluster()
         var run = CommandRun(try plan(line, in: store), for: store)
         while run.next(in: store) != nil { run.refuse(EngineError(status: 500, message: "no")) }
@@ -287,7 +288,7 @@ import Testing
         #expect(run.status == 1)
     }
 
-    @Test func `warnings stand on standard error`() throws {
+    @Test func `prints warnings to stderr`() throws {
         let store = try ObjectExampleTests.cluster()
         var run = CommandRun(try plan("docker service create nginx", in: store), for: store)
         _ = run.next(in: store)

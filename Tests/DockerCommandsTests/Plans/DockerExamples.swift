@@ -1,8 +1,8 @@
-/// Lines, and what the docker program (28.2) makes of them on a cluster that it drives.
+/// Commands and the results of running them with Docker 28.2 against a cluster.
 ///
-/// Below each line stands how the stored spec differs from the one before, as a JSON merge patch; or
-/// `!` with docker's exit code and complaint; or `?` where the managers refuse it. What begins with
-/// two spaces goes on with the text before.
+/// Each command is followed by the change to the stored spec as a JSON merge patch, by `!` with
+/// Docker's exit code and error, or by `?` if the managers reject it. A line indented by two spaces
+/// continues the previous line.
 enum DockerExamples {
     /// The spec of `docker service create --name s nginx`.
     static let plainService = #"""
@@ -12,7 +12,7 @@ enum DockerExamples {
           "Mode":{"Replicated":{"Replicas":1}},"EndpointSpec":{"Mode":"vip"}}
         """#
 
-    /// Services that lines change, by how they were made.
+    /// The initial services for the update examples, with the commands that created them.
     static let starts = #"""
         $ plain docker service create --name s nginx
         {}
@@ -81,7 +81,7 @@ enum DockerExamples {
           "Mode":{"ReplicatedJob":{"MaxConcurrent":2,"TotalCompletions":2},"Replicated":null}}
         """#
 
-    /// What the objects are called that the lines name.
+    /// The IDs of the objects that the commands refer to.
     static let ids = [
         "network back": "laqvxbiergjp6l1p1q1oustwf",
         "network front": "5ne3id3b9btvjihnwxr6je5gw",

@@ -5,13 +5,13 @@ import Testing
 
 @testable import DockerCommands
 
-/// One line of a table with what came of it.
+/// One command from an example table, with its result.
 struct DockerExample: Sendable, CustomTestStringConvertible {
     enum Result: Hashable, Sendable {
-        /// How the spec then differs from the one before.
+        /// The difference between the new spec and the previous spec.
         case spec(JSONValue)
         case failure(CommandFailure)
-        /// Docker asks; the managers do not want it.
+        /// Docker sends the request, and the managers reject it.
         case managersRefuse
     }
 
@@ -20,7 +20,7 @@ struct DockerExample: Sendable, CustomTestStringConvertible {
 
     var testDescription: String { line }
 
-    /// Reads a table of ``DockerExamples``.
+    /// Parses a table of ``DockerExamples``.
     static func all(_ table: String) -> [DockerExample] {
         var texts: [String] = []
         for line in table.split(separator: "\n") {
@@ -46,7 +46,9 @@ struct DockerExample: Sendable, CustomTestStringConvertible {
 }
 
 extension JSONValue {
-    /// The value with a merge patch applied: members of `null` are taken away.
+    /// Returns the value with a merge patch applied.
+    ///
+    /// A `null` member in the patch removes that key.
     func patched(by patch: JSONValue) -> JSONValue {
         guard case .object(let changes) = patch else { return patch }
         var result = self
@@ -59,10 +61,11 @@ extension JSONValue {
         return result
     }
 
-    /// One line that is the same for values that say the same.
+    /// Returns a canonical one-line form, which is identical for equivalent values.
     func text() throws -> String { try OrderedJSON.compact(sorted) }
 
-    /// With the members of objects in order, and the lists too that docker gives in any order.
+    /// The value with object members sorted, and also the lists that Docker returns in arbitrary
+    /// order.
     private var sorted: JSONValue {
         switch self {
         case .object(let members):
@@ -83,7 +86,7 @@ extension JSONValue {
     }
 }
 
-/// The cluster and the machine that the examples were typed at.
+/// The cluster and client machine on which the examples were recorded.
 enum ExampleCluster {
     static let files: [String: String] = [
         "vars.env": "A=1\n# no\n\n  B=two words \nC\nMINE\n",
@@ -125,7 +128,7 @@ enum ExampleCluster {
         )
     }
 
-    /// What a line comes to, as the tables say it.
+    /// Returns the result of a command in the form that the tables use.
     static func result(
         of line: String,
         in store: Store

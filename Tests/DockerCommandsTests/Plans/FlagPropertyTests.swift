@@ -4,7 +4,7 @@ import Testing
 
 @testable import DockerCommands
 
-/// What holds for every value, tried with many.
+/// Property tests for flag parsing with many random values.
 @Suite struct FlagPropertyTests {
     private static func text(
         _ random: inout SeededGenerator,
@@ -19,7 +19,7 @@ import Testing
         )
     }
 
-    @Test func `quoted fields come back as they were`() throws {
+    @Test func `quoted fields survive a round trip`() throws {
         var random = SeededGenerator(seed: 1)
         for _ in 0..<500 {
             let fields = (0...Int.random(in: 0...3, using: &random)).map { _ in
@@ -31,7 +31,7 @@ import Testing
         }
     }
 
-    @Test func `quoted words come back as they were`() throws {
+    @Test func `quoted words survive a round trip`() throws {
         var random = SeededGenerator(seed: 2)
         for _ in 0..<500 {
             let words = (0...Int.random(in: 0...3, using: &random)).map { _ in
@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `a port means the same in its short and its long form`() throws {
+    @Test func `the short and long port syntaxes are equivalent`() throws {
         var random = SeededGenerator(seed: 3)
         for _ in 0..<300 {
             let transport = ["tcp", "udp", "sctp"].randomElement(using: &random) ?? "tcp"
@@ -61,8 +61,8 @@ import Testing
         }
     }
 
-    /// Nothing that somebody types may end the console.
-    @Test func `every text is read or refused`() {
+    /// No user input may crash the console.
+    @Test func `any text is either parsed or rejected`() {
         var random = SeededGenerator(seed: 4)
         let readers: [@Sendable (String) throws -> Any] = [
             { try PortFlag.read($0) }, { try MountFlag.read($0, in: "/") },
@@ -92,7 +92,7 @@ import Testing
         #expect(refused > 10_000)
     }
 
-    @Test func `sizes and cores have the values that they say`() throws {
+    @Test func `parses sizes and CPU counts`() throws {
         for (text, bytes) in [
             ("0", 0), ("1k", 1_024), ("1.5G", 1_610_612_736), ("3 mb", 3_145_728), ("7b", 7),
         ] {

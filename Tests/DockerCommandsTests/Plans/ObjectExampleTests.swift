@@ -5,14 +5,14 @@ import Testing
 
 @testable import DockerCommands
 
-/// Lines about objects other than services' specs, with all that docker prints.
+/// Tests commands other than service spec changes against Docker's complete output.
 @Suite struct ObjectExampleTests {
     struct Example: Sendable, CustomTestStringConvertible {
         var line: String
         var output = ""
         var errors = ""
         var status: Int32 = 0
-        /// What is then stored, without what is empty.
+        /// The stored object afterward, without empty fields.
         var stored: JSONValue?
         var testDescription: String { line }
     }
@@ -43,7 +43,7 @@ import Testing
     }()
 
     @Test(arguments: examples)
-    func `docker's words are the same`(example: Example) throws {
+    func `the output matches docker's`(example: Example) throws {
         let (run, failure) = try Self.run(example.line)
         #expect(run.output == example.output)
         #expect(run.errors + (failure.map { $0.message + "\n" } ?? "") == example.errors)
@@ -54,12 +54,12 @@ import Testing
         }
     }
 
-    @Test func `there are examples of every command`() {
+    @Test func `every command has an example`() {
         let commands = Set(Self.examples.compactMap { try? TypedLine.read($0.line).command })
         #expect(commands.count == 29)
     }
 
-    /// What a command would have stored, in an engine's form.
+    /// Returns the object that a command would store, in the Engine API format.
     private static func spec(in command: ClusterCommand?) throws -> JSONValue? {
         switch command {
         case .updateNode(_, _, let spec)?: return try JSONValue(encoding: spec)
@@ -67,7 +67,7 @@ import Testing
         case .createConfig(let spec)?: return try JSONValue(encoding: spec)
         case .createNetwork(let spec)?:
             var sent = spec
-            // An engine shows options without a value as empty ones.
+            // An engine returns options that have no value as empty strings.
             sent.driver.options = spec.driver.options.mapValues { $0.isEmpty ? "on" : $0 }
             return try JSONValue(encoding: sent)
         case .createSecret(let spec)?:
@@ -82,7 +82,7 @@ import Testing
         }
     }
 
-    /// Has a cluster do all that a line asks for.
+    /// Runs a command line against a cluster that accepts every request.
     static func run(_ line: String) throws -> (CommandRun, CommandFailure?) {
         let store = try cluster()
         let plan: CommandPlan
@@ -98,7 +98,7 @@ import Testing
         return (run, nil)
     }
 
-    /// The cluster at which the examples were typed, as far as they concern it.
+    /// Returns the relevant parts of the cluster on which the examples were recorded.
     static func cluster() throws -> Store {
         let ids = DockerExamples.objectIDs
         var random = SeededGenerator(seed: 1)
@@ -168,7 +168,7 @@ import Testing
 }
 
 extension JSONValue {
-    /// Without members that say nothing; `nil` if nothing is left.
+    /// The value without empty members, or `nil` if no members remain.
     fileprivate var withoutEmpty: JSONValue? {
         switch self {
         case .null, .bool(false), .number("0"), .string(""): return nil
@@ -176,7 +176,7 @@ extension JSONValue {
             return elements.isEmpty ? nil : .array(elements.map { $0.withoutEmpty ?? .object([]) })
         case .object(let members):
             let left = members.compactMap { member in
-                // The swarm's own way to hand out addresses goes without saying.
+                // The default IPAM driver counts as empty.
                 member.key == "Driver" && member.value == .string("default")
                     ? nil : member.value.withoutEmpty.map { Member(key: member.key, value: $0) }
             }

@@ -1,6 +1,6 @@
 extension DockerExamples {
-    /// Lines that change other objects: what is printed (`>`), complained (`!`), the exit code,
-    /// and what is then stored, without what is empty.
+    /// Commands that change other objects, each with its stdout (`>`), stderr (`!`), exit code and
+    /// the stored object without empty fields.
     static let objects = #"""
         $ docker service scale web=3 done=4
         > web scaled to 3
@@ -541,7 +541,7 @@ extension DockerExamples {
         = 1
         """#
 
-    /// Of the cluster at which ``objects`` were typed.
+    /// The IDs in the cluster on which ``objects`` was recorded.
     static let objectIDs = [
         "node1": "dhcbj6kbiqvk4u4jvfrk2hp29",
         "node2": "bsm6jgb5lc0zfm1pqpnccrlh3",

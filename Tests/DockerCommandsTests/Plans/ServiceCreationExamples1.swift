@@ -1,5 +1,5 @@
 extension DockerExamples {
-    /// New services, compared with ``plainService``.
+    /// Service creations, as differences from ``plainService``.
     static let serviceCreations1 = #"""
         $ docker service create --name s nginx
         {}

@@ -1,5 +1,5 @@
 extension DockerExamples {
-    /// New services, compared with ``plainService``.
+    /// Service creations, as differences from ``plainService``.
     static let serviceCreations2 = #"""
         $ docker service create --name s --restart-max-attempts -1 nginx
         ! 125 invalid argument "-1" for "--restart-max-attempts" flag: strconv.ParseUint:

@@ -15,7 +15,7 @@ import Testing
 
     private enum ExampleError: Error { case noSpec }
 
-    /// The usage that docker adds to a value that it cannot read.
+    /// Appends the usage text that Docker prints after an invalid flag value.
     private static func complaint(_ failure: CommandFailure, _ command: String) -> CommandFailure {
         guard failure.status == 125 else { return failure }
         let usage =
@@ -49,7 +49,7 @@ import Testing
     )
 
     @Test(arguments: creations)
-    func `a new service has the spec that docker gives it`(example: DockerExample) throws {
+    func `a new service gets the same spec as with docker`(example: DockerExample) throws {
         try check(
             example,
             "create",
@@ -76,7 +76,7 @@ import Testing
     }
 
     @Test(arguments: updates)
-    func `a changed service has the spec that docker gives it`(update: Update) throws {
+    func `an updated service gets the same spec as with docker`(update: Update) throws {
         let plain = try Self.spec(of: Self.plain)
         let start = try #require(
             DockerExample.all(DockerExamples.starts).first { $0.line.hasPrefix("\(update.start) ") }
@@ -91,7 +91,7 @@ import Testing
         try check(update.example, "update", before: before, in: store)
     }
 
-    @Test func `there are many examples`() {
+    @Test func `loads the example tables`() {
         #expect(Self.creations.count > 180)
         #expect(Self.updates.count > 130)
     }

@@ -1,5 +1,5 @@
 extension DockerExamples {
-    /// Changes of the service `full` of ``starts``.
+    /// Updates of the `full` service in ``starts``.
     static let updatesOfFull = #"""
         $ docker service update --replicas 5 s
         {"Mode":{"Replicated":{"Replicas":5}}}

@@ -1,5 +1,5 @@
 extension DockerExamples {
-    /// Changes of the service `unsorted` of ``starts``.
+    /// Updates of the `unsorted` service in ``starts``.
     static let updatesOfUnsorted = #"""
         $ docker service update --replicas 2 s
         {"TaskTemplate":{"ContainerSpec":{"Mounts":[{"Type":"volume","Source":"a",
@@ -20,7 +20,7 @@ extension DockerExamples {
           {"Type":"volume","Source":"z","Target":"/z"}]}}}
         """#
 
-    /// Changes of the service `global` of ``starts``.
+    /// Updates of the `global` service in ``starts``.
     static let updatesOfGlobal = #"""
         $ docker service update --replicas 2 s
         ! 1 replicas can only be used with replicated mode
@@ -30,7 +30,7 @@ extension DockerExamples {
         {"TaskTemplate":{"ForceUpdate":1}}
         """#
 
-    /// Changes of the service `job` of ``starts``.
+    /// Updates of the `job` service in ``starts``.
     static let updatesOfJob = #"""
         $ docker service update --replicas 3 s
         ! 1 replicas can only be used with replicated mode

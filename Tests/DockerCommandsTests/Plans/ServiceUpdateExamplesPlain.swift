@@ -1,5 +1,5 @@
 extension DockerExamples {
-    /// Changes of the service `plain` of ``starts``.
+    /// Updates of the `plain` service in ``starts``.
     static let updatesOfPlain = #"""
         $ docker service update --image nginx:1.27 s
         {"TaskTemplate":{"ContainerSpec":{"Image":"nginx:1.27"}}}

@@ -1,6 +1,6 @@
 @testable import DockerCommands
 
-/// The lines of the examples, as the grammar reads them.
+/// Parses example commands with the Docker grammar.
 enum TypedLine {
     static func read(_ line: String) throws(CommandFailure) -> Invocation {
         let words = (try? QuotedWords.read(line)) ?? []

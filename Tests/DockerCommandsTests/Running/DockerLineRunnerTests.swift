@@ -5,11 +5,11 @@ import Testing
 
 @testable import DockerCommands
 
-/// Whole lines, from what is typed to what is printed.
+/// Tests whole command lines, from input to output.
 @Suite struct DockerLineRunnerTests {
     private let cluster: StageCluster
 
-    /// - Throws: what is wrong with the cluster of the examples.
+    /// - Throws: an error if the example cluster is invalid.
     init() throws { cluster = StageCluster(try ObjectExampleTests.cluster()) }
 
     private func run(
@@ -23,7 +23,7 @@ import Testing
         return (pieces.map(\.text).joined(), status)
     }
 
-    @Test func `a stack is deployed from what a command before it prints`() async {
+    @Test func `deploys a stack from the output of the previous command`() async {
         let caller = StageCaller()
         let line =
             "docker compose -f a.yml config | docker stack deploy -c - shop && docker stack ls"
@@ -33,7 +33,7 @@ import Testing
         #expect(status == 0)
     }
 
-    @Test func `what the user does not want keeps the rest of the line from running`() async {
+    @Test func `declining a confirmation stops the rest of the line`() async {
         let caller = StageCaller(agrees: false)
         let (text, status) = await run(
             "docker stack deploy -c a.yml s && docker node ls",
@@ -43,7 +43,7 @@ import Testing
         #expect(status == 130)
     }
 
-    @Test func `several stacks are removed one after the other`() async {
+    @Test func `removes several stacks in order`() async {
         let caller = StageCaller()
         #expect(
             await run("docker stack rm a b | grep -c Removing", as: caller) == ("2\n", 0)
@@ -54,7 +54,7 @@ import Testing
         )
     }
 
-    @Test func `what a command complains of is a line of its own`() async {
+    @Test func `prints a command's error on its own line`() async {
         #expect(
             await run("echo a | wc -w; echo b") == ("wc: only -l can be used here\nb\n", 0)
         )
@@ -64,7 +64,7 @@ import Testing
         )
     }
 
-    @Test func `who is not told to wait is told how to look`() async {
+    @Test func `prints how to check progress unless --detach is given`() async {
         #expect(
             await run("docker service scale web=5").text == """
                 web scaled to 5
@@ -76,9 +76,9 @@ import Testing
         #expect(await run("docker service scale -d web=5").text == "web scaled to 5\n")
     }
 
-    @Test func `a change whose object was written anew meanwhile is sent once more`() async throws {
+    @Test func `retries a change once if its object was rewritten concurrently`() async throws {
         await cluster.refuseOnce(.outOfSequence) { store in
-            // As a new leader does, which looks at each node first.
+            // Simulate a new leader, which first rewrites each node's status.
             for var node in store.nodes where node.displayName == "node2" {
                 node.status.message = "seen"
                 store.put(node)
@@ -88,7 +88,7 @@ import Testing
         #expect(await cluster.commands.count == 2)
     }
 
-    @Test func `what was planned with a state that was behind is planned anew`() async throws {
+    @Test func `replans a change that was based on stale state`() async throws {
         await cluster.refuseOnce(.outOfSequence) { store in
             for var node in store.nodes where node.displayName == "node2" {
                 node.spec.labels["rack"] = "7"
@@ -104,7 +104,7 @@ import Testing
         #expect(spec.labels["rack"] == "7")
     }
 
-    @Test func `what somebody else did meanwhile is not done again`() async throws {
+    @Test func `does not retry over another client's conflicting change`() async throws {
         await cluster.refuseOnce(.outOfSequence) { store in
             for var service in store.services where service.name == "web" {
                 service.spec.mode = .replicated(replicas: 9)
@@ -116,7 +116,7 @@ import Testing
         #expect(status == 1)
     }
 
-    @Test func `what a line has changed in a real swarm is seen by its rest`() async {
+    @Test func `later commands in a line see its changes to a real swarm`() async {
         await cluster.beLate { store in
             for var service in store.services where service.name == "web" {
                 service.spec.mode = .replicated(replicas: 7)
@@ -128,7 +128,7 @@ import Testing
         #expect(text.hasSuffix("/7\n"))
     }
 
-    @Test func `a new token of a real swarm is told, not the one before`() async {
+    @Test func `prints the new token of a real swarm after a rotation`() async {
         await cluster.beLate { store in
             var cluster = store.cluster
             cluster.joinTokens = JoinTokens(worker: "SWMTKN-new", manager: "SWMTKN-manager")
@@ -137,7 +137,7 @@ import Testing
         #expect(await run("docker swarm join-token --rotate -q worker") == ("SWMTKN-new\n", 0))
     }
 
-    /// The cluster with another leader than the node that has the volume.
+    /// Returns the cluster with a leader other than the node that has the volume.
     private static func ledByNode2() throws -> StageCluster {
         var store = try ObjectExampleTests.cluster()
         for var node in store.nodes where node.displayName != "node3" {
@@ -148,7 +148,7 @@ import Testing
         return StageCluster(store)
     }
 
-    @Test func `the engine that lists volumes makes new ones`() async throws {
+    @Test func `creates volumes on the engine that lists them`() async throws {
         let cluster = try Self.ledByNode2()
         #expect(await run("docker volume ls -q", on: cluster) == ("", 0))
         #expect(await run("docker volume create v2", on: cluster) == ("v2\n", 0))
@@ -159,7 +159,7 @@ import Testing
         #expect(await cluster.store.node(volume.node)?.displayName == "node2")
     }
 
-    @Test func `volumes of a real swarm are those of the engine attached to`() async throws {
+    @Test func `a real swarm uses the volumes of the connected engine`() async throws {
         let cluster = try Self.ledByNode2()
         await cluster.beLate { _ in }
         #expect(await run("docker volume ls -q", on: cluster) == ("v1\n", 0))
@@ -167,7 +167,7 @@ import Testing
         #expect(text == "Deleted Volumes:\nv1\n\n")
     }
 
-    @Test func `paths begin where cd has led`() async {
+    @Test func `resolves paths relative to the directory set by cd`() async {
         let caller = StageCaller()
         #expect(await run("cd /tmp && pwd", as: caller) == ("/tmp\n", 0))
         #expect(await run("cd nowhere && pwd", as: caller).status == 1)
@@ -177,7 +177,7 @@ import Testing
         #expect(!absolute.contains("Paths begin"))
     }
 
-    @Test func `logs are followed only where they are shown as they come`() async {
+    @Test func `follows logs only if the output is streamed`() async {
         for line in ["logs -f web", "logs -f web | grep x", "logs -f web > x.log"] {
             _ = await run("docker service " + line)
         }
@@ -185,7 +185,7 @@ import Testing
     }
 
     @Test(arguments: ["nan", "inf", "1e300", "-1e300", "soon"])
-    func `a time that there is not is refused`(time: String) async {
+    func `rejects an invalid time`(time: String) async {
         let (text, status) = await run("docker service logs --since=\(time) web")
         #expect(text == "invalid value for a time: \(time)\n")
         #expect(status == 1)
@@ -196,7 +196,7 @@ import Testing
         ("docker network connect n1 c", "--network-add NETWORK"),
         ("docker network disconnect n1 c", "--network-rm NETWORK"),
     ])
-    func `what is for one machine is refused with what a swarm has`(
+    func `rejects single-host commands and suggests the swarm equivalent`(
         line: String,
         words: String
     ) async {
@@ -207,7 +207,7 @@ import Testing
     }
 
     @Test(arguments: ["docker swarm init", "docker swarm join --token x 10.0.0.1:2377"])
-    func `who begins a swarm in one is told that there is one`(line: String) async {
+    func `swarm init and join report that a swarm already exists`(line: String) async {
         let (text, status) = await run(line)
         #expect(text.contains("'docker node ls' shows"))
         #expect(status == 1)

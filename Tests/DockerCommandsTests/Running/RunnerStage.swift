@@ -6,26 +6,27 @@ import Synchronization
 
 @testable import DockerCommands
 
-/// A cluster that takes every command, and changes nothing but what it is told to.
+/// A fake cluster that accepts every command and changes only as the test instructs.
 actor StageCluster: ClusterSession {
     private(set) var store: Store
     private(set) var commands: [ClusterCommand] = []
     private(set) var logRequests: [LogRequest] = []
     private var obstacle: (error: EngineError, change: @Sendable (inout Store) -> Void)?
 
-    /// What a real engine's cluster becomes, and how often one has to look until it is seen.
+    /// A pending change of a real engine's cluster, and the number of reads until it becomes
+    /// visible.
     private var later: (looks: Int, change: @Sendable (inout Store) -> Void)?
     private var source = ClusterSource.simulated(name: "stage")
 
     init(_ store: Store) { self.store = store }
 
-    /// From now on it is a real engine, whose next change is seen late.
+    /// Makes the cluster act as a real engine whose next change becomes visible with a delay.
     func beLate(with change: @escaping @Sendable (inout Store) -> Void) {
         source = .live(context: "stage")
         later = (5, change)
     }
 
-    /// Refuses the next command, since something changes just before it comes.
+    /// Applies a change just before the next command, then rejects that command.
     func refuseOnce(_ error: EngineError, after change: @escaping @Sendable (inout Store) -> Void) {
         obstacle = (error, change)
     }
@@ -68,7 +69,7 @@ actor StageCluster: ClusterSession {
     func close() {}
 }
 
-/// Somebody who agrees to everything, or to nothing.
+/// A user who either accepts or declines every confirmation.
 final class StageCaller: DockerCaller {
     let agrees: Bool
     let width = 80
@@ -77,7 +78,7 @@ final class StageCaller: DockerCaller {
     init(agrees: Bool = true) { self.agrees = agrees }
 
     var folder: String { state.withLock { $0.folder } }
-    /// What was asked for besides commands to the cluster.
+    /// The requests made other than cluster commands.
     var notes: [String] { state.withLock { $0.notes } }
 
     private func note(_ text: String) { state.withLock { $0.notes.append(text) } }
