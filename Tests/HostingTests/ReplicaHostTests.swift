@@ -149,7 +149,7 @@ import Testing
         await bench.host.close()
     }
 
-    @Test func `a manual signal is delivered and does not stop the task by itself`() async throws {
+    @Test func `a manual signal is delivered without stopping the task`() async throws {
         let bench = try await Bench()
         _ = try await bench.host.perform(.createService(Self.spec(1, port: 8080)))
         await bench.wait("it runs") { await bench.runs(1, "web") }
