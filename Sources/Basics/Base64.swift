@@ -1,4 +1,4 @@
-/// Bytes as text in the standard alphabet, padded, as JSON carries them.
+/// Base64 with the standard alphabet and padding, as used in JSON.
 package enum Base64 {
     private static let alphabet = Array(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8
@@ -18,9 +18,9 @@ package enum Base64 {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// Reads padded or unpadded text of either alphabet; `nil` for anything else.
+    /// Decodes padded or unpadded text in the standard or URL-safe alphabet, or returns `nil`.
     ///
-    /// Line ends are skipped.
+    /// Line breaks are ignored.
     package static func decode(_ text: String) -> [UInt8]? {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(text.utf8.count / 4 * 3)

@@ -1,6 +1,7 @@
-/// An optional moment in the room of a moment, for what there are hundreds of thousands of.
+/// An optional `Moment` that takes no more memory than a `Moment`, for objects that exist by the
+/// hundred thousand.
 ///
-/// Saved as an optional is: an absent one leaves no trace.
+/// It encodes like an optional, so `nil` is omitted.
 @propertyWrapper @usableFromInline
 package struct CompactMoment: Hashable, Sendable {
     @usableFromInline var nanoseconds: Int64
@@ -34,14 +35,14 @@ extension CompactMoment: Codable {
 }
 
 extension KeyedDecodingContainer {
-    /// Reads a moment that may be absent.
+    /// Decodes an optional moment.
     package func decode(_ type: CompactMoment.Type, forKey key: Key) throws -> CompactMoment {
         CompactMoment(wrappedValue: try decodeIfPresent(Moment.self, forKey: key))
     }
 }
 
 extension KeyedEncodingContainer {
-    /// Writes a moment unless it is absent.
+    /// Encodes a moment, or omits the key if the moment is `nil`.
     package mutating func encode(_ moment: CompactMoment, forKey key: Key) throws {
         try encodeIfPresent(moment.wrappedValue, forKey: key)
     }

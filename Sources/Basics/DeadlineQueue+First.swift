@@ -1,10 +1,10 @@
 extension DeadlineQueue {
-    /// What comes up next, without taking it; `nil` when nothing waits.
+    /// The earliest entry, or `nil` if the queue is empty.
     @inlinable package var first: (moment: Moment, key: Key)? {
         heap.first.map { ($0.moment, $0.key) }
     }
 
-    /// Drops what comes up next.
+    /// Removes the earliest entry.
     @inlinable package mutating func dropFirst() {
         if let moment = next { _ = popDue(at: moment) }
     }

@@ -1,7 +1,7 @@
-/// What is to happen when, earliest first; equal moments in the order they were added.
+/// A priority queue of deadlines, earliest first, with ties in insertion order.
 ///
-/// A binary heap over plain values. Cancelling is lazy: the owner ignores a key that no longer
-/// means anything when it comes up.
+/// It is a binary heap of plain values. Cancellation is lazy: the owner ignores obsolete keys when
+/// they become due.
 @usableFromInline
 package struct DeadlineQueue<Key: Sendable>: Sendable {
     @usableFromInline
@@ -31,17 +31,17 @@ package struct DeadlineQueue<Key: Sendable>: Sendable {
     @inlinable package var isEmpty: Bool { heap.isEmpty }
     @inlinable package var count: Int { heap.count }
 
-    /// The earliest moment in the queue; `nil` when nothing waits.
+    /// The earliest deadline, or `nil` if the queue is empty.
     @inlinable package var next: Moment? { heap.first?.moment }
 
-    /// Everything that waits, in the order in which it will come up.
+    /// All entries, in the order in which they become due.
     ///
     /// O(n log n).
     package var pending: [(moment: Moment, key: Key)] {
         heap.sorted { $0.comesBefore($1) }.map { ($0.moment, $0.key) }
     }
 
-    /// Adds a key that comes up at `moment`.
+    /// Adds a key that is due at `moment`.
     ///
     /// O(log n).
     @inlinable package mutating func add(_ key: Key, at moment: Moment) {
@@ -56,7 +56,7 @@ package struct DeadlineQueue<Key: Sendable>: Sendable {
         }
     }
 
-    /// Takes the earliest key if its moment is not after `now`.
+    /// Removes and returns the earliest entry if it is due at or before `now`.
     @inlinable package mutating func popDue(at now: Moment) -> (moment: Moment, key: Key)? {
         guard let first = heap.first, first.moment <= now else { return nil }
         let last = heap.removeLast()

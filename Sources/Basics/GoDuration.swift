@@ -1,13 +1,13 @@
-/// Durations as Go, and so Docker, writes them: `1m30s`, `500ms`, `2h45m`.
+/// Durations in the format of Go and Docker: `1m30s`, `500ms`, `2h45m`.
 package enum GoDuration {
     private static let units: [String: UInt64] = [
         "ns": 1, "us": 1_000, "µs": 1_000, "μs": 1_000, "ms": 1_000_000, "s": 1_000_000_000,
         "m": 60_000_000_000, "h": 3_600_000_000_000,
     ]
 
-    /// Reads a duration; `nil` if the text is none.
+    /// Parses a duration, or returns `nil` if the text is invalid.
     ///
-    /// A bare `0` is allowed, other bare numbers are not.
+    /// Every number except `0` requires a unit.
     ///
     /// - Source: Go's `time.ParseDuration`.
     package static func parse(_ text: String) -> Duration? {
@@ -26,7 +26,7 @@ package enum GoDuration {
         return Int64(exactly: total).map { .nanoseconds($0) }
     }
 
-    /// One number with its unit, in nanoseconds.
+    /// Parses one number with its unit and returns nanoseconds.
     private static func part(_ rest: inout Substring) -> UInt64? {
         func digits() -> Substring {
             let digits = rest.prefix { ("0"..."9").contains($0) }
@@ -45,7 +45,7 @@ package enum GoDuration {
         guard let unit = units[String(name)], let value = whole.isEmpty ? 0 : UInt64(whole),
             value <= (1 << 63) / unit
         else { return nil }
-        // What has more digits than fit says nothing that a nanosecond would show.
+        // Further digits are below nanosecond precision.
         let shown = fraction.prefix(18)
         let scale = shown.reduce(1.0) { scale, _ in scale * 10 }
         let more = shown.isEmpty ? 0 : (Double(shown) ?? 0) * (Double(unit) / scale)
@@ -53,7 +53,7 @@ package enum GoDuration {
         return sum <= 1 << 63 ? sum : nil
     }
 
-    /// Prints a duration as Go does: `1m30s`, `1.5s`, `250ms`, `0s`.
+    /// Formats a duration like Go: `1m30s`, `1.5s`, `250ms`, `0s`.
     package static func format(_ duration: Duration) -> String {
         let nanoseconds = duration.nanoseconds
         let sign = nanoseconds < 0 ? "-" : ""

@@ -1,4 +1,4 @@
-/// Text as Go quotes it (`%q`).
+/// Quotes a string like Go's `%q`.
 package func goQuoted(_ text: String) -> String {
     var quoted = "\""
     for scalar in text.unicodeScalars {

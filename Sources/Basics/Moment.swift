@@ -1,9 +1,9 @@
-/// A point on the cluster's own time line, in nanoseconds since the cluster's epoch.
+/// A point in cluster time, in nanoseconds since the cluster's epoch.
 ///
-/// The core never reads a clock: time is an argument. The host maps moments to wall time.
+/// The core takes time as an argument and never reads a clock. The host maps moments to real time.
 @usableFromInline
 package struct Moment: Hashable, Comparable, Codable, Sendable {
-    /// Nanoseconds since the cluster's epoch; may be negative for times before it.
+    /// Nanoseconds since the cluster's epoch, negative for earlier times.
     @usableFromInline package let nanoseconds: Int64
 
     @inlinable package init(nanoseconds: Int64) { self.nanoseconds = nanoseconds }
@@ -41,7 +41,9 @@ package struct Moment: Hashable, Comparable, Codable, Sendable {
 }
 
 extension Duration {
-    /// The whole duration in nanoseconds, as the Engine API has it; saturates at the ends.
+    /// The duration in nanoseconds, as in the Engine API.
+    ///
+    /// Saturates on overflow.
     @inlinable package var nanoseconds: Int64 {
         let (seconds, attoseconds) = components
         let (product, overflow) = seconds.multipliedReportingOverflow(by: 1_000_000_000)

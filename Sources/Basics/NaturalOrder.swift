@@ -1,6 +1,6 @@
-/// Text in the order people expect: `web.2` before `web.10`, case ignored.
+/// Case-insensitive natural sort order, in which `web.2` comes before `web.10`.
 package enum NaturalOrder {
-    /// Whether one text comes before another.
+    /// Returns whether `left` sorts before `right`.
     package static func isLess(_ left: String, _ right: String) -> Bool {
         var left = left
         var right = right
@@ -31,7 +31,9 @@ package enum NaturalOrder {
         return (left.count - one) - (right.count - other)
     }
 
-    /// The digits from `index` on as a number; saturates, since no name needs more.
+    /// Parses the digits at `index`.
+    ///
+    /// The result saturates, which is sufficient for names.
     private static func number(in bytes: UnsafeBufferPointer<UInt8>, from index: inout Int)
         -> UInt64
     {

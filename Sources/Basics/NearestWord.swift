@@ -1,6 +1,6 @@
-/// Finds the word someone probably meant.
+/// Suggests the closest match for a misspelled word.
 package enum NearestWord {
-    /// The word that takes the fewest changes; `nil` if even that one is far off.
+    /// Returns the word with the smallest edit distance, or `nil` if no word is close enough.
     package static func nearest(to word: String, among words: [String]) -> String? {
         guard word.utf8.count <= 40 else { return nil }
         let limit = max(1, word.count / 3)
@@ -10,7 +10,7 @@ package enum NearestWord {
         return best.word
     }
 
-    /// Letters added, left out or replaced, and neighbours swapped.
+    /// The edit distance, counting insertions, deletions, substitutions and adjacent swaps.
     static func distance(_ one: String, _ other: String) -> Int {
         let (one, other) = (Array(one.lowercased()), Array(other.lowercased()))
         var before: [Int] = []

@@ -1,17 +1,19 @@
-/// What every kind of object identifier can do.
+/// The common interface of object IDs.
 ///
-/// An identifier is 25 characters of lower-case base 36, as the Engine API prints it. It is kept
-/// as one leading digit and two groups of twelve digits, so that any identifier of a real engine
-/// fits and the order of the values is the order of the texts.
+/// An ID is 25 lowercase base-36 characters, as in the Engine API. It is stored as one leading
+/// digit and two groups of twelve digits, so any ID from a real engine fits and IDs sort in the
+/// same order as their strings.
 ///
 /// - Source: OBJ-1.
 package protocol ObjectIdentity: Hashable, Comparable, Codable, Sendable, LosslessStringConvertible
 {
-    /// The value that all kinds of identifier share.
+    /// The underlying value, common to all ID types.
     var digits: Base36Digits { get }
-    /// Where to look for the object first; negative = nowhere.
+    /// The storage index to try first when looking up the object.
+    ///
+    /// Negative means no hint.
     var hint: Int32 { get }
-    /// Makes an identifier of this kind from a value.
+    /// Creates an ID from its underlying value.
     init(digits: Base36Digits)
 }
 
@@ -19,23 +21,23 @@ extension ObjectIdentity {
     package var hint: Int32 { -1 }
     package static func < (lhs: Self, rhs: Self) -> Bool { lhs.digits < rhs.digits }
 
-    /// Reads the 25 base-36 characters that ``description`` prints; `nil` for anything else.
+    /// Parses the 25 base-36 characters of ``description``, or returns `nil`.
     package init?(_ description: String) {
         guard let digits = Base36Digits(description) else { return nil }
         self.init(digits: digits)
     }
 
-    /// A fresh identifier from the World's own generator.
+    /// Creates a random ID from the `World`'s generator.
     package init(using generator: inout SeededGenerator) {
         self.init(digits: Base36Digits(using: &generator))
     }
 
     package var description: String { digits.description }
 
-    /// The first twelve characters, as lists show them.
+    /// The first twelve characters, as shown in lists.
     package var short: String { String(digits.description.prefix(12)) }
 
-    /// A number made of the digits, the same in every process: a seed for what belongs to the object.
+    /// A random seed for the object, derived from the ID and identical in every process.
     package var seed: UInt64 { digits.seed }
 
     package init(from decoder: any Decoder) throws {
@@ -62,7 +64,7 @@ package struct Base36Digits: Hashable, Comparable, Sendable, LosslessStringConve
     private let low: UInt64
     private let lead: UInt8
 
-    /// Twenty-five zeros: what no generator will ever give.
+    /// The all-zero ID, which is never generated.
     package static let zero = Base36Digits()
 
     private init() {
@@ -75,7 +77,7 @@ package struct Base36Digits: Hashable, Comparable, Sendable, LosslessStringConve
         low = generator.next() % Self.group
     }
 
-    /// A number made of the digits, the same in every process.
+    /// A number derived from the digits, identical in every process.
     package var seed: UInt64 { (high &* 0x9E37_79B9_7F4A_7C15) ^ low ^ (UInt64(lead) << 58) }
 
     package init?(_ description: String) {
@@ -99,7 +101,9 @@ package struct Base36Digits: Hashable, Comparable, Sendable, LosslessStringConve
         low = values[2]
     }
 
-    /// One of the groups tells identifiers apart well enough; all three would cost twice as much.
+    /// Hashes only one group, which is distinctive enough.
+    ///
+    /// Hashing all three would cost twice as much.
     package func hash(into hasher: inout Hasher) { hasher.combine(low) }
 
     package static func < (lhs: Self, rhs: Self) -> Bool {
@@ -138,15 +142,16 @@ package struct ServiceID: ObjectIdentity {
     package let digits: Base36Digits
     package init(digits: Base36Digits) { self.digits = digits }
 
-    /// Stands for no service, in tasks that have none; no service ever has it.
+    /// A placeholder for tasks that have no service.
+    ///
+    /// No real service has this ID.
     package static let none = ServiceID(digits: .zero)
 }
 
 /// Identifies a task.
 ///
-/// It may remember where the store keeps the task, so that whoever noted the identifier finds the
-/// task again without a search. A hint that is wrong costs the search and changes nothing: it
-/// counts for nothing in comparisons, and is not saved.
+/// The ID can carry a hint of the task's index in the store, which avoids a search. A wrong hint
+/// only causes the search. Hints are ignored in comparisons and are not saved.
 package struct TaskID: ObjectIdentity {
     package let digits: Base36Digits
     package let hint: Int32

@@ -1,26 +1,26 @@
-/// Where objects are kept, by their identifiers: numbers only, in small shards that copies share.
+/// Maps object IDs to storage indexes, using small shards of integers that copies share.
 ///
-/// An open-addressing table that grows one shard at a time, so that neither a copy nor the change
-/// after it costs more than a walk over the list of shards. It keeps half a hash and a place for
-/// each object; whether the object there is the right one is asked of the owner. Nothing ever
-/// walks it, so that its order matters to nobody.
+/// This open-addressing table grows one shard at a time, so a copy and the first mutation after it
+/// cost at most one pass over the list of shards. Each cell holds half a hash and an index, and the
+/// owner confirms that the object at the index matches. The table is never iterated, so its order
+/// is irrelevant.
 package struct ObjectIndex: Sendable {
-    /// Objects a shard has on the average when one more is made.
+    /// The average number of objects per shard at which a shard is added.
     private static let averageLoad = 96
 
     private var shards = [Shard(cellCount: 16)]
-    /// Shards before this one are split already in this round.
+    /// Shards before this index have already been split in this round.
     private var nextSplit = 0
-    /// How many shards there were when this round began, less one; a power of two less one.
+    /// The shard count at the start of this round (a power of two), minus one.
     private var roundMask: UInt64 = 0
     package private(set) var count = 0
 
     package init() {}
 
-    /// The place of an object; `nil` if there is none with that identifier.
+    /// Returns the index of the object with the given ID, or `nil` if there is none.
     ///
-    /// `isRight` tells whether the object at a place has the identifier; it is nearly always asked
-    /// once at most.
+    /// `isRight` returns whether the object at an index has the ID. It is rarely called more than
+    /// once.
     package func place(of id: Base36Digits, isRight: (Int) -> Bool) -> Int? {
         let hash = Self.hash(of: id)
         return shards[shard(of: hash)].cells.withUnsafeBufferPointer { cells in
@@ -35,7 +35,7 @@ package struct ObjectIndex: Sendable {
         }
     }
 
-    /// Notes where an object is; it must not be known yet.
+    /// Records the index of an object, which must not be in the table yet.
     package mutating func add(_ id: Base36Digits, at place: Int) {
         count += 1
         if count > shards.count * Self.averageLoad { split() }
@@ -43,27 +43,29 @@ package struct ObjectIndex: Sendable {
         shards[shard(of: hash)].insert(Self.cell(hash, place))
     }
 
-    /// Forgets an object that is known to be at a place.
+    /// Removes the entry of the object at the given index.
     package mutating func remove(_ id: Base36Digits, at place: Int) {
         let hash = Self.hash(of: id)
         if shards[shard(of: hash)].remove(Self.cell(hash, place)) { count -= 1 }
     }
 
-    /// Identifiers are random already, but tests make some that are not.
+    /// IDs are normally random already, but some IDs in tests are not.
     private static func hash(of id: Base36Digits) -> UInt64 { id.seed &* 0x9E37_79B9_7F4A_7C15 }
 
     private static func cell(_ hash: UInt64, _ place: Int) -> UInt64 {
         hash & ~0xFFFF_FFFF | UInt64(place + 1)
     }
 
-    /// The lowest bits of the half that is kept choose the shard, higher ones the cell in it.
+    /// The low bits of the stored half of the hash select the shard.
+    ///
+    /// Higher bits select the cell.
     private func shard(of hash: UInt64) -> Int {
         let half = hash >> 32
         let index = Int(half & roundMask)
         return index < nextSplit ? Int(half & ((roundMask << 1) | 1)) : index
     }
 
-    /// Makes one more shard, from half of the next one in turn.
+    /// Adds a shard by splitting the next shard of this round.
     private mutating func split() {
         let last = shards.count
         let old = shards[nextSplit].cells
@@ -80,7 +82,10 @@ package struct ObjectIndex: Sendable {
     }
 }
 
-/// One shard: cells of half a hash and, below it, a place plus one; 0 = empty.
+/// A shard of the index.
+///
+/// Each cell holds half a hash in its high bits and the index plus one in its low bits. Zero means
+/// empty.
 private struct Shard: Sendable {
     private(set) var cells: [UInt64]
     private var count = 0
@@ -110,9 +115,9 @@ private struct Shard: Sendable {
         for cell in old where cell != 0 { put(cell) }
     }
 
-    /// Empties a cell and moves up what could no longer be found behind it.
+    /// Clears a cell and shifts back the later cells that the gap would make unreachable.
     ///
-    /// - Returns: whether there was such a cell.
+    /// - Returns: Whether the cell was found.
     mutating func remove(_ cell: UInt64) -> Bool {
         let mask = cells.count - 1
         var hole = Self.home(of: cell, mask: mask)

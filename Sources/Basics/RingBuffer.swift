@@ -3,9 +3,9 @@
 package struct RingBuffer<Element: Sendable>: Sendable {
     @usableFromInline var storage: [Element] = []
     @usableFromInline var head = 0
-    /// The most elements it holds; at least one.
+    /// The maximum number of elements, at least 1.
     package let capacity: Int
-    /// How many elements were dropped since the start.
+    /// The total number of elements dropped.
     package private(set) var dropped = 0
 
     package init(capacity: Int) { self.capacity = max(1, capacity) }

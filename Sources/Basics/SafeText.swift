@@ -1,17 +1,17 @@
-/// Text from outside, fit to be shown.
+/// Untrusted text that has been sanitized for display.
 ///
-/// Holds no control character, no bidirectional override and nothing invisible, so that it can
-/// neither move the cursor nor dress up as other text. It is the only text that reaches a cell.
+/// It contains no control characters, bidirectional overrides or invisible characters, so it cannot
+/// move the cursor or spoof other text. Only `SafeText` can be written to a screen cell.
 ///
-/// Tabs become spaces up to the next multiple of eight characters, line ends inside become one
-/// space and at the end go away, a mark without a base gets a dotted circle to stand on.
+/// Tabs expand to the next multiple of eight characters. Interior line breaks become one space, and
+/// trailing line breaks are removed. A combining mark without a base gets a dotted circle.
 package struct SafeText: Hashable, Sendable {
-    /// What may be shown as it is.
+    /// The sanitized string.
     package let string: String
     /// Whether every character is printable ASCII, one column each.
     package let isASCII: Bool
 
-    /// Makes `raw` safe; what may not be shown becomes `replacement`.
+    /// Sanitizes `raw`, replacing unsafe characters with `replacement`.
     package init(sanitizing raw: String, replacement: Character = "·") {
         if Self.isPrintableASCII(raw) {
             self.init(trusted: raw, isASCII: true)
@@ -22,7 +22,9 @@ package struct SafeText: Hashable, Sendable {
         self.init(trusted: washer.finished())
     }
 
-    /// Decodes `bytes` as UTF-8 and makes the result safe; invalid bytes become `U+FFFD`.
+    /// Decodes `bytes` as UTF-8 and sanitizes the result.
+    ///
+    /// Invalid bytes become `U+FFFD`.
     package init(decoding bytes: some Collection<UInt8>) {
         self.init(sanitizing: String(decoding: bytes, as: UTF8.self))
     }
@@ -44,7 +46,7 @@ package struct SafeText: Hashable, Sendable {
         self.isASCII = isASCII
     }
 
-    /// Wraps text that a washer, or a slice of safe text, has produced.
+    /// Wraps the output of a sanitizer or a slice of safe text.
     init(trusted: String) {
         self.init(trusted: trusted, isASCII: Self.isPrintableASCII(trusted))
     }
@@ -62,7 +64,7 @@ package struct SafeText: Hashable, Sendable {
 }
 
 extension SafeText: ExpressibleByStringLiteral {
-    /// Literals are our own text; they are made safe all the same.
+    /// Literals are trusted, but are sanitized anyway.
     package init(stringLiteral value: StaticString) {
         self.init(sanitizing: value.description)
     }
@@ -90,12 +92,12 @@ extension SafeText {
         SafeText(trusted: String(string.prefix(max(0, count))))
     }
 
-    /// What is left without the first `count` characters.
+    /// Returns the text without its first `count` characters.
     package func dropFirst(_ count: Int) -> SafeText {
         SafeText(trusted: String(string.dropFirst(max(0, count))))
     }
 
-    /// The part of the text between two UTF-8 offsets, both on character borders.
+    /// Returns the text between two UTF-8 offsets, which must be on character boundaries.
     package func utf8Slice(_ range: Range<Int>) -> SafeText {
         let bytes = string.utf8
         let start = bytes.index(bytes.startIndex, offsetBy: range.lowerBound)
@@ -103,9 +105,9 @@ extension SafeText {
         return SafeText(trusted: String(string[start..<end]))
     }
 
-    /// This text `times` times in a row.
+    /// Returns the text repeated `times` times.
     package func repeated(_ times: Int) -> SafeText {
-        // Bytes, since `String(repeating:count:)` looks at each piece anew and takes ten times as long.
+        // Uses bytes because `String(repeating:count:)` rescans each piece and is ten times slower.
         var bytes: [UInt8] = []
         bytes.reserveCapacity(string.utf8.count * max(0, times))
         if let single = string.utf8.first, string.utf8.count == 1 {
@@ -119,7 +121,7 @@ extension SafeText {
 }
 
 extension Sequence<SafeText> {
-    /// All texts in order, with `separator` between neighbours.
+    /// Concatenates the elements with `separator` between them.
     package func joined(separator: SafeText = SafeText()) -> SafeText {
         var result = SafeText()
         for (index, text) in enumerated() {

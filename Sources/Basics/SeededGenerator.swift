@@ -1,4 +1,4 @@
-/// The one source of chance in the core: SplitMix64, so that one seed gives one story.
+/// The core's only source of randomness (SplitMix64), so that a seed determines the whole run.
 package struct SeededGenerator: RandomNumberGenerator, Hashable, Codable, Sendable {
     private var state: UInt64
 
@@ -12,10 +12,10 @@ package struct SeededGenerator: RandomNumberGenerator, Hashable, Codable, Sendab
         return mixed ^ (mixed >> 31)
     }
 
-    /// A generator of its own for one component, so that its draws do not shift the others'.
+    /// Returns an independent generator, so that one component's draws do not affect the others.
     package mutating func split() -> SeededGenerator { SeededGenerator(seed: next()) }
 
-    /// A duration drawn evenly from a closed range.
+    /// Returns a uniformly distributed duration from a closed range.
     package mutating func duration(in range: ClosedRange<Duration>) -> Duration {
         let low = range.lowerBound.nanoseconds
         let span = UInt64(range.upperBound.nanoseconds - low) + 1

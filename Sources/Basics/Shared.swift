@@ -1,4 +1,4 @@
-/// One immutable value that many others refer to, so that it is kept once.
+/// An immutable value that is stored once and referenced from many places.
 package final class Shared<Value: Hashable & Sendable>: Hashable, Sendable {
     package let value: Value
 

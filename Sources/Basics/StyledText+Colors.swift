@@ -1,5 +1,5 @@
 extension TerminalColorStyle {
-    /// Applies the parameters of one SGR sequence; what it does not know it skips.
+    /// Applies the parameters of an SGR sequence and skips unknown codes.
     mutating func apply(_ parameters: [Int]) {
         var rest = parameters[...]
         while let code = rest.popFirst() {
@@ -50,7 +50,7 @@ extension TerminalColorStyle {
         }
     }
 
-    /// The nearest of the 256 colours, from the 6×6×6 cube or the grey ramp.
+    /// Returns the nearest of the 256 colors, from the 6×6×6 cube or the gray ramp.
     package static func paletteIndex(red: UInt8, green: UInt8, blue: UInt8) -> UInt8 {
         let channels = [Int(red), Int(green), Int(blue)]
         let steps = channels.map { nearestStep($0) }

@@ -1,6 +1,6 @@
-/// How a program asked a terminal to show a piece of its output.
+/// The terminal attributes that a program set for part of its output.
 package struct TerminalColorStyle: Hashable, Sendable {
-    /// Index into the 256 colours of xterm; `nil` is the default colour.
+    /// An index into xterm's 256 colors, or `nil` for the default color.
     package var foreground: UInt8?
     package var background: UInt8?
     package var isBold = false
@@ -13,16 +13,16 @@ package struct TerminalColorStyle: Hashable, Sendable {
         self.background = background
     }
 
-    /// Nothing asked for.
+    /// The default style.
     package static let plain = TerminalColorStyle()
 }
 
-/// A line of a program's output: safe text, and the colours the program gave it.
+/// A line of a program's output, as sanitized text with its colors.
 ///
-/// Colour sequences (SGR, `ESC [ … m`) become runs; every other escape sequence stays visible and
-/// harmless, as `·[2J`.
+/// Color sequences (SGR, `ESC [ … m`) become runs. Other escape sequences are shown in a harmless
+/// form, such as `·[2J`.
 package struct StyledText: Hashable, Sendable {
-    /// A piece of the text that is not in the plain style.
+    /// A range of the text that has a non-default style.
     package struct Run: Hashable, Sendable {
         /// UTF-8 offsets into `text.string`; runs are ascending and do not overlap.
         package var range: Range<Int>
@@ -34,9 +34,9 @@ package struct StyledText: Hashable, Sendable {
         }
     }
 
-    /// The words alone: what is searched, filtered and copied.
+    /// The text without styles, used for searching, filtering and copying.
     package let text: SafeText
-    /// Empty for a line without colours.
+    /// Empty if the line has no colors.
     package let runs: [Run]
 
     package init(_ text: SafeText) {
@@ -44,7 +44,7 @@ package struct StyledText: Hashable, Sendable {
         runs = []
     }
 
-    /// Reads `raw`, one line, starting in the plain style.
+    /// Parses one line, starting in the default style.
     package init(sanitizing raw: String, replacement: Character = "·") {
         guard Self.hasEscape(raw) else {
             text = SafeText(sanitizing: raw, replacement: replacement)
@@ -63,7 +63,7 @@ package struct StyledText: Hashable, Sendable {
         raw.utf8.withContiguousStorageIfAvailable { $0.contains(0x1B) } ?? raw.utf8.contains(0x1B)
     }
 
-    /// The whole text in order, cut where the style changes.
+    /// The text, split wherever the style changes.
     package var pieces: [(text: SafeText, style: TerminalColorStyle)] {
         guard !runs.isEmpty else { return [(text, .plain)] }
         var pieces: [(text: SafeText, style: TerminalColorStyle)] = []
@@ -81,7 +81,7 @@ package struct StyledText: Hashable, Sendable {
     }
 }
 
-/// Splits a line at its colour sequences.
+/// Splits a line at its color sequences.
 private struct StyleReader {
     private var washer: TextSanitizer
     private(set) var runs: [StyledText.Run] = []
@@ -120,13 +120,13 @@ private struct StyleReader {
     }
 }
 
-/// `ESC [ 1 ; 31 m`, with nothing but digits, `;` and `:` inside.
+/// An SGR sequence such as `ESC [ 1 ; 31 m`, containing only digits, `;` and `:`.
 private struct ColorSequence {
     private(set) var parameters: [Int] = [0]
     /// The first position after the sequence.
     private(set) var end: Substring.Index
 
-    /// A longer sequence is not a colour.
+    /// Longer sequences are not treated as colors.
     private static let lengthLimit = 64
     private static let parameterLimit = 0xFFFF
 

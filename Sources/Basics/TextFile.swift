@@ -1,4 +1,4 @@
-/// The text of files as people save them.
+/// Decodes text files in the encodings that editors commonly use.
 package enum TextFile {
     package enum Encoding: String, Hashable, Sendable {
         case utf8 = "UTF-8"
@@ -6,10 +6,10 @@ package enum TextFile {
         case utf32 = "UTF-32"
     }
 
-    /// Why a file's bytes are no text.
+    /// The reason that a file cannot be decoded as text.
     package struct Problem: Error, Hashable, Sendable, CustomStringConvertible {
         package let encoding: Encoding
-        /// Counted from 1.
+        /// The 1-based line number.
         package let line: Int
 
         package init(encoding: Encoding, line: Int = 1) {
@@ -19,7 +19,7 @@ package enum TextFile {
 
         package var description: String {
             encoding == .utf32
-                ? "the file is written in UTF-32; only UTF-8 and UTF-16 are read"
+                ? "the file is encoded in UTF-32; only UTF-8 and UTF-16 are supported"
                 : "the file is not valid \(encoding.rawValue)"
         }
     }
@@ -34,8 +34,10 @@ package enum TextFile {
         return try utf8(bytes.dropFirst(bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0))
     }
 
-    /// As ``text(of:)``, for settings: the spaces that web pages and some keyboards put in the place of
-    /// plain ones are plain ones, except in quotes.
+    /// Like ``text(of:)``, but for configuration files.
+    ///
+    /// Outside of quotes, the special spaces that web pages and some keyboards insert are replaced
+    /// with ordinary spaces.
     package static func settings(of bytes: [UInt8]) throws(Problem) -> String {
         let text = try text(of: bytes)
         guard text.unicodeScalars.contains(where: oddSpaces.contains) else { return text }
@@ -54,7 +56,7 @@ package enum TextFile {
         return String(plain)
     }
 
-    /// No-break spaces, and the wide one of Korean, Japanese and Chinese keyboards.
+    /// No-break spaces, and the full-width space of Korean, Japanese and Chinese keyboards.
     private static let oddSpaces: Set<Unicode.Scalar> = [
         "\u{A0}", "\u{2007}", "\u{202F}", "\u{3000}",
     ]

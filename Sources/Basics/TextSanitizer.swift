@@ -1,12 +1,16 @@
-/// Takes the dangerous and the invisible out of text, one grapheme cluster after the other.
+/// Removes unsafe and invisible characters from text, one grapheme cluster at a time.
 struct TextSanitizer {
     let replacement: Character
-    /// UTF-8; a string that grows letter by letter would cost far more.
+    /// UTF-8 bytes.
+    ///
+    /// Appending to a string one character at a time would be much slower.
     private var clean: [UInt8] = []
     private var characters = 0
     private var owesSpace = false
 
-    /// More scalars than this in one cluster are decoration that no terminal shows.
+    /// The maximum number of scalars kept per cluster.
+    ///
+    /// Terminals do not display more.
     private static let clusterLimit = 8
     private static let tabStop = 8
     private static let space = UInt8(ascii: " ")
@@ -15,7 +19,7 @@ struct TextSanitizer {
         self.replacement = replacement
     }
 
-    /// How many UTF-8 bytes have been produced so far.
+    /// The number of UTF-8 bytes produced so far.
     var utf8Count: Int { clean.count }
 
     mutating func append(_ raw: Substring) {
@@ -36,7 +40,7 @@ struct TextSanitizer {
         }
     }
 
-    /// The text, without the line ends that stood last.
+    /// Returns the text without trailing line breaks.
     func finished() -> String { String(decoding: clean, as: UTF8.self) }
 
     mutating func append(_ character: Character) {
@@ -61,7 +65,7 @@ struct TextSanitizer {
         }
     }
 
-    /// Writes the space that an earlier line end has left open, now that more text follows.
+    /// Writes the pending space for an earlier line break, now that more text follows.
     private mutating func payDebt() {
         guard owesSpace else { return }
         owesSpace = false
@@ -94,13 +98,13 @@ struct TextSanitizer {
     }
 }
 
-/// What becomes of a scalar on the way to the screen.
+/// How the sanitizer treats a scalar.
 private enum Showing {
     case shown, joiner, dropped, replaced
 }
 
 extension Unicode.Scalar {
-    /// Whether the scalar is drawn on top of the one before it.
+    /// Whether the scalar is a combining mark.
     fileprivate var isMark: Bool {
         switch properties.generalCategory {
         case .nonspacingMark, .enclosingMark: true
@@ -119,7 +123,7 @@ extension Unicode.Scalar {
         }
     }
 
-    /// Terminals disagree about the width of what follows one, so none gets through.
+    /// Variation selectors are dropped because terminals disagree about the resulting width.
     private var isVariationSelector: Bool {
         properties.isVariationSelector
     }

@@ -1,17 +1,19 @@
-/// Walks over text character by character, without the price of grapheme breaking where it can.
+/// Iterates over the characters of a text, avoiding costly grapheme breaking where possible.
 ///
-/// Most characters are one scalar that joins with no neighbour. Those are recognised by range;
-/// only what is left is looked at as Unicode asks.
+/// Most characters are a single scalar that does not combine with its neighbors. These are
+/// recognized by range, and only the rest use Unicode's grapheme rules.
 package enum TextWalk {
     package enum Step {
-        /// Printable ASCII characters, at least one; the bytes are valid during the call only.
+        /// One or more printable ASCII characters.
+        ///
+        /// The buffer is valid only during the call.
         case ascii(UnsafeBufferPointer<UInt8>)
-        /// A character of one scalar.
+        /// A character that consists of a single scalar.
         case alone(Unicode.Scalar)
         case cluster(Character)
     }
 
-    /// Calls `body` with each step in order, until it answers false.
+    /// Calls `body` with each step in order, until it returns `false`.
     package static func walk(_ text: Substring, _ body: (Step) -> Bool) {
         var stored = text
         stored.withUTF8 { bytes in
@@ -36,7 +38,8 @@ package enum TextWalk {
         }
     }
 
-    /// How many printable ASCII characters come next, none of which joins with what follows.
+    /// Returns the length of the next run of printable ASCII, excluding a last character that may
+    /// combine with the following scalar.
     private static func asciiRun(_ bytes: UnsafeBufferPointer<UInt8>, from start: Int) -> Int {
         var end = start
         while end < bytes.count, bytes[end] >= 0x20, bytes[end] < 0x7F { end += 1 }
@@ -53,7 +56,7 @@ package enum TextWalk {
         return decode(bytes, at: offset).scalar.standsAlone
     }
 
-    /// The scalar that begins at `offset` of valid UTF-8, and its length in bytes.
+    /// Decodes the scalar at `offset` of valid UTF-8, and returns it with its length in bytes.
     private static func decode(
         _ bytes: UnsafeBufferPointer<UInt8>,
         at offset: Int
@@ -70,9 +73,9 @@ package enum TextWalk {
 }
 
 extension Unicode.Scalar {
-    /// Whether the scalar is visible, assigned, and joins with no other such scalar.
+    /// Whether the scalar is visible, assigned, and never combines with another such scalar.
     ///
-    /// True for the common ones only; false means that nothing is known.
+    /// Only common scalars are covered, so `false` means unknown.
     package var standsAlone: Bool {
         switch value {
         case 0x20...0x7E: true

@@ -1,4 +1,4 @@
-/// Wall time: nanoseconds since 1970-01-01T00:00:00Z, good for the years 1678 to 2261.
+/// Wall-clock time in nanoseconds since 1970-01-01T00:00:00Z, valid from 1678 to 2261.
 package struct WallTime: Hashable, Comparable, Codable, Sendable {
     package let nanoseconds: Int64
 
@@ -18,15 +18,16 @@ package struct WallTime: Hashable, Comparable, Codable, Sendable {
 // MARK: - RFC 3339
 
 extension WallTime {
-    /// What the Engine API writes for a time that never was.
+    /// The Engine API's value for an unset time.
     package static let zeroText = "0001-01-01T00:00:00Z"
 
-    /// `2026-11-23T04:10:33.582339352Z`: UTC, the fraction without zeros at its end, as Go prints it.
+    /// The time in UTC without trailing zeros, as Go formats it: `2026-11-23T04:10:33.582339352Z`.
     package var rfc3339: String {
         let (seconds, fraction) = nanoseconds.flooredDivision(by: 1_000_000_000)
         let (days, clock) = seconds.flooredDivision(by: 86_400)
         let date = CivilDate(daysSinceEpoch: days)
-        // Into its place at once: lists of tasks have three times each.
+        // Writes directly into the string's buffer, because a task list has three timestamps per
+        // task.
         return String(unsafeUninitializedCapacity: 32) { place in
             var digits = Digits(place: place)
             digits.put(date.year, 4)
@@ -44,9 +45,11 @@ extension WallTime {
         }
     }
 
-    /// Reads an RFC 3339 time with any offset and up to nine digits of fraction; more are cut off.
+    /// Parses an RFC 3339 time with any offset.
     ///
-    /// `nil` for anything else, for dates that do not exist, and for years that do not fit.
+    /// The fraction is truncated to nine digits.
+    ///
+    /// Returns `nil` for malformed text, invalid dates and years that are out of range.
     package init?(rfc3339 text: String) {
         var reader = TimeReader(text)
         guard let day = reader.date(), reader.takes("T", "t", " "), let time = reader.time(),
@@ -60,7 +63,7 @@ extension WallTime {
     }
 }
 
-/// Reads the parts of an RFC 3339 time from the left.
+/// Parses the fields of an RFC 3339 time from left to right.
 private struct TimeReader {
     private var rest: Substring.UTF8View
 
@@ -68,7 +71,7 @@ private struct TimeReader {
 
     var isAtEnd: Bool { rest.isEmpty }
 
-    /// Takes one character if it is one of these.
+    /// Consumes the next character if it is in `characters`.
     mutating func takes(_ characters: Unicode.Scalar...) -> Bool {
         guard let first = rest.first, characters.contains(where: { $0.value == first })
         else { return false }
@@ -76,7 +79,7 @@ private struct TimeReader {
         return true
     }
 
-    /// Takes exactly that many digits.
+    /// Consumes exactly `count` digits.
     private mutating func number(_ count: Int) -> Int64? {
         var value: Int64 = 0
         for _ in 0..<count {
@@ -137,7 +140,7 @@ private struct TimeReader {
     }
 }
 
-/// A day of the Gregorian calendar, extended to all years.
+/// A date in the proleptic Gregorian calendar.
 private struct CivilDate: Equatable {
     let year: Int64
     let month: Int64
@@ -149,8 +152,8 @@ private struct CivilDate: Equatable {
         self.day = day
     }
 
-    // Years are counted from March, so that the leap day is the last of its year, and in eras of
-    // 400 years, which all have the same length.
+    // Years start in March so that the leap day comes last. They are grouped into 400-year eras,
+    // which all have the same length.
 
     init(daysSinceEpoch days: Int64) {
         let (era, dayOfEra) = (days + 719_468).flooredDivision(by: 146_097)
@@ -173,7 +176,7 @@ private struct CivilDate: Equatable {
     }
 }
 
-/// Numbers with leading zeros, one after the other.
+/// Appends zero-padded numbers to a buffer.
 private struct Digits {
     let place: UnsafeMutableBufferPointer<UInt8>
     private(set) var count = 0
@@ -205,7 +208,7 @@ private struct Digits {
 }
 
 extension Int64 {
-    /// Quotient and remainder of a division whose remainder is never negative.
+    /// Floored division: for a positive divisor, the remainder is never negative.
     fileprivate func flooredDivision(by divisor: Int64) -> (quotient: Int64, remainder: Int64) {
         let (quotient, remainder) = quotientAndRemainder(dividingBy: divisor)
         return remainder < 0 ? (quotient - 1, remainder + divisor) : (quotient, remainder)

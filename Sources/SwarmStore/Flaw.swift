@@ -1,77 +1,77 @@
-/// A bug that is planted on purpose, so that the simulator can show that it finds such bugs.
+/// A deliberately injected bug, used to prove that the simulator detects such bugs.
 ///
-/// The program never plants one; ``Store/flaw`` is `nil` but in the simulator's own tests. The
-/// machines read it where the bug would be. It is not saved.
+/// ``Store/flaw`` is `nil` except in the simulator's own tests, and it is not saved. Each component
+/// checks it at the point where the bug would be.
 package enum Flaw: String, Hashable, CaseIterable, Sendable {
-    /// The scheduler does not look at what tasks reserve.
+    /// The scheduler ignores resource reservations.
     case ignoresReservations = "ignores-reservations"
-    /// The scheduler does not look at constraints.
+    /// The scheduler ignores constraints.
     case ignoresConstraints = "ignores-constraints"
-    /// The scheduler does not look at host-mode ports.
+    /// The scheduler ignores host-mode ports.
     case ignoresHostPorts = "ignores-host-ports"
-    /// The scheduler does not look at the limit of replicas per node.
+    /// The scheduler ignores the limit of replicas per node.
     case ignoresReplicaLimit = "ignores-replica-limit"
-    /// The updater takes all slots at once.
+    /// The updater updates all slots at once.
     case ignoresParallelism = "ignores-parallelism"
     /// The updater counts one failure too few.
     case failureRatioOffByOne = "failure-ratio-off-by-one"
-    /// A start-first update stops the old task before the new one runs.
+    /// A start-first update stops the old task before the new task is running.
     case stopsOldTaskEarly = "stops-old-task-early"
     /// The reaper leaves one task too many.
     case historyOffByOne = "history-off-by-one"
     /// The reaper counts live tasks as history.
     case reapsLiveTasks = "reaps-live-tasks"
-    /// A replacement starts at once.
+    /// A replacement task starts without the restart delay.
     case noRestartDelay = "no-restart-delay"
-    /// The limit of attempts is not kept.
+    /// The maximum number of restart attempts is ignored.
     case ignoresAttempts = "ignores-attempts"
-    /// The end of a delay lowers what is wanted of a task.
+    /// The end of a restart delay moves a task's desired state backward.
     case lowersDesiredState = "lowers-desired-state"
-    /// New tasks get slot numbers that others have.
+    /// New tasks get slot numbers that are already in use.
     case reusesSlots = "reuses-slots"
     /// A drained node keeps its replicated tasks.
     case forgetsDrain = "forgets-drain"
     /// Global services do not notice new nodes.
     case forgetsNewNodes = "forgets-new-nodes"
-    /// Nobody looks whether a node still meets constraints.
+    /// The constraint enforcer does not run.
     case enforcerSleeps = "enforcer-sleeps"
-    /// The tasks of a removed service are stopped, but stay.
+    /// The tasks of a removed service are stopped but never deleted.
     case keepsTasksOfRemoved = "keeps-tasks-of-removed"
     /// A job runs one task too many at once.
     case jobOverruns = "job-overruns"
-    /// An automatic port is given out twice.
+    /// An automatically assigned port is allocated twice.
     case givesPortTwice = "gives-port-twice"
-    /// An address is given out twice.
+    /// An address is allocated twice.
     case givesAddressTwice = "gives-address-twice"
-    /// What a removed service had is never given back.
+    /// The ports and addresses of a removed service are never released.
     case leaksEndpoints = "leaks-endpoints"
-    /// The last report of a container does not arrive.
+    /// The final status report of a container is lost.
     case losesReports = "loses-reports"
     /// An update with an old version is accepted.
     case acceptsStaleVersion = "accepts-stale-version"
-    /// A leader without a majority goes on writing.
+    /// A leader without a quorum continues to commit writes.
     case commitsWithoutQuorum = "commits-without-quorum"
-    /// The index by node does not follow a task that is assigned.
+    /// The node index is not updated when a task is assigned.
     case staleIndex = "stale-index"
-    /// The scheduler does not look at generic resources.
+    /// The scheduler ignores generic resources.
     case ignoresGenerics = "ignores-generics"
-    /// A node that runs anything is sent every secret there is.
+    /// A node that runs any task receives all secrets.
     case sendsAllSecrets = "sends-all-secrets"
-    /// Tasks are ordered by the times that their nodes write down.
+    /// Tasks are ordered by the timestamps that their nodes report.
     case trustsNodeClocks = "trusts-node-clocks"
-    /// A manager that is asked answers from what it has itself.
+    /// A manager serves reads from its own, possibly stale, state.
     case readsOwnState = "reads-own-state"
-    /// A client has its answer before a majority has what it asked for.
+    /// A client gets its response before a majority has stored the write.
     case answersEarly = "answers-early"
-    /// A manager sends and applies what is not safe on its disk yet.
+    /// A manager sends and applies entries before they are synced to its disk.
     case actsBeforeSync = "acts-before-sync"
-    /// A raft peer's vote counts as free although it was given.
+    /// A Raft peer votes twice in one term.
     case votesTwice = "votes-twice"
-    /// A raft peer's vote does not reach its disk.
+    /// A Raft peer does not persist its vote.
     case forgetsVotes = "forgets-votes"
-    /// A raft peer votes for candidates whose logs are older than its own.
+    /// A Raft peer votes for candidates whose logs are older than its own.
     case votesForOlderLogs = "votes-for-older-logs"
-    /// A raft peer takes entries whatever stands before them.
+    /// A Raft peer appends entries without checking the preceding entry.
     case appendsWithoutCheck = "appends-without-check"
 
     // Bugs in skep's own operations.

@@ -1,13 +1,13 @@
 package import Basics
 import HashTreeCollections
 
-/// The addresses of the nodes' load balancers, one per network that a node takes part in.
+/// The addresses of the nodes' load balancers, one for each network that a node is attached to.
 ///
-/// Copies share what they have in common.
+/// Copies share their unchanged storage.
 ///
 /// - Source: ALC-24.
 package struct LoadBalancers: Hashable, Sendable {
-    /// A node's part in a network.
+    /// A node's attachment to a network.
     package struct Key: Hashable, Comparable, Codable, Sendable {
         package let node: NodeID
         package let network: NetworkID
@@ -26,7 +26,7 @@ package struct LoadBalancers: Hashable, Sendable {
 
     package init() {}
 
-    /// The address in CIDR form; `nil` if the node has none there.
+    /// The address in CIDR notation, or `nil` if the node has none on that network.
     package subscript(key: Key) -> String? {
         get { addresses[key] }
         set { addresses[key] = newValue }
@@ -36,12 +36,12 @@ package struct LoadBalancers: Hashable, Sendable {
         self[Key(node: node, network: network)]
     }
 
-    /// All addresses in the order of their keys.
+    /// All addresses, sorted by key.
     package var all: [(key: Key, address: String)] {
         addresses.keys.sorted().compactMap { key in addresses[key].map { (key, $0) } }
     }
 
-    /// Drops everything on a network that is gone.
+    /// Removes all addresses on a network that no longer exists.
     package mutating func drop(_ network: NetworkID) {
         addresses = addresses.filter { $0.key.network != network }
     }

@@ -1,11 +1,11 @@
 import Basics
 import HashTreeCollections
 
-/// Which object has a name; names are compared without regard to case (OBJ-6).
+/// A case-insensitive index from names to object IDs (OBJ-6).
 extension TreeDictionary where Key == String, Value: ObjectIdentity {
     mutating func claim(_ name: String, for id: Value) { self[name.lowercased()] = id }
 
-    /// Frees the name, unless another object has it by now.
+    /// Releases the name, unless another object has taken it in the meantime.
     mutating func release(_ name: String, of id: Value) {
         let key = name.lowercased()
         if self[key] == id { self[key] = nil }

@@ -2,7 +2,7 @@ import Basics
 import HashTreeCollections
 import SwarmModel
 
-/// What a ``NamedTable`` can keep.
+/// An object that a ``NamedTable`` can store.
 protocol NamedObject: TableObject, Equatable {
     var name: String { get }
     var meta: ObjectMeta { get set }
@@ -13,12 +13,14 @@ extension Network: NamedObject {}
 extension Secret: NamedObject {}
 extension Config: NamedObject {}
 
-/// When something is written, and in which transaction.
+/// The time and the transaction version of a write.
 struct Stamp {
     let version: UInt64
     let now: Moment
 
-    /// Marks as written now what was created at a moment, or is now.
+    /// Stamps an object as updated now.
+    ///
+    /// `created` is its creation time, or `nil` for a new object.
     func mark(_ meta: inout ObjectMeta, created: Moment?) {
         meta.version = version
         meta.createdAt = created ?? now
@@ -26,40 +28,44 @@ struct Stamp {
     }
 }
 
-/// A table whose objects are found by their names, too.
+/// A table whose objects can also be looked up by name.
 ///
 /// - Source: OBJ-6.
 struct NamedTable<Object: NamedObject>: Sendable {
     private(set) var table = Table<Object>()
-    /// Which object has a name; a tree, since a World is copied for every request.
+    /// The name index.
+    ///
+    /// It is a persistent tree because a `World` is copied for every request.
     private(set) var names: TreeDictionary<String, Object.ID> = [:]
 
     init() {}
 
-    /// Puts a table that was saved together with its names.
+    /// Restores a saved table with its name index.
     init(_ table: Table<Object>, names: [String: Object.ID]) {
         self.table = table
         self.names = TreeDictionary(uniqueKeysWithValues: names)
     }
 
-    /// Which object has a name, as it is saved.
+    /// The name index in its saved form.
     var savedNames: [String: Object.ID] {
         Dictionary(uniqueKeysWithValues: names.map { ($0.key, $0.value) })
     }
 
     var count: Int { table.count }
 
-    /// All objects, by name, then id; O(n log n).
+    /// All objects, sorted by name and then by ID.
+    ///
+    /// O(n log n).
     var sorted: [Object] { table.all.sorted { ($0.name, $0.id) < ($1.name, $1.id) } }
 
     subscript(id: Object.ID) -> Object? { table[id] }
 
-    /// The object of that name; names are compared without regard to case.
+    /// The object with the given name, ignoring case.
     subscript(named name: String) -> Object? { names[name.lowercased()].flatMap { table[$0] } }
 
-    /// Adds the object, or replaces the one with its id.
+    /// Inserts an object, or replaces the object that has the same ID.
     ///
-    /// - Returns: the object as it was, `nil` if it is new, and as it is now.
+    /// - Returns: The previous object (`nil` if it is new) and the stored object.
     mutating func put(_ object: Object, _ stamp: Stamp) -> (before: Object?, after: Object) {
         var stamped = object
         let before = table[object.id]
@@ -74,7 +80,7 @@ struct NamedTable<Object: NamedObject>: Sendable {
         return object
     }
 
-    /// Makes the objects those of a list, with the versions and times that they have there.
+    /// Replaces the contents with a list of objects, keeping their versions and timestamps.
     mutating func mirror(_ listed: [Object]) {
         var gone = Set(table.ids)
         for object in listed {

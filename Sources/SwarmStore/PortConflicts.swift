@@ -1,7 +1,7 @@
 package import Basics
 package import SwarmModel
 
-/// The check for published ports that another service has, made before a spec is accepted.
+/// Checks a spec's published ports against other services before the spec is accepted.
 ///
 /// - Source: ALC-46, VAL-30.
 package enum PortConflicts {
@@ -15,15 +15,17 @@ package enum PortConflicts {
         }
     }
 
-    /// The first conflict of an endpoint with another service's ports, wanted or allocated.
+    /// Finds the first conflict with the requested or allocated ports of another service.
     ///
-    /// Two services may publish the same port in host mode: nodes keep them apart.
+    /// Two services may publish the same port in host mode, because they can run on different
+    /// nodes.
     ///
     /// - Parameters:
-    ///   - spec: the endpoint asked for; `nil` has no ports.
-    ///   - service: the service that is updated and cannot be in its own way; `nil` on creation.
-    ///   - store: all other services.
-    /// - Returns: the refusal in the engine's words; `nil` if there is no conflict.
+    ///   - spec: The requested endpoint, or `nil` for no ports.
+    ///   - service: The service being updated, which cannot conflict with itself, or `nil` on
+    ///     creation.
+    ///   - store: The store with the other services.
+    /// - Returns: The engine's error, or `nil` if there is no conflict.
     package static func conflict(
         of spec: EndpointSpec?,
         for service: ServiceID?,

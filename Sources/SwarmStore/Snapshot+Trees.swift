@@ -1,7 +1,7 @@
 import Basics
 package import HashTreeCollections
 
-// Hash trees walk in another order in every process, as dictionaries do.
+// Like dictionaries, hash trees iterate in a different order in every process.
 
 extension TreeDictionary: UnorderedEncodable where Key: Encodable, Value: Encodable {
     package func encodeInOrder(to encoder: any Encoder) throws {

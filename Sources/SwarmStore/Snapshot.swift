@@ -2,11 +2,13 @@ import Basics
 import HashTreeCollections
 import SwarmModel
 
-/// The whole store, so that it goes on as if it had never been saved: versions, names, and where
-/// in its tables every object lies, which decides the order of walks.
+/// Saves the whole store so that it behaves identically after loading.
 ///
-/// Equal stores give equal bytes with ``BinaryCoder``. Indexes are not saved but made again. Changes
-/// that nobody took yet are not saved either: a store is saved when it is at rest.
+/// This includes versions, names and each object's table position, which determines the iteration
+/// order.
+///
+/// Equal stores produce equal bytes with ``BinaryCoder``. Indexes are rebuilt instead of saved.
+/// Pending changes are not saved either, because a store is saved only when it is idle.
 extension Store: Codable {
     private enum CodingKeys: String, CodingKey {
         case now, version, cluster
@@ -53,7 +55,7 @@ extension Store: Codable {
     }
 }
 
-/// A table as it is saved: what is at every position, and the free positions in their order.
+/// The saved form of a table: the object at each position, and the free list in order.
 private struct SavedTable<Object: Codable & TableObject>: Codable {
     var objects: [Object?] = []
     var free: [Int]
@@ -103,26 +105,31 @@ extension KeyedDecodingContainer {
         throw DecodingError.dataCorruptedError(
             forKey: key,
             in: self,
-            debugDescription: "\(key.stringValue) do not fit together"
+            debugDescription: "the \(key.stringValue) table is inconsistent"
         )
     }
 }
 
 extension TaskIndexes {
-    /// The indexes of a table that was read back.
+    /// Rebuilds the indexes of a loaded table.
     fileprivate init(of table: Table<SwarmTask>) throws {
         self.init()
         for (position, task) in table.chunks.joined().enumerated() {
             guard let task else { continue }
             guard (0..<Self.slotLimit).contains(task.slot) else {
                 throw DecodingError.dataCorrupted(
-                    .init(codingPath: [], debugDescription: "no task has slot \(task.slot)")
+                    .init(
+                        codingPath: [],
+                        debugDescription: "task slot \(task.slot) is out of range"
+                    )
                 )
             }
             add(task, at: position)
         }
     }
 
-    /// Far above any number of replicas; a damaged snapshot must not make the indexes larger.
+    /// Far above any real replica count.
+    ///
+    /// It keeps a corrupt snapshot from creating huge indexes.
     private static var slotLimit: Int { 10_000_000 }
 }

@@ -2,9 +2,11 @@ import HashTreeCollections
 import SwarmModel
 
 extension Store {
-    /// Compares every index with one that is made anew; O(all objects).
+    /// Verifies every index against a rebuilt copy.
     ///
-    /// - Returns: what differs, in words; empty if all is well.
+    /// O(all objects).
+    ///
+    /// - Returns: A description of each mismatch, or an empty list if the indexes are correct.
     package func audit() -> [String] {
         var fresh = TaskIndexes()
         for (position, task) in taskTable.chunks.joined().enumerated() {
@@ -17,7 +19,7 @@ extension Store {
             let kept = tasks.services[id]
             if wanted?.tally != kept?.tally { found.append("the tally of service \(id) is wrong") }
             if wanted.map(Self.places) != kept.map(Self.places) {
-                found.append("the places of service \(id) are wrong")
+                found.append("the slots of service \(id) are wrong")
             }
         }
         for id in Set(fresh.nodes.ids).union(tasks.nodes.ids).sorted() {

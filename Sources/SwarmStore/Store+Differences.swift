@@ -1,12 +1,14 @@
 package import SwarmModel
 
-/// One object before and after; `nil` where it was not there yet, or is gone.
+/// An object before and after a change.
+///
+/// `nil` means that it did not exist.
 package struct Difference<Object: Sendable>: Sendable {
     package let before: Object?
     package let after: Object?
 }
 
-/// What differs between two states of one cluster.
+/// The differences between two states of one cluster.
 package struct StoreDifferences: Sendable {
     package internal(set) var nodes: [Difference<Node>] = []
     package internal(set) var services: [Difference<Service>] = []
@@ -25,10 +27,10 @@ package struct StoreDifferences: Sendable {
 }
 
 extension Store {
-    /// What became different since `older`, a copy that this store was made from.
+    /// Returns the changes since `older`, an earlier copy of this store.
     ///
-    /// Chunks that both still share are skipped, so that this costs a pointer for every chunk
-    /// plus the chunks that were written. The order is that of the tables.
+    /// Shared chunks are skipped, so the cost is one pointer comparison per chunk plus the chunks
+    /// that were written. The results are in table order.
     package func differences(from older: Store) -> StoreDifferences {
         var all = StoreDifferences()
         all.nodes = nodeTable.differences(
@@ -59,14 +61,15 @@ extension Store {
         return all
     }
 
-    /// How many tasks would go with this store while a newer one stays: what it costs to keep it.
+    /// Counts the tasks that this store does not share with a newer one, which is the cost of
+    /// keeping it.
     package func taskCount(apartFrom newer: Store) -> Int {
         taskTable.count(apartFrom: newer.taskTable)
     }
 }
 
 extension Node {
-    /// Another one also when only its standing as a manager is another, which has no version.
+    /// A version that also changes with the manager status, which has no version of its own.
     fileprivate var shownVersion: UInt64 {
         guard let manager else { return meta.version << 3 }
         let reachability: UInt64 =

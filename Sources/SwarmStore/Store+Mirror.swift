@@ -1,11 +1,13 @@
 package import Basics
 package import SwarmModel
 
-/// Following another cluster's managers: objects keep the versions and times that those gave.
+/// Mirrors the state of another cluster.
 ///
-/// Nothing is noted in ``Store/changes``; readers compare copies with ``differences(from:)``.
+/// Objects keep the versions and timestamps from its managers.
+///
+/// Mirroring does not record ``Store/changes``. Readers compare copies with ``differences(from:)``.
 extension Store {
-    /// Makes the store's nodes those of the list.
+    /// Replaces the store's nodes with the list.
     package mutating func mirror(nodes: [Node]) {
         var gone = Set(nodeTable.ids)
         for node in nodes {
@@ -20,12 +22,14 @@ extension Store {
         for id in gone.sorted() { _ = nodeTable.remove(id) }
     }
 
-    /// Makes the store's services those of the list.
+    /// Replaces the store's services with the list.
     package mutating func mirror(services: [Service]) { serviceTable.mirror(services) }
 
-    /// Makes the store's tasks those of the list; O(tasks), and writes only what differs.
+    /// Replaces the store's tasks with the list, writing only the differences.
     ///
-    /// - Returns: whether anything differed.
+    /// O(tasks).
+    ///
+    /// - Returns: Whether anything changed.
     @discardableResult
     package mutating func mirror(tasks listed: [SwarmTask]) -> Bool {
         let (kept, differs) = take(tasks: listed)
@@ -34,12 +38,14 @@ extension Store {
         return true
     }
 
-    /// Makes some of the store's tasks those of the list; O(those tasks).
+    /// Replaces a subset of the store's tasks with the list.
+    ///
+    /// O(size of the subset).
     ///
     /// - Parameters:
-    ///   - listed: the tasks as they are.
-    ///   - known: the tasks that are gone if they are not listed.
-    /// - Returns: whether anything differed.
+    ///   - listed: The current tasks.
+    ///   - known: The tasks to remove if they are not listed.
+    /// - Returns: Whether anything changed.
     @discardableResult
     package mutating func mirror(tasks listed: [SwarmTask], insteadOf known: [TaskID]) -> Bool {
         let (kept, differs) = take(tasks: listed)
@@ -48,9 +54,11 @@ extension Store {
         return differs || !gone.isEmpty
     }
 
-    /// Gives the living tasks of services the endpoints that an engine does not tell; O(those tasks).
+    /// Infers the endpoints of the services' active tasks, which the Engine API omits.
     ///
-    /// Without them no task holds a port of its node, and none is replaced for other ports.
+    /// O(those tasks).
+    ///
+    /// Without endpoints, tasks would not occupy host ports or be replaced when the ports change.
     package mutating func inferEndpoints(of services: [Service]) {
         for service in services {
             var untold = tasks(of: service.id).filter { $0.isLive && $0.specVersion == nil }
@@ -85,18 +93,20 @@ extension Store {
         tasks.remove(task, at: position)
     }
 
-    /// Makes the store's networks those of the list.
+    /// Replaces the store's networks with the list.
     package mutating func mirror(networks: [Network]) { networkTable.mirror(networks) }
 
-    /// Makes the store's secrets those of the list.
+    /// Replaces the store's secrets with the list.
     package mutating func mirror(secrets: [Secret]) { secretTable.mirror(secrets) }
 
-    /// Makes the store's configs those of the list.
+    /// Replaces the store's configs with the list.
     package mutating func mirror(configs: [Config]) { configTable.mirror(configs) }
 
-    /// Lets what is written from now on have later versions than all that was mirrored; O(objects).
+    /// Makes future writes use higher versions than every mirrored object.
     ///
-    /// An object that is written with the version that it has counts as unchanged.
+    /// O(objects).
+    ///
+    /// Otherwise, an object rewritten with its existing version would count as unchanged.
     package mutating func continueVersions() {
         let metas =
             [cluster.meta] + nodes.map(\.meta) + services.map(\.meta) + allTasks.map(\.meta)
@@ -104,6 +114,6 @@ extension Store {
         version = metas.reduce(version) { max($0, $1.version) }
     }
 
-    /// Takes the swarm's own object over.
+    /// Replaces the cluster object.
     package mutating func mirror(cluster: Cluster) { replaceCluster(by: cluster) }
 }

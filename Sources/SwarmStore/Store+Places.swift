@@ -3,7 +3,9 @@ import HashTreeCollections
 package import SwarmModel
 
 extension Store {
-    /// How many tasks one place of a service has, finished ones included; O(1).
+    /// Returns the number of tasks in a slot, including finished tasks.
+    ///
+    /// O(1).
     package func taskCount(of service: ServiceID, in place: TaskSlot) -> Int {
         guard let entry = tasks.services[service] else { return 0 }
         switch place {
@@ -14,9 +16,9 @@ extension Store {
 }
 
 extension Store {
-    /// Whether a place is a node on which its global service gets no new task.
+    /// Whether a slot is a node on which the global service gets no new task.
     ///
-    /// What has ended there is history, however it ended.
+    /// Tasks that ended on such a node are only history, regardless of how they ended.
     ///
     /// - Source: GLB-4 to GLB-6.
     package func isGivenUp(_ place: TaskSlot, by service: Service) -> Bool {

@@ -1,7 +1,7 @@
 extension Store {
-    /// Hands every object to `body` as if it had just been created, nodes first.
+    /// Passes the nodes, networks, services and tasks to `body` in that order, as if just created.
     ///
-    /// A machine that starts late catches up with it.
+    /// A controller that starts late uses this to catch up.
     package func replay(_ body: (StoreChange) -> Void) {
         for node in nodes { body(.node(before: nil, after: node)) }
         for network in networks { body(.network(before: nil, after: network)) }

@@ -1,8 +1,8 @@
 import SwarmModel
 
 extension Store {
-    /// Endpoints that were stored before it was noted whether their service has an endpoint spec are
-    /// taken to be those of the spec that it has now.
+    /// Migrates endpoints that were saved before `hasSpec` existed, using the service's current
+    /// spec.
     package mutating func noteMissingEndpointSpecs() {
         var all = services
         for index in all.indices where all[index].spec.endpoint == nil {

@@ -2,7 +2,7 @@ package import Basics
 package import SwarmModel
 
 extension Store {
-    /// All named volumes, by name, then node.
+    /// All named volumes, sorted by name and then by node.
     package var volumes: [Volume] { volumeList }
 
     package func volume(named name: String, on node: NodeID) -> Volume? {
@@ -13,7 +13,7 @@ extension Store {
         return volumeList[index]
     }
 
-    /// Adds a volume unless the node already has one of that name.
+    /// Adds a volume unless the node already has a volume with that name.
     package mutating func create(_ volume: Volume) {
         guard self.volume(named: volume.name, on: volume.node) == nil else { return }
         volumeList.insert(volume, at: place(of: volume.name, on: volume.node))
@@ -26,7 +26,9 @@ extension Store {
         changes.append(.volume(before: volume, after: nil))
     }
 
-    /// Where in the sorted list the volume is, or would be; O(log n).
+    /// Returns the volume's index, or its insertion point, in the sorted list.
+    ///
+    /// O(log n).
     private func place(of name: String, on node: NodeID) -> Int {
         var low = 0
         var high = volumeList.count

@@ -4,23 +4,29 @@ package import SwarmModel
 
 /// All objects of a cluster as one value.
 ///
-/// Copies share their structure, so that a snapshot for a reader, a dry run or a rewind costs
+/// Copies share their structure, so a snapshot for a reader, a dry run or a rewind costs
 /// microseconds. Writers set ``now``, call ``beginTransaction()`` and then create, update and
-/// remove; each write is noted in ``changes`` for the machines that follow the store.
+/// remove objects. Each write is recorded in ``changes`` for the controllers that watch the store.
 ///
 /// - Source: STO-4, STO-5, WAT-1.
 package struct Store: Sendable {
-    /// The cluster's time: stamps what is written.
+    /// The cluster time, used to timestamp writes.
     package var now: Moment = .zero
-    /// Grows with every transaction; all objects written in one share it (OBJ-3).
+    /// Increases with every transaction.
+    ///
+    /// All objects written in a transaction share it (OBJ-3).
     package internal(set) var version: UInt64
-    /// What was written since the last ``takeChanges()``.
+    /// The changes since the last call to ``takeChanges()``.
     package internal(set) var changes: [StoreChange] = []
-    /// In a box, since each copy of a store would copy all its fields.
+    /// Boxed so that copying a store does not copy all of the cluster's fields.
     private var sharedCluster: Shared<Cluster>
-    /// A bug planted by the simulator's tests; `nil` in the program.
+    /// A bug injected by the simulator's tests.
+    ///
+    /// Always `nil` in production.
     package var flaw: Flaw?
-    /// What the machines go by; kept beside the store (``RuleEdition``).
+    /// The ``RuleEdition`` that the controllers follow.
+    ///
+    /// It is saved separately from the store.
     package var rules = RuleEdition.newest
 
     var nodeTable = Table<Node>()
@@ -39,10 +45,10 @@ package struct Store: Sendable {
 
     package var cluster: Cluster { sharedCluster.value }
 
-    /// Starts a transaction: what is written from now on gets the next version.
+    /// Starts a transaction, so that subsequent writes get the next version.
     package mutating func beginTransaction() { version += 1 }
 
-    /// Hands out what was written since the last call, in order.
+    /// Returns and clears the changes since the last call, in order.
     package mutating func takeChanges() -> [StoreChange] {
         let taken = changes
         changes = []
@@ -56,7 +62,7 @@ package struct Store: Sendable {
         sharedCluster = Shared(stamped)
     }
 
-    /// Replaces the cluster's object as it is, for ``mirror(cluster:)``.
+    /// Replaces the cluster object without stamping it, for ``mirror(cluster:)``.
     mutating func replaceCluster(by cluster: Cluster) { sharedCluster = Shared(cluster) }
 
     private var stamp: Stamp { Stamp(version: version, now: now) }
@@ -65,10 +71,12 @@ package struct Store: Sendable {
 // MARK: - Nodes
 
 extension Store {
-    /// All nodes, by host name, then id; O(n log n).
+    /// All nodes, sorted by hostname and then by ID.
+    ///
+    /// O(n log n).
     package var nodes: [Node] { nodes { _ in true } }
 
-    /// Some nodes, in the same order; the others are neither copied nor sorted.
+    /// Returns the matching nodes in the same order, without copying or sorting the others.
     package func nodes(where isWanted: (Node) -> Bool) -> [Node] {
         var found: [Node] = []
         for chunk in nodeTable.chunks {
@@ -82,10 +90,11 @@ extension Store {
 
     package func node(_ id: NodeID) -> Node? { nodeTable[id] }
 
-    /// Adds the node, or replaces the one with its id.
+    /// Inserts a node, or replaces the node that has the same ID.
     ///
-    /// If nothing differs, nothing is done, unless a client asked for it (`isAsked`): that makes a
-    /// new version always, so that another update from the same version is refused.
+    /// An unchanged node is not written unless a client requested the update (`isAsked`). A
+    /// client's update always creates a new version, so that a second update from the same version
+    /// is rejected.
     package mutating func put(_ node: Node, isAsked: Bool = false) {
         var stamped = node
         guard let position = nodeTable.position(of: node.id),
@@ -111,17 +120,19 @@ extension Store {
 // MARK: - Services
 
 extension Store {
-    /// All services, by name; O(n log n).
+    /// All services, sorted by name.
+    ///
+    /// O(n log n).
     package var services: [Service] { serviceTable.sorted }
 
     package var serviceCount: Int { serviceTable.count }
 
     package func service(_ id: ServiceID) -> Service? { serviceTable[id] }
 
-    /// The service of that name; names are compared without regard to case (OBJ-6).
+    /// Returns the service with the given name, ignoring case (OBJ-6).
     package func service(named name: String) -> Service? { serviceTable[named: name] }
 
-    /// Adds the service, or replaces the one with its id; does nothing if nothing differs.
+    /// Inserts a service, or replaces the service that has the same ID if it has changed.
     package mutating func put(_ service: Service) {
         if let before = serviceTable[service.id] {
             var unmarked = service
@@ -143,23 +154,29 @@ extension Store {
 extension Store {
     package var taskCount: Int { taskTable.count }
 
-    /// All tasks, in an order that depends on the store's history only; O(n).
+    /// All tasks, in an order that depends only on the store's history.
+    ///
+    /// O(n).
     package var allTasks: [SwarmTask] { taskTable.all }
 
-    /// How many tasks the cluster has, by state.
+    /// The cluster's task counts by state.
     package var taskTally: TaskTally { tasks.tally }
 
     package func task(_ id: TaskID) -> SwarmTask? { taskTable[id] }
 
-    /// How many tasks a service has, by state; O(1).
+    /// Returns a service's task counts by state.
+    ///
+    /// O(1).
     package func tally(of service: ServiceID) -> TaskTally {
         tasks.services[service]?.tally ?? TaskTally()
     }
 
-    /// How many tasks a node has, by state; O(1).
+    /// Returns a node's task counts by state.
+    ///
+    /// O(1).
     package func tally(on node: NodeID) -> TaskTally { tasks.nodes[node]?.tally ?? TaskTally() }
 
-    /// The tasks in one place of a service, oldest first.
+    /// Returns the tasks in one slot of a service, oldest first.
     package func tasks(of service: ServiceID, in place: TaskSlot) -> [SwarmTask] {
         guard let entry = tasks.services[service] else { return [] }
         switch place {
@@ -168,20 +185,24 @@ extension Store {
         }
     }
 
-    /// All places of a service that have tasks: slots ascending, then nodes; O(places).
+    /// Returns a service's slots that have tasks: numbered slots in order, then nodes.
+    ///
+    /// O(slots).
     package func places(of service: ServiceID) -> [TaskSlot] {
         guard let entry = tasks.services[service] else { return [] }
         let slots = (0..<entry.slotEnd).filter { entry.count(inSlot: $0) > 0 }
         return slots.map { .slot($0) } + entry.places.keys.sorted().map { .node($0) }
     }
 
-    /// All tasks of a service: by place, oldest first within it; O(tasks of the service).
+    /// Returns a service's tasks, sorted by slot and then oldest first.
+    ///
+    /// O(tasks of the service).
     package func tasks(of service: ServiceID) -> [SwarmTask] {
         guard let entry = tasks.services[service] else { return [] }
         var all: [SwarmTask] = []
         all.reserveCapacity(entry.tally.total)
         for slot in 0..<entry.slotEnd {
-            // Nearly every slot has one task, which needs no list and no order of its own.
+            // Fast path: almost every slot has a single task, which needs no array and no sorting.
             if let only = entry.onlyPosition(inSlot: slot) {
                 if let task = taskTable[position: Int(only)] { all.append(task) }
             } else if entry.count(inSlot: slot) > 0 {
@@ -192,22 +213,26 @@ extension Store {
         return all
     }
 
-    /// All tasks on a node, by id; O(tasks of the node).
+    /// Returns the tasks on a node, sorted by ID.
+    ///
+    /// O(tasks of the node).
     package func tasks(on node: NodeID) -> [SwarmTask] {
         resolve(tasks.nodes[node]?.positions ?? []).sorted { $0.id < $1.id }
     }
 
-    /// Whether all tasks on a node are as asked for; O(tasks of the node), and no order among them.
+    /// Whether all tasks on a node satisfy a predicate, in no particular order.
+    ///
+    /// O(tasks of the node).
     package func allTasks(on node: NodeID, are fit: (SwarmTask) -> Bool) -> Bool {
         (tasks.nodes[node]?.positions ?? []).allSatisfy { position in
             taskTable[position: Int(position)].map(fit) ?? true
         }
     }
 
-    /// Services that have tasks but may themselves be gone, by id.
+    /// The sorted IDs of the services that have tasks, including removed services.
     package var servicesWithTasks: [ServiceID] { tasks.services.ids }
 
-    /// Adds a task; does nothing if there is one with its id.
+    /// Adds a task, unless a task with its ID exists.
     package mutating func create(_ task: consuming SwarmTask) {
         guard taskTable.position(of: task.id) == nil else { return }
         task.meta = ObjectMeta(version: version, createdAt: now, updatedAt: now)
@@ -217,7 +242,7 @@ extension Store {
         changes.append(.task(before: nil, after: task))
     }
 
-    /// Replaces the task with this id; does nothing if it is gone or nothing differs.
+    /// Replaces the task that has the same ID, if it exists and has changed.
     package mutating func update(_ task: consuming SwarmTask) {
         guard let position = taskTable.position(of: task.id),
             let before = taskTable[position: position]
@@ -228,11 +253,11 @@ extension Store {
         replace(before, by: task, at: position)
     }
 
-    /// Changes the task with this id in one go; does nothing if it is gone.
+    /// Modifies the task with the given ID, if it exists.
     ///
     /// `change` returns whether it changed anything.
     ///
-    /// - Returns: whether the task was written.
+    /// - Returns: Whether the task was written.
     @discardableResult
     package mutating func update(_ id: TaskID, _ change: (inout SwarmTask) -> Bool) -> Bool {
         guard let position = taskTable.position(of: id),
@@ -257,7 +282,7 @@ extension Store {
         changes.append(.task(before: before, after: after))
     }
 
-    /// Raises a task's desired state; does nothing if it is gone or already there (LIF-3).
+    /// Advances a task's desired state, if the task exists and is not there yet (LIF-3).
     package mutating func raiseDesired(of id: TaskID, to state: TaskState) {
         update(id) { $0.raiseDesired(to: state) }
     }
@@ -280,11 +305,11 @@ extension Store {
 // MARK: - Networks, secrets, configs
 
 extension Store {
-    /// All networks, by name.
+    /// All networks, sorted by name.
     package var networks: [Network] { networkTable.sorted }
-    /// All secrets, by name.
+    /// All secrets, sorted by name.
     package var secrets: [Secret] { secretTable.sorted }
-    /// All configs, by name.
+    /// All configs, sorted by name.
     package var configs: [Config] { configTable.sorted }
 
     package func network(_ id: NetworkID) -> Network? { networkTable[id] }
@@ -295,7 +320,7 @@ extension Store {
     package func secret(named name: String) -> Secret? { secretTable[named: name] }
     package func config(named name: String) -> Config? { configTable[named: name] }
 
-    /// The network of the routing mesh; `nil` if it was removed.
+    /// The routing mesh's network, or `nil` if it was removed.
     package var ingressNetwork: Network? { networkTable.table.all.first { $0.spec.ingress } }
 
     package mutating func put(_ network: Network) {

@@ -1,11 +1,13 @@
 package import SwarmModel
 
-/// One object's change, in the order in which it was written.
+/// A change to one object.
+///
+/// Changes are delivered in write order.
 ///
 /// `before` is `nil` for a creation, `after` is `nil` for a removal.
 ///
-/// All but the tasks are boxed: an array of changes would else give every one of them the room of
-/// two services, which is three kilobytes.
+/// All cases except `task` are boxed. Otherwise, every element of a change list would be as large
+/// as two services, which is three kilobytes.
 ///
 /// - Source: WAT-1.
 package enum StoreChange: Codable, Sendable {

@@ -1,7 +1,7 @@
 extension Table {
-    /// Objects that differ from those of an older copy, by position.
+    /// Returns the objects that differ from an older copy, in position order.
     ///
-    /// Two objects with different ids in one position are a removal and a creation.
+    /// Different IDs at the same position count as a removal and a creation.
     func differences(
         from older: Table,
         version: (Object) -> UInt64
@@ -25,7 +25,7 @@ extension Table {
         return found
     }
 
-    /// How many of its objects are kept by this table alone, and not by a newer one.
+    /// Counts the objects that this table does not share with a newer copy.
     func count(apartFrom newer: Table) -> Int {
         Self.suspects(chunks, newer.chunks).reduce(0) { sum, index in
             guard index < chunks.count else { return sum }
@@ -35,10 +35,10 @@ extension Table {
         }
     }
 
-    /// Where two lists may differ: nowhere if they are one buffer, else where the bytes do.
+    /// Returns the indexes at which two arrays may differ, by comparing their raw bytes.
     ///
-    /// Equal bytes are equal values; unequal ones may still be, so the caller looks again. A chunk's
-    /// bytes are where it lies, so that those which are shared are passed over without a reference.
+    /// Equal bytes imply equal values, but not the reverse, so the caller must check each result. A
+    /// chunk's bytes are its address, so shared chunks are skipped without being retained.
     private static func suspects<Element>(_ old: [Element], _ new: [Element]) -> [Int] {
         old.withUnsafeBytes { old in
             new.withUnsafeBytes { new in

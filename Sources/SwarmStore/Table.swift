@@ -1,14 +1,18 @@
 import Basics
 import SwarmModel
 
-/// What a ``Table`` can keep.
+/// An object that a ``Table`` can store.
 protocol TableObject: Sendable {
     associatedtype ID: ObjectIdentity
     var id: ID { get }
-    /// How many objects lie in one chunk, a power of two: the heavier one is to copy, the fewer.
+    /// The number of objects per chunk, a power of two.
+    ///
+    /// Use fewer for objects that are costly to copy.
     static var chunkLength: Int { get }
-    /// Whether a table keeps the identifiers once more beside the objects, so that comparing them
-    /// copies no object; not worth it for what is a single pointer.
+    /// Whether the table also stores the IDs separately, so that comparing an ID does not copy the
+    /// object.
+    ///
+    /// This does not pay off for objects that are a single pointer.
     static var hasIDsBeside: Bool { get }
 }
 
@@ -29,33 +33,35 @@ extension SwarmTask: TableObject {
     static var hasIDsBeside: Bool { false }
 }
 
-/// One kind's objects by id, in chunks that copies of the store share.
+/// The objects of one type by ID, stored in chunks that copies of the store share.
 ///
-/// A copy costs as much as a copy of the list of chunks; the first change after it copies one
-/// chunk. Positions are stable while an object lives, and are used again afterwards, so walking
-/// the table gives the same order for the same history.
+/// Copying a table copies only the list of chunks, and the first change afterward copies one chunk.
+/// An object keeps its position until it is removed, and positions are then reused. The same
+/// history therefore gives the same iteration order.
 struct Table<Object: TableObject>: Sendable {
     typealias ID = Object.ID
 
     private static var chunkLength: Int { Object.chunkLength }
 
     private(set) var chunks: [[Object?]] = []
-    /// The identifiers at the same places; empty unless they are kept beside the objects.
+    /// The IDs, parallel to `chunks`.
+    ///
+    /// Empty unless the object type stores its IDs separately.
     private var idChunks: [[ID]] = []
     private var positions = ObjectIndex()
-    /// Positions that are used again, the last one first.
+    /// The positions available for reuse, most recently freed first.
     private(set) var free: [Int] = []
 
     var count: Int { positions.count }
 
-    /// Where the object with that id is kept; `nil` if there is none.
+    /// Returns the position of the object with the given ID, or `nil` if there is none.
     func position(of id: ID) -> Int? {
         let hint = Int(id.hint)
         if hint >= 0, has(id, at: hint) { return hint }
         return positions.place(of: id.digits) { has(id, at: $0) }
     }
 
-    /// Whether the object at a place, which may be no place at all, has this identifier.
+    /// Whether the object at a position, which may be out of range, has the given ID.
     private func has(_ id: ID, at position: Int) -> Bool {
         let chunk = position / Self.chunkLength
         let offset = position % Self.chunkLength
@@ -69,16 +75,22 @@ struct Table<Object: TableObject>: Sendable {
         return self[position: position]
     }
 
-    /// The object at a position, to be read or changed in its place, but not to be removed.
+    /// The object at a position, for reading or modifying in place.
+    ///
+    /// Do not set it to `nil`.
     subscript(position position: Int) -> Object? {
         _read { yield chunks[position / Self.chunkLength][position % Self.chunkLength] }
         _modify { yield &chunks[position / Self.chunkLength][position % Self.chunkLength] }
     }
 
-    /// The identifiers of all objects, in ascending order; O(n log n).
+    /// The IDs of all objects, in ascending order.
+    ///
+    /// O(n log n).
     var ids: [ID] { chunks.joined().compactMap { $0?.id }.sorted() }
 
-    /// All objects, in order of their positions; O(n).
+    /// All objects, in position order.
+    ///
+    /// O(n).
     var all: [Object] {
         var objects: [Object] = []
         objects.reserveCapacity(count)
@@ -91,10 +103,10 @@ struct Table<Object: TableObject>: Sendable {
     /// All positions that were ever used.
     var positionRange: Range<Int> { 0..<count + free.count }
 
-    /// Where the next object will be kept.
+    /// The position that the next inserted object gets.
     var nextPosition: Int { free.last ?? positions.count }
 
-    /// Adds an object with an id that the table does not have; returns its position.
+    /// Inserts an object with a new ID and returns its position.
     mutating func insert(_ object: Object) -> Int {
         let position = free.popLast() ?? positions.count
         positions.add(object.id.digits, at: position)
@@ -133,11 +145,11 @@ struct Table<Object: TableObject>: Sendable {
 }
 
 extension Table {
-    /// Puts a table together from what it had at every position; `nil` if that is no table.
+    /// Restores a table from its saved positions, or returns `nil` if they are inconsistent.
     ///
     /// - Parameters:
-    ///   - objects: by position; `nil` where a position is free.
-    ///   - free: the free positions, in the order in which they became so.
+    ///   - objects: The objects by position, with `nil` for free positions.
+    ///   - free: The free positions, in the order in which they were freed.
     init?(objects: [Object?], free: [Int]) {
         self.free = free
         for start in stride(from: 0, to: objects.count, by: Self.chunkLength) {

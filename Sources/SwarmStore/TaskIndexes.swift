@@ -2,12 +2,12 @@ import Basics
 import HashTreeCollections
 import SwarmModel
 
-/// Positions of tasks, kept by what they are looked up by.
+/// The table positions of tasks, indexed by service and by node.
 struct TaskIndexes: Sendable {
     private(set) var services = Table<ServiceTasks>()
     private(set) var nodes = Table<NodeTasks>()
     private(set) var tally = TaskTally()
-    /// The service that was looked up last: changes come in runs of one service's tasks.
+    /// Caches the last service lookup, because consecutive changes usually affect the same service.
     private var latest: (service: ServiceID, index: Int)?
 
     mutating func add(_ task: SwarmTask, at position: Int) {
@@ -75,9 +75,9 @@ struct TaskIndexes: Sendable {
     }
 }
 
-/// The tasks of one service by their places: an array for slots, a dictionary for nodes.
+/// The tasks of one service by slot: an array for numbered slots and a dictionary for nodes.
 struct ServiceTasks: TableObject {
-    /// Slots that are kept together.
+    /// The number of slots per chunk.
     private static let slotChunk = 64
 
     let id: ServiceID
@@ -90,7 +90,7 @@ struct ServiceTasks: TableObject {
 
     var isEmpty: Bool { tally.total == 0 }
 
-    /// Above every slot number that was ever used.
+    /// An exclusive upper bound on all slot numbers ever used.
     var slotEnd: Int { slots.count * Self.slotChunk }
 
     func positions(inSlot slot: Int) -> [Int32] {
@@ -99,14 +99,14 @@ struct ServiceTasks: TableObject {
         return slots[chunk][slot % Self.slotChunk].all
     }
 
-    /// How many tasks a slot has, without a list of them.
+    /// Returns the number of tasks in a slot without allocating a list.
     func count(inSlot slot: Int) -> Int {
         let chunk = slot / Self.slotChunk
         guard slot >= 0, chunk < slots.count else { return 0 }
         return slots[chunk][slot % Self.slotChunk].count
     }
 
-    /// The position of the only task of a slot; `nil` if there are more, or none.
+    /// Returns the position of a slot's task, or `nil` unless the slot has exactly one task.
     func onlyPosition(inSlot slot: Int) -> Int32? {
         let chunk = slot / Self.slotChunk
         guard slot >= 0, chunk < slots.count else { return nil }
@@ -138,8 +138,9 @@ struct ServiceTasks: TableObject {
     }
 }
 
-/// The positions of the tasks in one slot, in the order in which they came: nearly always one, which
-/// then needs no array of its own.
+/// The positions of the tasks in one slot, in insertion order.
+///
+/// The usual single task needs no array.
 struct SlotPositions: Sendable {
     private var first: Int32 = -1
     private var rest: [Int32] = []
@@ -182,22 +183,22 @@ struct NodeTasks: TableObject {
     }
 }
 
-/// How many tasks there are, by what lists show of them; kept, never counted anew.
+/// The task counts that lists display, maintained incrementally.
 package struct TaskTally: Hashable, Sendable {
-    /// All tasks, the finished ones of the history included.
+    /// All tasks, including finished tasks in the history.
     package internal(set) var total = 0
-    /// Observed running, whatever is wanted of them.
+    /// Tasks that are running, regardless of their desired state.
     package internal(set) var running = 0
-    /// Observed up to running.
+    /// Tasks whose observed state is `running` or earlier.
     package internal(set) var live = 0
-    /// Wanted to run or be ready to, those of jobs included.
+    /// Tasks whose desired state is `running` or earlier, plus the unfinished tasks of jobs.
     package internal(set) var wanted = 0
-    /// Observed pending or new, and wanted to run or be ready to.
+    /// The `wanted` tasks that are still new or pending.
     package internal(set) var waiting = 0
 
     package init() {}
 
-    /// What one task adds to a tally.
+    /// Creates the tally of a single task.
     init(of task: SwarmTask) {
         let state = task.state
         let isWanted = task.isWanted

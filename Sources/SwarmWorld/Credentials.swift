@@ -1,15 +1,15 @@
 import Basics
 import SwarmModel
 
-/// What the swarm's certificates and keys are made of.
+/// Generates the swarm's join tokens, unlock keys and root certificate digest.
 ///
-/// There are no real certificates: the root's digest is drawn, as are the keys, from a generator
-/// of their own. They open nothing outside of this World.
+/// There are no real certificates. The digest and the keys come from a dedicated random generator
+/// and grant no access outside this `World`.
 ///
 /// - Source: TOK-1, LCK-1.
 struct Credentials: Codable, Sendable {
     private var random: SeededGenerator
-    /// SHA-256 of the root certificate as a real swarm would have it, in base 36.
+    /// A stand-in for the SHA-256 digest of the root certificate, in base 36.
     private(set) var rootDigest: String
 
     init(seed: UInt64) {
@@ -17,10 +17,10 @@ struct Credentials: Codable, Sendable {
         rootDigest = Base36.text(of: random.bytes(32), length: 50)
     }
 
-    /// Fresh tokens for both roles.
+    /// Generates new join tokens for both roles.
     mutating func joinTokens() -> JoinTokens { JoinTokens(digest: rootDigest, using: &random) }
 
-    /// A fresh token for one role.
+    /// Generates a new join token for one role.
     mutating func joinToken() -> String {
         JoinToken(digest: rootDigest, using: &random).description
     }

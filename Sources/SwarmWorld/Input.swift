@@ -1,21 +1,25 @@
 package import Basics
 package import SwarmModel
 
-/// Numbers a client's request, so that its answer finds the way back.
+/// Identifies a client's request, so that the response can be matched to it.
 package typealias RequestID = UInt64
 
-/// What happens to a World.
+/// An input to a `World`.
 ///
-/// The journal is made of these.
+/// The journal is a sequence of inputs.
 package enum Input: Codable, Sendable {
-    /// A client asks a node's engine for something; `via` is `nil` where any manager's will do.
+    /// A client's request to a node's engine.
+    ///
+    /// `via` is `nil` if any manager can handle it.
     case request(RequestID, ClusterCommand, via: NodeID? = nil)
-    /// Nothing but time: deadlines up to the moment given are carried out.
+    /// Advances time, which runs all deadlines up to the given moment.
     case timePassed
 }
 
-/// What a World wants done outside of it.
+/// An action that a `World` requests from its host.
 package enum Effect: Sendable {
-    /// Tell the client; may come later than the request, e.g. when the managers lost their leader.
+    /// Sends a response to the client.
+    ///
+    /// It can be delayed, for example while there is no leader.
     case answer(RequestID, Result<CommandOutcome, EngineError>)
 }

@@ -2,21 +2,23 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// How much one call of a client may write.
+/// The limit on how much data one client request can write.
 ///
 /// - Source: STO-1.
 enum TransactionLimit {
     private static let bytesMaximum = 1_572_864
-    /// What is created from so much JSON at most is far below the limit: packed it takes a few
-    /// times as much, and what the managers add to it is as long as some of its fields.
+    /// A create request with at most this much JSON is far below the limit.
+    ///
+    /// Its packed form is only a few times larger, and the managers add only a few fields.
     private static let smallMaximum = 16_384
 
-    /// Whether a command writes so little that nobody has to look.
+    /// Whether a command is small enough to skip the size check.
     ///
     /// - Parameters:
-    ///   - command: what is asked for; only what it creates is no larger than itself.
-    ///   - length: how long it is as JSON; `nil` = nobody knows.
-    /// - Returns: `false` where it has to be measured.
+    ///   - command: The command. Only create commands have writes that are bounded by their own
+    ///     size.
+    ///   - length: The length of the command as JSON, or `nil` if it is unknown.
+    /// - Returns: `false` if the transaction must be measured.
     static func isSmall(_ command: ClusterCommand, encodedLength length: Int?) -> Bool {
         guard let length, length <= smallMaximum else { return false }
         switch command {
@@ -25,10 +27,10 @@ enum TransactionLimit {
         }
     }
 
-    /// Refuses a transaction that no log would take.
+    /// Rejects a transaction that is too large for the Raft log.
     ///
-    /// Specs count; what is small beside them is not looked at: tasks that a call changes, and what
-    /// a node's machine has told of itself.
+    /// Only specs are measured. Changed tasks and node descriptions are small by comparison and are
+    /// ignored.
     static func check(_ changes: [StoreChange]) throws(EngineError) {
         var size = 0
         for change in changes { size += bytes(of: change) }
@@ -49,7 +51,7 @@ enum TransactionLimit {
         }
     }
 
-    /// What cannot be encoded has no size; it will not be saved either.
+    /// An object that cannot be encoded counts as empty, because it cannot be saved either.
     private static func size(of object: some Encodable) -> Int {
         (try? BinaryCoder.encode(object).count) ?? 0
     }

@@ -3,27 +3,29 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// A request that hangs because no leader can take it.
+/// A request that is blocked until a leader can process it.
 ///
-/// - Source: timelines (h), (i): such calls hang up to 20 s.
+/// - Source: Timelines (h) and (i): such calls block for up to 20 seconds.
 struct WaitingRequest: Codable, Sendable {
     static let patience = Duration.seconds(20)
 
     let id: RequestID
     let command: ClusterCommand
     let deadline: Moment
-    /// Whose engine was asked; `nil` = a manager's that can help.
+    /// The node whose engine received the request, or `nil` for any available manager.
     var node: NodeID?
-    /// When it reaches the leader at the earliest, and its answer the client; `nil` = at once.
+    /// The earliest time for the round trip to the leader to complete, or `nil` for no delay.
     var arrival: Moment?
-    /// Whether it is known to write little; not saved, for it only spares work.
+    /// Whether the request is known to be small.
+    ///
+    /// This is only an optimization, so it is not saved.
     var isSmall = false
 
     private enum CodingKeys: CodingKey { case id, command, deadline, node, arrival }
 }
 
 extension World {
-    /// Takes a command in: it is carried out by ``settle()``, or at once if no leader is needed.
+    /// Queues a command for ``settle()``, or runs it immediately if it needs no leader.
     mutating func receive(
         _ command: ClusterCommand,
         as id: RequestID,
@@ -52,9 +54,9 @@ extension World {
         )
     }
 
-    /// Why a node's engine does not even pass requests on; `nil` if it does.
+    /// Returns the error if a node's engine cannot forward requests at all, or `nil` if it can.
     ///
-    /// - Source: timeline (i), LCK-3.
+    /// - Source: Timeline (i), LCK-3.
     package func refusal(by node: NodeID) -> EngineError? {
         if managers.isLocked(node) { return .locked }
         guard agents.isPoweredOn(node) else {
@@ -63,13 +65,13 @@ extension World {
         return managers.isVoter(node) ? nil : .notAManager
     }
 
-    /// What a node's engine answers to one who wants to look at the swarm now; `nil` = it answers.
+    /// Returns the error with which a node's engine would fail a read now, or `nil` if it would
+    /// succeed.
     ///
-    /// Readers of ``store`` see the last state all the same; an engine that knows of no leader
-    /// answers nobody.
+    /// An engine that knows no leader fails all reads. ``store`` still provides the last state.
     ///
-    /// - Parameter node: whose engine is asked; `nil` = a manager's that can help.
-    /// - Returns: the refusal, or what a call that hangs ends with.
+    /// - Parameter node: The node to read from, or `nil` for any available manager.
+    /// - Returns: The immediate error, or the error with which a blocked call would end.
     /// - Source: RFT-6, timeline (i).
     package func readingRefusal(by node: NodeID?) -> EngineError? {
         if let node, let refusal = refusal(by: node) { return refusal }
@@ -77,12 +79,12 @@ extension World {
         return now - since >= WaitingRequest.patience ? .noLeader : .deadlineExceeded
     }
 
-    /// The swarm as one sees it who asks a node's engine now, or why it does not answer.
+    /// Returns the cluster state that a node's engine would return now, or its error.
     ///
-    /// Whoever is asked passes the question on to the leader (RFT-6).
+    /// Every manager forwards reads to the leader (RFT-6).
     ///
-    /// - Parameter node: whose engine is asked; `nil` = a manager's that can help.
-    /// - Returns: what the leader knows.
+    /// - Parameter node: The node to read from, or `nil` for any available manager.
+    /// - Returns: The leader's state.
     package func answeredStore(by node: NodeID?) -> Result<Store, EngineError> {
         if let refusal = readingRefusal(by: node) { return .failure(refusal) }
         if store.flaw == .readsOwnState, let node, let own = self.store(seenBy: node) {
@@ -96,13 +98,13 @@ extension World {
         return managers.manager(node)?.leaderlessSince
     }
 
-    /// What it costs that another manager than the leader was asked.
+    /// Returns the extra latency of a request that another manager forwards to the leader.
     private func detour(of node: NodeID?) -> Duration? {
         guard let node, let leader = managers.leader, node != leader else { return nil }
         return topology.quality(between: node, and: leader).roundTrip
     }
 
-    /// Takes the first request out that can be carried out now.
+    /// Removes and returns the first request that can run now.
     mutating func takeRequest() -> WaitingRequest? {
         guard let leader = managers.leader else { return nil }
         let first = waiting.firstIndex { request in
@@ -114,12 +116,12 @@ extension World {
         return first.map { waiting.remove(at: $0) }
     }
 
-    /// When a request has to be looked at.
+    /// The next time at which a waiting request arrives or times out.
     var nextRequestDeadline: Moment? {
         waiting.flatMap { [$0.deadline, $0.arrival ?? .zero] }.filter { $0 > now }.min()
     }
 
-    /// Answers the requests whose patience is over.
+    /// Fails the requests that have timed out.
     mutating func expireWaiting() {
         while let first = waiting.first, first.deadline <= now {
             waiting.removeFirst()
@@ -127,14 +129,14 @@ extension World {
         }
     }
 
-    /// Fails what a leader had taken in before it gave up.
+    /// Fails the requests that were waiting when the leader stepped down.
     mutating func failWaitingOfLostLeader() {
         let requests = waiting
         waiting = []
         for request in requests { answer(request.id, .failure(.lostLeader)) }
     }
 
-    /// Whether the command acts on one node alone, or on the machines themselves.
+    /// Whether the command acts only on one node or on the simulated machines.
     static func needsNoLeader(_ command: ClusterCommand) -> Bool {
         switch command {
         case .fault, .removeContainer, .stopContainer, .signalContainer, .changeFiles,

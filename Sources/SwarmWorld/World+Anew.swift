@@ -2,8 +2,9 @@ import Agents
 import Basics
 
 extension World {
-    /// A cluster without nodes in the place of one that all machines have left: another swarm, with
-    /// an identity and tokens of its own, at the same moment.
+    /// An empty cluster that replaces this one after all machines have left.
+    ///
+    /// It has a new ID and new tokens, and starts at the same moment.
     package var begunAnew: World {
         var random = random
         var world = World(

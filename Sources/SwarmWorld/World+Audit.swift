@@ -5,24 +5,28 @@ import Scheduling
 package import SwarmStore
 
 extension World {
-    /// Compares what the machines keep of the store with what is in it; O(all objects).
+    /// Verifies the scheduler's and allocator's caches against the store.
     ///
-    /// - Returns: what differs, in words; empty if all is well.
+    /// O(all objects).
+    ///
+    /// - Returns: A description of each mismatch, or an empty list if the caches are correct.
     package func auditMirrors() -> [String] {
         scheduler.audit(against: store) + allocator.audit(against: store)
     }
 
-    /// How many entries of the log each manager has carried out, and the state they led to.
+    /// The number of log entries that each manager has applied, and the resulting state.
     package var carriedOut: [AppliedIndex] {
         managers.managers.map {
             AppliedIndex(manager: $0.node, entries: $0.appliedIndex, state: $0.applied)
         }
     }
 
-    /// The term in which the leader was elected; `nil` while none leads.
+    /// The term in which the leader was elected, or `nil` if there is no leader.
     package var leaderTerm: UInt64? { managers.leadership?.term }
 
-    /// Plants a bug; for the tests of the simulator only.
+    /// Injects a bug.
+    ///
+    /// Only the simulator's tests call this.
     package mutating func plant(_ flaw: Flaw) {
         store.flaw = flaw
         draft?.store.flaw = flaw
@@ -40,10 +44,12 @@ extension World {
     }
 }
 
-/// How far a manager has come with the log.
+/// A manager's progress in applying the log.
 package struct AppliedIndex: Sendable {
     package let manager: NodeID
     package let entries: UInt64
-    /// Names the state; the same name is the same state.
+    /// Identifies the state.
+    ///
+    /// Equal IDs mean equal states.
     package let state: UInt64
 }

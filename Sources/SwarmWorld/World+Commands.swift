@@ -4,16 +4,18 @@ import ContainerShell
 import SwarmModel
 import SwarmStore
 
-// What commands in containers ask of the cluster, answered as it stands at that moment.
+// Serves the queries of commands that run in containers, using the current cluster state.
 extension World {
-    /// How often commands may ask in one moment before the rest has to wait for the next one.
+    /// The maximum number of query rounds per moment.
+    ///
+    /// Further queries wait for the next moment.
     private static let roundsMaximum = 16
 
     mutating func answerCommands() {
         for _ in 0..<Self.roundsMaximum {
             let questions = agents.takeQuestions()
             if questions.isEmpty { return }
-            // Looked for once for all echoes of a moment.
+            // Caches the address lookups for all pings of this moment.
             var owners: [String: Bool] = [:]
             for question in questions {
                 let output = answer(question, &owners)
@@ -42,7 +44,8 @@ extension World {
                 return ShellOutput(code: isThere ? 0 : 1)
             case .fetch(let fetch): return try page(fetch, for: question.task)
             case .secret(let id):
-                // A cluster's own time line holds secrets sealed; whoever runs `docker exec` sees them.
+                // Secrets stay encrypted inside the simulation. Only `docker exec` shows the
+                // plaintext.
                 let isThere = store.secret(id) != nil
                 return isThere
                     ? .out("(simulated) sealed\n") : .error("cat: the secret is gone\n", code: 1)
@@ -68,13 +71,13 @@ extension World {
         return ShellAnswers.fetch(fetch, report, body: answer?.body.source)
     }
 
-    /// Takes over what a command that was run in a container did to its files.
+    /// Applies the file changes of a command that ran in a container.
     mutating func changeFiles(
         of task: TaskID,
         _ changes: [UInt8]
     ) throws(EngineError) -> CommandOutcome {
         guard let edits = try? BinaryCoder.decode(FileTree.Edits.self, from: changes) else {
-            throw EngineError(status: 400, message: "the changes of the files cannot be read")
+            throw EngineError(status: 400, message: "cannot decode the file changes")
         }
         guard agents.changeFiles(of: task, edits) else {
             throw EngineError(status: 404, message: "No such container: \(task)")

@@ -3,11 +3,13 @@ import Orchestration
 import SwarmModel
 package import SwarmStore
 
-/// Changes that the leader has proposed and that are not agreed on yet: nobody sees them.
+/// Changes that the leader has proposed.
+///
+/// They are invisible until they are committed.
 ///
 /// - Source: STO-4, STO-6.
 struct Proposal: Codable, Sendable {
-    /// A client that waits, and what it will be told.
+    /// A waiting client and the response that it gets after the commit.
     struct Client: Codable, Sendable {
         let id: RequestID
         let outcome: CommandOutcome
@@ -20,24 +22,25 @@ struct Proposal: Codable, Sendable {
 }
 
 extension World {
-    /// Whether the leader can write: there is one, and nothing of it is on its way.
+    /// Whether there is a leader that can write, with no proposal in flight.
     ///
-    /// One writer at a time (STO-4).
+    /// There is only one writer at a time (STO-4).
     package var canWrite: Bool {
         managers.leadership != nil && draft == nil && !managers.isHandingOver && !mustTakeOver
     }
 
-    /// What a round of changes begins with, to go back to; a sole manager never has to.
+    /// The store to revert to while a proposal is pending, or `nil` if commits are immediate.
     var baseForWriting: Store? { managers.isShared ? store : nil }
 
-    /// Proposes what was written since `base`, and waits for a majority if it must.
+    /// Proposes the changes since `base`, and waits for a majority if necessary.
     ///
     /// - Parameters:
-    ///   - base: the store before; `nil` for a sole manager, which agrees with itself at once.
-    ///   - client: who is told once it is agreed on.
+    ///   - base: The store before the changes, or `nil` for a single manager, which commits
+    ///     immediately.
+    ///   - client: The client to respond to after the commit.
     mutating func commit(over base: Store?, for client: Proposal.Client? = nil) {
         guard let ticket = managers.propose(now: now) else {
-            // The leader hands over: the next one does it again.
+            // Leadership is being transferred. The next leader redoes the work.
             if let base { store = base }
             if let client { answer(client.id, .failure(.lostLeader)) }
             return
@@ -59,9 +62,9 @@ extension World {
         follow(managers.settle(topology, now: now))
     }
 
-    /// Follows the managers: what they agreed on, and who leads.
+    /// Handles the managers' commits and leadership changes.
     ///
-    /// Nothing is written here; what a new leader has to do waits for ``settle()``.
+    /// This method writes nothing. A new leader's work waits for ``settle()``.
     mutating func follow(_ events: [ManagerGroup.Event]) {
         if let draft, managers.agreed == draft.ticket { land(draft) }
         for event in events {
@@ -76,7 +79,7 @@ extension World {
         if !events.isEmpty { refreshManagerStatus() }
     }
 
-    /// A majority has the draft: now everybody may see it.
+    /// Makes a proposal visible after a majority has stored it.
     private mutating func land(_ landed: Proposal) {
         draft = nil
         stores[shownTicket] = store
@@ -93,15 +96,15 @@ extension World {
         orchestrator.loseLeadership()
         if let lost = draft {
             draft = nil
-            // It may still be agreed on, under the next leader.
+            // The next leader may still commit the proposal.
             stores[lost.ticket] = lost.store
             if let client = lost.client { answer(client.id, .failure(.lostLeader)) }
         }
-        // Who dies takes no leave: what was sent to it hangs, and goes to the next one.
+        // A crashed leader sends no errors, so its requests stay blocked and go to the next leader.
         if isRunning { failWaitingOfLostLeader() }
     }
 
-    /// Forgets the stores that no manager can come to any more.
+    /// Discards the stores that no manager can reach anymore.
     private mutating func pruneStores() {
         guard !stores.isEmpty else { return }
         var needed: Set<ProposalID> = []
@@ -114,9 +117,10 @@ extension World {
         }
     }
 
-    /// The swarm as a manager knows it; `nil` if there is none on that node, or it is catching up.
+    /// Returns a manager's view of the swarm, or `nil` if the node has no manager or is catching
+    /// up.
     ///
-    /// One that is cut off still answers from what it knows (RFT-20).
+    /// A partitioned manager still has its last known state (RFT-20).
     package func store(seenBy node: NodeID) -> Store? {
         guard let manager = managers.manager(node) else { return nil }
         return manager.applied == shownTicket ? store : stores[manager.applied]

@@ -3,9 +3,9 @@ import Basics
 package import SwarmModel
 import SwarmStore
 
-// What users do to containers at their node's engine, behind the swarm's back.
+// Container operations that users run directly on a node's engine, bypassing Swarm.
 extension World {
-    /// Ends a task's container from outside, as `docker container rm -f` does.
+    /// Removes a task's container, like `docker container rm -f`.
     mutating func removeContainer(of id: TaskID) throws(EngineError) -> CommandOutcome {
         guard let task = store.task(id), agents.removeContainer(of: task.id, now: now) else {
             throw EngineError(status: 404, message: "No such container: \(id)")
@@ -13,7 +13,7 @@ extension World {
         return CommandOutcome()
     }
 
-    /// Asks a task's container to end, as `docker container stop` does.
+    /// Stops a task's container, like `docker container stop`.
     mutating func stopContainer(
         of id: TaskID,
         grace: Duration?
@@ -24,7 +24,7 @@ extension World {
         return CommandOutcome()
     }
 
-    /// Sends a container's process a signal, as `docker container kill` does.
+    /// Sends a signal to a task's container, like `docker container kill`.
     mutating func sendSignal(
         _ name: String,
         toContainerOf id: TaskID
@@ -38,16 +38,18 @@ extension World {
         return CommandOutcome()
     }
 
-    /// Takes in what a runtime says of a replica.
+    /// Applies a runtime's report about a replica.
     ///
-    /// What is no news is refused, so that it is not kept.
+    /// A report that changes nothing is rejected, so that it is not recorded.
     mutating func take(_ report: ReplicaReport) throws(EngineError) -> CommandOutcome {
         guard agents.replicas != .simulation else { throw .simulatedReplicas }
         guard agents.take(report, now: now) else { throw .knownReport }
         return CommandOutcome()
     }
 
-    /// An agent is a part of its engine: while that hangs, no node's heart beats.
+    /// Records whether the runtime's engine is unresponsive.
+    ///
+    /// Agents run inside the engine, so no node sends heartbeats while it hangs.
     mutating func noteRuntime(isSilent: Bool) throws(EngineError) -> CommandOutcome {
         guard agents.replicas != .simulation else { throw .simulatedReplicas }
         guard agents.isRuntimeSilent != isSilent else { throw .knownReport }
@@ -58,10 +60,12 @@ extension World {
 }
 
 extension World {
-    /// What is wanted of the runtime that runs the replicas; nothing where they are simulated.
+    /// The orders for the runtime that runs the replicas.
+    ///
+    /// Empty if replicas are simulated.
     package var replicaOrders: [ReplicaOrder] { agents.replicaOrders(store) }
 
-    /// This World without its runtime, to look ahead of it: chance decides how long things take.
+    /// A copy of this `World` for forecasts, with random timings in place of its runtime.
     package var withoutRuntime: World {
         var copy = self
         copy.agents.beginForecast(now: now)
@@ -70,19 +74,19 @@ extension World {
 }
 
 extension EngineError {
-    /// It changes nothing, or comes too late.
+    /// The report changes nothing or arrived too late.
     package static let knownReport = EngineError(
         status: 304,
-        message: "nothing new is reported of this replica"
+        message: "the report contains no changes for this replica"
     )
-    /// Requests are made by whoever wants an answer.
+    /// Simulated requests are not supported for real replicas.
     static let realReplicas = EngineError(
         status: 501,
-        message: "replicas run for real here: ask them at their published ports"
+        message: "cannot simulate requests to real replicas; send them to the published ports"
     )
-    /// Nobody runs the replicas of a simulated cluster.
+    /// A simulated cluster has no runtime that could send reports.
     static let simulatedReplicas = EngineError(
         status: 400,
-        message: "this cluster's replicas are simulated: nothing can be reported of them"
+        message: "this cluster's replicas are simulated, so it does not accept replica reports"
     )
 }

@@ -3,7 +3,9 @@ import SwarmModel
 import SwarmStore
 
 extension World {
-    /// A machine joins with a token, which decides its role.
+    /// Joins a machine to the swarm.
+    ///
+    /// The token determines its role.
     ///
     /// - Source: TOK-2, TOK-4, timeline (k).
     mutating func joinSwarm(
@@ -44,7 +46,7 @@ extension World {
         return CommandOutcome()
     }
 
-    /// Makes a new key if the managers are locked; else nothing happens.
+    /// Generates a new unlock key if autolock is enabled.
     ///
     /// - Source: LCK-1.
     mutating func rotateUnlockKey() -> CommandOutcome {
@@ -55,7 +57,7 @@ extension World {
         return CommandOutcome()
     }
 
-    /// Gives a cluster its key, or takes it away, as its spec says.
+    /// Creates or removes the cluster's unlock key to match its autolock setting.
     ///
     /// - Source: LCK-1.
     mutating func fitUnlockKey(to cluster: inout Cluster) {
@@ -68,7 +70,7 @@ extension World {
 }
 
 extension EngineError {
-    /// What gRPC says when nobody listens at the address.
+    /// The gRPC error for a refused connection.
     static func refusedConnection(to address: String) -> EngineError {
         EngineError(
             status: 503,

@@ -7,10 +7,11 @@ import SwarmModel
 import SwarmStore
 
 extension World {
-    /// A new leader starts its duties, from the store that it has, not from the old one's.
+    /// Starts a new leader's controllers from its own store, not from the old leader's.
     ///
-    /// One who only stands in for the leader of a mirrored cluster does not do what that one has left
-    /// undone: it tries no task that was given up, and sends none away that an update has yet to move.
+    /// With `standingIn`, the leader continues a mirrored cluster and skips the work that the real
+    /// leader left undone. It does not retry abandoned tasks or evict tasks that an update has yet
+    /// to move.
     ///
     /// - Source: LDR-1, RFT-4, DIS-3, NSN-3, ENF-1.
     mutating func takeOver(standingIn: Bool = false) {
@@ -32,7 +33,7 @@ extension World {
         refreshManagerStatus()
     }
 
-    /// Begins with what the new leader knows; its machines begin anew.
+    /// Switches to the new leader's state, from which its controllers restart.
     mutating func beginLead() {
         mustTakeOver = false
         for change in store.takeChanges() {
@@ -42,7 +43,7 @@ extension World {
         adoptStoreOfLeader()
     }
 
-    /// Shows what the leader has carried out, which may be more than what was shown before.
+    /// Shows the state that the leader has applied, which may be ahead of the visible store.
     private mutating func adoptStoreOfLeader() {
         guard let ticket = managers.agreed, ticket != shownTicket, let image = stores[ticket] else {
             return
@@ -55,7 +56,7 @@ extension World {
         catchUp(from: old)
     }
 
-    /// Tells those who do not begin anew what has become different.
+    /// Sends the differences to the components that do not restart with the leader.
     private mutating func catchUp(from old: Store) {
         let differences = store.differences(from: old)
         for node in differences.nodes where node.before != nil || node.after != nil {
@@ -71,7 +72,7 @@ extension World {
         }
     }
 
-    /// Follows nodes that come and go, and roles that are wanted.
+    /// Handles added and removed nodes and changes of the desired role.
     mutating func observe(_ change: StoreChange) {
         guard case .node(let before, let after) = change else { return }
         guard let after else {
@@ -90,15 +91,15 @@ extension World {
         topology.forget(id)
         topologyEdition += 1
         outcasts.remove(id)
-        // Its manager, if it has one, is evicted (ROL-7).
+        // If the node is a manager, remove it from the Raft group (ROL-7).
         if managers.isVoter(id) { roleChanges.add(id, at: now) }
     }
 
-    // MARK: What readers see
+    // MARK: Manager status
 
     /// Merges the managers' view into the nodes (OBJ-34).
     ///
-    /// It is nothing that managers agree on: each shows what it sees itself, also without a leader.
+    /// The status is not replicated. Each manager reports its own view, even without a leader.
     mutating func refreshManagerStatus() {
         let voters = managers.voters
         for id in shownManagers where !voters.contains(id) { store.show(nil, on: id) }

@@ -5,16 +5,16 @@ import SwarmModel
 import SwarmStore
 
 extension World {
-    /// What a task's container wrote after one moment, up to and including another.
+    /// Returns the log lines that a task's container wrote in a time range.
     ///
-    /// Nothing is stored: the lines are worked out from the task, its image and its history.
+    /// Logs are not stored. They are computed from the task, its image and its history.
     ///
     /// - Parameters:
-    ///   - id: the task; one that is gone has no lines.
-    ///   - start: lines of this moment are not included.
-    ///   - end: lines of this moment are included.
-    ///   - limit: only the newest so many lines; `nil` = all.
-    /// - Returns: the lines, oldest first.
+    ///   - id: The task. A task that no longer exists has no lines.
+    ///   - start: The start of the range, exclusive.
+    ///   - end: The end of the range, inclusive.
+    ///   - limit: The maximum number of lines, counted from the newest, or `nil` for all lines.
+    /// - Returns: The lines, oldest first.
     package func logLines(
         of id: TaskID,
         from start: Moment,
@@ -26,7 +26,7 @@ extension World {
         return agents.logLines(of: task, node: node, from: start, to: end, limit: limit)
     }
 
-    /// When a task's container next writes a line after a moment; `nil` if it will not.
+    /// Returns the time of a task's next log line after a moment, or `nil` if there is none.
     package func nextLogMoment(of id: TaskID, after moment: Moment) -> Moment? {
         store.task(id).flatMap { agents.nextLogMoment(of: $0, after: moment) }
     }

@@ -3,9 +3,9 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-// What happens to machines themselves: power, leaving, locks. No leader is needed for it.
+// Operations on machines that need no leader: power, leaving the swarm and unlocking.
 extension World {
-    /// Brings a trouble about on purpose, or ends it.
+    /// Injects or clears a fault.
     mutating func bringAbout(_ fault: Fault) throws(EngineError) -> CommandOutcome {
         switch fault {
         case .powerOff(let id):
@@ -14,7 +14,7 @@ extension World {
         case .powerOn(let id):
             _ = try existing(id)
             managers.start(id, now: now)
-            // An engine whose manager is locked does not come up at all (LCK-3).
+            // An engine does not start while its manager is locked (LCK-3).
             if !managers.isLocked(id) { agents.powerOn(id, now: now) }
         case .cut, .link, .isolate, .mend, .heal: try alterLinks(by: fault)
         case .slowDisk(let id, let delay):
@@ -37,7 +37,7 @@ extension World {
         managers.stop(id, diskKey: diskKey(of: id))
     }
 
-    /// What the disk of a manager is locked with: the key of the swarm as far as it knows (LCK-3).
+    /// Returns the key that locks a manager's disk: the last unlock key that it knows (LCK-3).
     private func diskKey(of id: NodeID) -> String? {
         guard let view = store(seenBy: id) else { return managers.manager(id)?.diskKey }
         return view.cluster.unlockKey
@@ -50,9 +50,9 @@ extension World {
         refreshManagerStatus()
     }
 
-    /// `docker swarm leave` on a node.
+    /// Runs `docker swarm leave` on a node.
     ///
-    /// - Source: timeline (k).
+    /// - Source: Timeline (k).
     mutating func leaveSwarm(_ id: NodeID, force: Bool) throws(EngineError) -> CommandOutcome {
         let node = try existing(id)
         if managers.isVoter(id), !force { throw .leaveRefused(isLast: managers.voters.count == 1) }
@@ -62,7 +62,7 @@ extension World {
         return CommandOutcome()
     }
 
-    /// `docker swarm unlock` on a manager that was started again.
+    /// Runs `docker swarm unlock` on a restarted manager.
     ///
     /// - Source: LCK-3.
     mutating func unlockSwarm(_ id: NodeID, key: String) throws(EngineError) -> CommandOutcome {
@@ -81,8 +81,8 @@ extension World {
         return CommandOutcome()
     }
 
-    /// `docker swarm init --force-new-cluster` on a manager: the others are out, everything else
-    /// stays.
+    /// Runs `docker swarm init --force-new-cluster`, which removes the other managers from Raft and
+    /// keeps all other state.
     ///
     /// - Source: RFT-7, timeline (i).
     mutating func forceNewCluster(_ id: NodeID) throws(EngineError) -> CommandOutcome {
@@ -94,7 +94,7 @@ extension World {
         }
         outcasts.formUnion(managers.voters.filter { $0 != node.id })
         managers.forceNewGroup(node.id, now: now)
-        // The engine starts anew, and with it the node's containers.
+        // The engine restarts, which also restarts the node's containers.
         agents.powerOff(node.id, now: now)
         agents.powerOn(node.id, now: now)
         followMachines()
@@ -110,7 +110,10 @@ extension World {
 extension EngineError {
     fileprivate static let impossibleMachine = EngineError(
         status: 400,
-        message: "a disk's delay is not negative, and a clock runs at 0.5 to 2 times its speed"
+        message: """
+            invalid fault: the disk delay must not be negative, and the clock rate must be from \
+            0.5 to 2
+            """
     )
 
     fileprivate static func leaveRefused(isLast: Bool) -> EngineError {

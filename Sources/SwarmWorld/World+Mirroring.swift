@@ -5,17 +5,17 @@ import SwarmModel
 package import SwarmStore
 
 extension World {
-    /// A World that stands for somebody else's cluster, as far as that one is known from outside.
+    /// Creates a `World` that simulates another cluster, based on its externally visible state.
     ///
-    /// Its managers agree at once. Containers that the store says run do run, and go on; how those
-    /// to come behave is the catalogue's matter. The World has settled on its managers by the time
-    /// it is handed out, some seconds after `now`.
+    /// The managers commit immediately. Running containers keep running, and the catalog determines
+    /// how new containers behave. The returned `World` is a few seconds past `now`, with its
+    /// manager membership settled.
     ///
     /// - Parameters:
-    ///   - mirror: the cluster's objects.
-    ///   - catalog: how its images behave.
-    ///   - now: the moment of the mirror.
-    ///   - seed: stands in for the other cluster's chance.
+    ///   - mirror: The cluster's objects.
+    ///   - catalog: The behavior of the cluster's images.
+    ///   - now: The time at which the mirror was taken.
+    ///   - seed: The random seed for the simulation.
     package init(mirroring mirror: Store, catalog: ImageCatalog, at now: Moment, seed: UInt64) {
         self.init(seed: seed, catalog: catalog, name: "", preloadsImages: true)
         self.now = now
@@ -44,11 +44,11 @@ extension World {
         _ = apply(.timePassed, at: now + Self.settlingTime)
     }
 
-    /// What the managers need to let each other in.
+    /// The time that the managers need to join the Raft group.
     private static let settlingTime = Duration.seconds(5)
 
-    /// An engine does not tell from which spec a task was made: where no update is under way, from
-    /// the service's own.
+    /// Assumes that tasks have their service's current spec unless an update is unfinished, because
+    /// the Engine API does not report a task's spec version.
     private mutating func takeTasksAsCurrent() {
         var tasks: [SwarmTask] = []
         for service in store.services {

@@ -5,7 +5,7 @@ import SwarmStore
 extension World {
     /// - Source: VAL-60, VAL-61.
     mutating func createNetwork(_ spec: NetworkSpec) throws(EngineError) -> CommandOutcome {
-        // The engine looks for the very same name before it asks the managers.
+        // The engine checks for an exact name match before it calls the managers.
         let namesake = store.network(named: spec.name)
         if namesake?.name == spec.name {
             throw EngineError(
@@ -23,7 +23,7 @@ extension World {
         return CommandOutcome(createdID: insertNetwork(spec).description)
     }
 
-    /// Network drivers that some engine describes.
+    /// The network drivers that any engine advertises.
     private var networkPlugins: Set<String> {
         Set(
             store.nodes.flatMap(\.description.plugins).filter { $0.type == "Network" }.map(\.name)
@@ -65,7 +65,9 @@ extension World {
         }
     }
 
-    /// Services refer to it in their specs; tasks of older specs, or of no service, may live on it.
+    /// Rejects the removal if a service uses the network.
+    ///
+    /// Tasks with older specs and attachment tasks can also use it.
     private func checkUsers(leave id: NetworkID) throws(EngineError) {
         func uses(_ task: TaskSpec) -> Bool { task.networks.contains { $0.target == id } }
         if let user = store.services.first(where: { uses($0.spec.task) }) {
@@ -83,14 +85,14 @@ extension World {
 // MARK: - Attachments
 
 extension World {
-    /// Attaches a container that the swarm did not start to a network.
+    /// Attaches a standalone container to a network.
     ///
     /// - Parameters:
-    ///   - reference: the network's id, or its name.
-    ///   - node: the node of the container.
-    ///   - container: the engine's id of the container.
-    /// - Returns: the attachment, which is a task without a service on that node.
-    /// - Throws: the refusal of a network that is not there, or that nobody may attach to.
+    ///   - reference: The network's ID or name.
+    ///   - node: The container's node.
+    ///   - container: The container's ID in its engine.
+    /// - Returns: The ID of the attachment, which is a task without a service on that node.
+    /// - Throws: An error if the network does not exist or is not attachable.
     /// - Source: ALC-26.
     mutating func attachNetwork(
         _ reference: String,
@@ -120,7 +122,9 @@ extension World {
         return CommandOutcome(createdID: task.id.description)
     }
 
-    /// Ends an attachment; only the node that has it may.
+    /// Removes an attachment.
+    ///
+    /// Only the node that owns the attachment may remove it.
     ///
     /// - Source: ALC-26.
     mutating func detachNetwork(

@@ -35,7 +35,7 @@ extension World {
             throw .rpc(.failedPrecondition, "node \(id) is not down and can't be removed")
         }
         for var task in store.tasks(on: id) where task.state < .complete {
-            // Nothing that the node had reported is left, not even its container.
+            // The new status discards everything that the node reported, including the container.
             let status = TaskStatus(
                 state: .orphaned,
                 timestamp: now,
@@ -51,12 +51,14 @@ extension World {
 // MARK: - Joining and leaving
 
 extension World {
-    /// A machine joins; the first one starts the swarm and must be a manager.
+    /// Adds a machine.
+    ///
+    /// The first machine initializes the swarm and must be a manager.
     ///
     /// - Source: TOK-4, LDR-2.
     mutating func addNode(_ new: NewNode) throws(EngineError) -> CommandOutcome {
         if store.nodes.contains(where: {
-            // A machine that left comes back as another node.
+            // A machine that left the swarm rejoins as a new node.
             $0.description.hostname == new.hostname && !agents.hasLeft($0.id)
         }) {
             throw EngineError(

@@ -97,7 +97,9 @@ extension World {
 // MARK: - Volumes, cluster
 
 extension World {
-    /// Makes a named volume on a node; one that is there already is left as it is.
+    /// Creates a named volume on a node.
+    ///
+    /// An existing volume is left unchanged.
     mutating func createVolume(_ wish: NewVolume) throws(EngineError) -> CommandOutcome {
         guard store.node(wish.node) != nil else { throw .notFound("node", "\(wish.node)") }
         store.create(
@@ -112,7 +114,7 @@ extension World {
         return CommandOutcome(createdID: wish.name)
     }
 
-    /// Removes a named volume from a node that no live task mounts.
+    /// Removes a named volume from a node, unless an active task mounts it.
     mutating func removeVolume(
         _ name: String,
         on node: NodeID,

@@ -5,7 +5,7 @@ import Overlay
 package import SwarmModel
 package import SwarmStore
 
-/// The World as its overlay networks see it: what is true on the machines.
+/// The actual state of the machines, as seen by the overlay networks.
 private struct Ground: OverlayState {
     let world: World
     var store: Store { world.store }
@@ -18,7 +18,7 @@ private struct Ground: OverlayState {
 
     func serves(_ task: TaskID) -> Bool { world.agents.serves(task, now: world.now) }
 
-    /// Under older rules only a container that answers may ask.
+    /// Under older rules, only a container that serves requests can send them.
     func hasProcess(_ task: TaskID) -> Bool {
         world.rules >= .third ? world.agents.hasProcess(task) : serves(task)
     }
@@ -29,20 +29,20 @@ private struct Ground: OverlayState {
 }
 
 extension World {
-    /// The most requests that one command sends.
+    /// The maximum number of requests per command.
     private static let requestsMaximum = 100_000
 
     /// The addresses of the nodes' load balancers (ALC-24).
     package var loadBalancers: LoadBalancers { allocator.loadBalancers }
 
-    /// What the embedded DNS answers a task's container; changes nothing.
+    /// Resolves a name for a task's container with the embedded DNS server, without side effects.
     ///
-    /// - Throws: that there is no such container to ask from.
+    /// - Throws: An error if the querying container does not exist.
     package func answer(to query: NameQuery) throws(EngineError) -> NameAnswer {
         try EmbeddedDNS(Ground(world: self)).answer(query)
     }
 
-    /// Sends requests over the networks; each goes to the task whose turn it is.
+    /// Sends requests over the networks, balanced round-robin across the tasks.
     mutating func request(
         _ target: RequestTarget,
         count: Int
@@ -63,9 +63,9 @@ extension World {
         return CommandOutcome(requests: report)
     }
 
-    /// Finds out what a task's application listens on, and what it is asked for.
+    /// Determines the port and path of a task's application and records them in the report.
     ///
-    /// - Returns: that it does not listen there; `nil` if it does.
+    /// - Returns: The failure if the application does not listen on the port, or `nil` if it does.
     private func open(
         _ task: SwarmTask,
         port: UInt32?,
@@ -84,7 +84,7 @@ extension World {
         )
     }
 
-    /// There and back over the link between two machines, without what the application needs.
+    /// Returns the round-trip time between two machines, excluding application time.
     private func roundTrip(_ one: NodeID, _ other: NodeID) -> Duration {
         topology.quality(between: one, and: other).latency * 2
     }

@@ -3,12 +3,12 @@ import SwarmModel
 import SwarmStore
 
 extension World {
-    /// Validates a command and writes what it asks for: all of it, or nothing.
+    /// Validates a command and applies it atomically.
     ///
     /// - Parameters:
-    ///   - command: what is asked for.
-    ///   - isSmall: whether it is known to write less than a log takes at once.
-    /// - Returns: what comes of it, or the refusal.
+    ///   - command: The command.
+    ///   - isSmall: Whether the command is known to be below the transaction size limit.
+    /// - Returns: The outcome or the error.
     mutating func carryOut(
         _ command: ClusterCommand,
         isSmall: Bool = false
@@ -64,7 +64,7 @@ extension World {
         case .createVolume(let volume): try createVolume(volume)
         case .removeVolume(let name, let node, let force):
             try removeVolume(name, on: node, force: force)
-        // What machines do by themselves.
+        // Commands that act on machines and need no leader.
         case .leaveSwarm(let id, let force): try leaveSwarm(id, force: force)
         case .unlockSwarm(let id, let key): try unlockSwarm(id, key: key)
         case .forceNewCluster(let id): try forceNewCluster(id)

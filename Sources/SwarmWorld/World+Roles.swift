@@ -3,19 +3,19 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-// The role manager: makes roles and raft members what nodes' specs want them to be.
+// The role manager, which reconciles node roles and Raft membership with the nodes' specs.
 //
 // - Source: ROL-1, ROL-4 to ROL-8.
 extension World {
-    /// A promoted node renews its certificate before it can join: a second, more or less.
+    /// A promoted node must renew its certificate before it can join, which takes about a second.
     ///
     /// - Source: ROL-5, timeline (k).
     private static let renewalTime: ClosedRange<Duration> =
         .milliseconds(600)...Duration.milliseconds(1_200)
     private static let demotionTime = Duration.milliseconds(200)
-    /// When what could not be done is tried again.
+    /// The delay before a failed membership change is retried.
     private static let retryTime = Duration.seconds(5)
-    /// When a change of members is looked at again that is under way.
+    /// The polling interval for a membership change in progress.
     private static let checkTime = Duration.milliseconds(200)
 
     mutating func observeRole(_ before: Node?, _ after: Node) {
@@ -27,7 +27,7 @@ extension World {
                 at: now + (after.spec.role == .manager ? .zero : Self.demotionTime)
             )
         } else if after.role == .manager {
-            // A machine that joins as a manager brings the right certificate along.
+            // A machine that joins as a manager already has the right certificate.
             let wait = before == nil ? .zero : random.duration(in: Self.renewalTime)
             roleChanges.add(after.id, at: now + wait)
         } else {
@@ -35,7 +35,7 @@ extension World {
         }
     }
 
-    /// A new leader's role manager looks at every node once.
+    /// Makes a new leader's role manager check every node once.
     mutating func reviewRoles() {
         for node in store.nodes {
             let isManager = node.role == .manager
@@ -46,9 +46,9 @@ extension World {
         for id in managers.voters where store.node(id) == nil { roleChanges.add(id, at: now) }
     }
 
-    /// Lets members come and go as is due; that comes before roles are written (ROL-1).
+    /// Applies the membership changes that are due, which must precede the role writes (ROL-1).
     ///
-    /// - Returns: the roles to write.
+    /// - Returns: The roles to write.
     mutating func changeMembers() -> [(NodeID, NodeRole)] {
         var roles: [(NodeID, NodeRole)] = []
         while let (_, id) = roleChanges.popDue(at: now) {
@@ -68,9 +68,9 @@ extension World {
         }
     }
 
-    /// Lets a node join the managers or leave them, as far as that is wanted.
+    /// Adds a node to the Raft group or removes it, according to its desired role.
     ///
-    /// - Returns: the role to write; `nil` for none.
+    /// - Returns: The role to write, or `nil` if there is none.
     private mutating func settleRole(of id: NodeID) -> NodeRole? {
         guard canWrite else {
             roleChanges.add(id, at: now + Self.checkTime)
@@ -92,7 +92,7 @@ extension World {
 
     private mutating func addMember(_ id: NodeID) {
         guard !managers.isVoter(id), !outcasts.contains(id) else { return }
-        // The leader calls the new one before it lets it in (TOK-6).
+        // The leader connects to the new manager before it admits it (TOK-6).
         let canCall =
             agents.isPoweredOn(id)
             && managers.leader.map { topology.quality(between: $0, and: id).carriesRaft } ?? false
@@ -119,7 +119,7 @@ extension World {
         }
     }
 
-    /// Refuses what would leave the swarm without managers or without a majority.
+    /// Rejects a demotion that would leave the swarm without managers or without a quorum.
     ///
     /// - Source: ROL-2, ROL-3.
     func checkDemotion(of node: Node) throws(EngineError) {

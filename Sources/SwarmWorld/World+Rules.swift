@@ -2,7 +2,7 @@ package import SwarmModel
 import SwarmStore
 
 extension World {
-    /// The edition of the rules that all goes by from now on.
+    /// The version of the simulation rules in effect.
     package var rules: RuleEdition {
         get { store.rules }
         set {
@@ -13,7 +13,8 @@ extension World {
         }
     }
 
-    /// What some manager is at, or may come to, lives by the same rules.
+    /// Applies a change to every store that a manager has or may reach, so that all use the same
+    /// rules.
     private mutating func changeStores(_ change: (inout Store) -> Void) {
         change(&store)
         if var other = draft {

@@ -125,8 +125,9 @@ extension World {
         return service
     }
 
-    /// The ingress network may not be joined by name; unknown ones are the engine's matter, which
-    /// resolves names before it asks.
+    /// Rejects explicit attachments to the ingress network.
+    ///
+    /// The engine handles unknown networks when it resolves names.
     ///
     /// - Source: VAL-29.
     private func checkNetworks(of spec: ServiceSpec) throws(EngineError) {
@@ -173,7 +174,7 @@ extension World {
 // MARK: - Containers
 
 extension World {
-    /// Deletes a task from the store, without asking its node first.
+    /// Deletes a task from the store without notifying its node first.
     ///
     /// - Source: VAL-80.
     mutating func removeTask(_ id: TaskID) throws(EngineError) -> CommandOutcome {
@@ -182,7 +183,7 @@ extension World {
         return CommandOutcome()
     }
 
-    /// Sends requests to a service's running containers, in turn.
+    /// Distributes requests evenly across a service's running containers.
     mutating func sendRequests(
         _ count: Int,
         to id: ServiceID
@@ -196,7 +197,7 @@ extension World {
         guard !running.isEmpty else {
             throw EngineError(
                 status: 409,
-                message: "service \(service.name) has no running task to answer"
+                message: "service \(service.name) has no running task to handle the requests"
             )
         }
         for (index, task) in running.enumerated() {

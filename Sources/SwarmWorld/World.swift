@@ -8,35 +8,40 @@ package import Scheduling
 package import SwarmModel
 package import SwarmStore
 
-/// A whole cluster as a value: its objects, its managers, its nodes and its own time.
+/// A whole cluster as a value: its objects, managers, nodes and simulated time.
 ///
-/// Inputs go in, effects come out; nothing here reads a clock or does anything. The same inputs at
-/// the same moments give the same World, byte for byte, so that a World can be copied and run
-/// ahead, or rebuilt from a snapshot and the inputs since.
+/// A `World` turns inputs into effects, and never reads a clock or performs I/O. The same inputs at
+/// the same moments give the same result, byte for byte. It can therefore be copied and run ahead,
+/// or rebuilt from a snapshot and the later inputs.
 package struct World: Codable, Sendable {
-    /// How often machines may wake at one and the same moment before this counts as a fault.
+    /// The number of times that controllers may wake at a single moment before that counts as a
+    /// livelock.
     private static let roundsMaximum = 100_000
 
     package let name: String
     package internal(set) var now: Moment = .zero
     package internal(set) var store: Store
-    /// The managers as raft peers.
+    /// The managers as Raft peers.
     package internal(set) var managers: ManagerGroup
-    /// What the leader has proposed and nobody sees yet.
+    /// The leader's uncommitted proposal, which is not visible yet.
     var draft: Proposal?
-    /// Names what ``store`` shows.
+    /// The proposal ID of the state in ``store``.
     var shownTicket: ProposalID = 0
-    /// Other states of the store that some manager is at, or may come to.
+    /// The other states of the store that a manager has or may reach.
     var stores: [ProposalID: Store] = [:]
-    /// Whether a leader was elected that has not begun its duties.
+    /// Whether a newly elected leader has yet to start its controllers.
     var mustTakeOver = false
-    /// Whether there ever was a leader.
+    /// Whether the swarm has ever had a leader.
     var wasLed = false
-    /// The nodes on which a manager's standing is shown.
+    /// The nodes that currently show a manager status.
     var shownManagers: [NodeID] = []
-    /// Managers that a forced new cluster left behind; they do not come back by themselves.
+    /// The managers that a forced new cluster removed.
+    ///
+    /// They do not rejoin automatically.
     var outcasts: Set<NodeID> = []
-    /// Grows whenever readers may see something else; not saved.
+    /// Increases whenever the visible state may have changed.
+    ///
+    /// It is not saved.
     package internal(set) var edition: UInt64 = 0
     var random: SeededGenerator
     var allocator = Allocator()
@@ -44,32 +49,37 @@ package struct World: Codable, Sendable {
     var scheduler = Scheduler()
     /// Every node's engine with its simulated containers.
     package internal(set) var agents: Agents
-    /// Whose turn it is at each load balancer of the overlay networks.
+    /// The round-robin position of each load balancer on the overlay networks.
     var turns = BalancerTurns()
     var waiting: [WaitingRequest] = []
     var roleChanges = DeadlineQueue<NodeID>()
-    /// Where the machines stand and how they are linked.
+    /// The machines' zones and links.
     package internal(set) var topology: Topology
-    /// Grows whenever ``networkTopology`` becomes another one; not saved.
+    /// Increases whenever ``networkTopology`` changes.
+    ///
+    /// It is not saved.
     package internal(set) var topologyEdition: UInt64 = 0
     var credentials: Credentials
-    /// Counts the machines that ever joined: each gets an address of its own.
+    /// The number of machines that have ever joined, used to give each a unique address.
     var joinedCount = 0
-    /// Effects on their way out; empty between inputs, so never part of a snapshot.
+    /// The effects to return from the current input.
+    ///
+    /// Empty between inputs, so it is never saved.
     private var effects: [Effect] = []
 
-    /// An empty cluster: no node yet.
+    /// Creates a cluster without nodes.
     ///
     /// The first node that is added must be a manager.
     ///
     /// - Parameters:
-    ///   - seed: decides every matter of chance from here on.
-    ///   - catalog: what the simulated containers do.
-    ///   - name: shown by the console.
-    ///   - epoch: the wall time of ``Moment/zero``; containers write it into their logs.
-    ///   - preloadsImages: whether every image is on every node already, so that none is pulled.
-    ///   - links: how healthy links are.
-    ///   - replicas: who decides how containers fare.
+    ///   - seed: The random seed, which determines all random choices.
+    ///   - catalog: The behavior of the simulated containers.
+    ///   - name: The name that the console shows.
+    ///   - epoch: The wall-clock time of ``Moment/zero``, used for the timestamps in container
+    ///     logs.
+    ///   - preloadsImages: Whether all images are already on every node, so that none is pulled.
+    ///   - links: The default link quality.
+    ///   - replicas: Whether containers are simulated or run by a real runtime.
     package init(
         seed: UInt64,
         catalog: ImageCatalog,
@@ -92,14 +102,14 @@ package struct World: Codable, Sendable {
         if replicas == .runtime { agents.useRuntime() }
     }
 
-    /// Takes one input at a moment; deadlines before it are carried out first.
+    /// Applies an input at a moment, after running all earlier deadlines.
     ///
     /// - Parameters:
-    ///   - input: what happens.
-    ///   - moment: when; a moment before ``now`` counts as ``now``.
-    ///   - length: how long a request's command is as JSON, if that is known: it need not be
-    ///     encoded once more then to see that it is small. Nothing else comes of it.
-    /// - Returns: what is to be done, in this order.
+    ///   - input: The input.
+    ///   - moment: The time of the input. A moment before ``now`` counts as ``now``.
+    ///   - length: The length of a request's command as JSON, if known. It only avoids encoding the
+    ///     command again for the size check.
+    /// - Returns: The effects to perform, in order.
     package mutating func apply(
         _ input: Input,
         at moment: Moment,
@@ -116,7 +126,7 @@ package struct World: Codable, Sendable {
         return effects
     }
 
-    /// When ``apply(_:at:)`` next has something to do by itself; `nil` while nothing waits.
+    /// The next moment at which the `World` has work to do, or `nil` if it is idle.
     package var nextDeadline: Moment? {
         var earliest = Self.earlier(agents.nextDeadline, managers.nextDeadline)
         earliest = Self.earlier(earliest, nextRequestDeadline)
@@ -137,7 +147,7 @@ package struct World: Codable, Sendable {
         var rounds = 0
         while let due = nextDeadline, due <= moment {
             rounds = due > now ? 0 : rounds + 1
-            precondition(rounds < Self.roundsMaximum, "a machine never rests at \(now)")
+            precondition(rounds < Self.roundsMaximum, "a controller is stuck in a loop at \(now)")
             now = max(now, due)
             wakeMachines()
             settle()
@@ -164,10 +174,10 @@ package struct World: Codable, Sendable {
         deadline.map { $0 <= now } ?? false
     }
 
-    /// Lets the machines follow what was agreed on, and each other, until all are content, or
-    /// something has to be agreed on first.
+    /// Runs the controllers on the committed changes until they are idle or a proposal must be
+    /// committed first.
     ///
-    /// A request goes before the machines, so that none waits for ever where agreeing takes long.
+    /// Requests run before the controllers, so that slow commits cannot starve them.
     mutating func settle() {
         store.now = now
         while draft == nil, managers.leadership != nil {
@@ -196,9 +206,10 @@ package struct World: Codable, Sendable {
         }
     }
 
-    /// Carries a request out as far as the leader can do it alone.
+    /// Runs a request on the leader, up to the point of the commit.
     ///
-    /// - Returns: who is told once all agree; `nil` if that was told already.
+    /// - Returns: The client to respond to after the commit, or `nil` if it already has its
+    ///   response.
     private mutating func carryOut(_ request: WaitingRequest) -> Proposal.Client? {
         switch carryOut(request.command, isSmall: request.isSmall) {
         case .success(let outcome) where !store.changes.isEmpty:
@@ -245,7 +256,7 @@ extension World {
         case rules
     }
 
-    /// Takes a World up where it was saved.
+    /// Restores a saved `World`.
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         name = try fields.decode(String.self, forKey: .name)
@@ -307,10 +318,10 @@ extension World {
     }
 }
 
-// MARK: - What readers ask
+// MARK: - Queries
 
 extension World {
-    /// Who leads and what the managers can stand to lose.
+    /// The leader and the managers' fault tolerance.
     package var managersSummary: ManagersSummary {
         ManagersSummary(
             total: managers.voters.count,
@@ -328,10 +339,10 @@ extension World {
         return managers.leader != nil && reachable >= voters.count / 2 + 1
     }
 
-    /// Who places tasks, as it stands.
+    /// The scheduler in its current state.
     package var placing: Scheduler { scheduler }
 
-    /// Which nodes would take a task and why the others would not.
+    /// Returns, for each node, whether it would accept a task and, if not, why.
     package func verdicts(for task: SwarmTask) -> [NodeVerdict] {
         scheduler.verdicts(for: task, in: store)
     }

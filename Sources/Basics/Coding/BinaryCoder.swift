@@ -1,12 +1,12 @@
-/// Values as bytes: compact, quick, and the same bytes for the same value in every process.
+/// A compact, fast binary encoding that produces the same bytes for a value in every process.
 ///
-/// Every text is kept once, and so is every ``Shared`` value. Dictionaries and sets are sorted.
-/// Fields are found by name, so that a later version may add and drop some.
+/// Each string and each ``Shared`` value is stored once. Dictionaries and sets are sorted. Fields
+/// are looked up by name, so later versions can add and remove fields.
 ///
 ///     "skep" version  texts: count (length bytes)*  shared: count (length value)*  value
 ///
-/// A value is a tag and what the tag says (see ``PackedTag``); numbers are variable-length, least
-/// significant group of seven bits first.
+/// A value is a tag followed by its payload (see ``PackedTag``). Numbers are variable-length, with
+/// the least significant group of seven bits first.
 package enum BinaryCoder {
     static let magic: [UInt8] = Array("skep".utf8) + [1]
 
@@ -16,9 +16,9 @@ package enum BinaryCoder {
         return writer.tables.finished(with: writer.bytes)
     }
 
-    /// Reads what ``encode(_:)`` wrote.
+    /// Decodes the output of ``encode(_:)``.
     ///
-    /// - Throws: `DecodingError` for anything else, whatever the bytes.
+    /// - Throws: `DecodingError` for any other input.
     package static func decode<Value: Decodable>(
         _ type: Value.Type,
         from bytes: [UInt8]
@@ -29,7 +29,7 @@ package enum BinaryCoder {
         } catch let error as DecodingError {
             throw error
         } catch {
-            // A type's own refusal of what it reads.
+            // The type's own initializer rejected the data.
             throw DecodingError.dataCorrupted(
                 .init(codingPath: [], debugDescription: "\(error)", underlyingError: error)
             )
@@ -44,36 +44,36 @@ enum PackedTag {
     static let yes: UInt8 = 2
     /// A signed number: zigzag, variable-length.
     static let integer: UInt8 = 3
-    /// An unsigned number above the signed ones: variable-length.
+    /// An unsigned number too large for the signed form: variable-length.
     static let unsigned: UInt8 = 4
     /// Eight bytes, least significant first.
     static let double: UInt8 = 5
     /// Four bytes, least significant first.
     static let float: UInt8 = 6
-    /// The number of a text.
+    /// An index into the string table.
     static let text: UInt8 = 7
-    /// The number of a shared value.
+    /// An index into the table of shared values.
     static let shared: UInt8 = 8
     /// A length and raw bytes.
     static let bytes: UInt8 = 9
     /// Four bytes of length, least significant first, and values.
     static let array: UInt8 = 10
-    /// Four bytes of length, and pairs of a text (its key) and a value.
+    /// Four bytes of length, followed by pairs of a string key and a value.
     static let map: UInt8 = 11
     /// The numbers from 0 to 63, in one byte.
     static let smallIntegers: ClosedRange<UInt8> = 0x40...0x7F
-    /// The first 128 texts, in one byte.
+    /// The first 128 entries of the string table, in one byte.
     static let smallTexts: ClosedRange<UInt8> = 0x80...0xFF
 }
 
-/// Texts and shared values that were written so far, with their numbers.
+/// The strings and shared values written so far, with their indexes.
 final class PackedTables {
     private var texts: [String: Int] = [:]
     private var textBytes: [UInt8] = []
     private var instances: [ObjectIdentifier: Int] = [:]
     private var values: [AnyHashable: Int] = [:]
     private var sharedBytes: [UInt8] = []
-    /// Keeps the instances alive, so that no other gets the identity of one.
+    /// Retains the instances so that their object identifiers are not reused.
     private var keptAlive: [AnyObject] = []
 
     func number(of text: String) -> Int {
@@ -119,7 +119,7 @@ final class PackedTables {
 final class PackedWriter: CodingWriter {
     let tables: PackedTables
     private(set) var bytes: [UInt8] = []
-    /// Where the lengths of the open containers belong.
+    /// The offsets of the length fields of the open containers.
     private var open: [Int] = []
 
     init(tables: PackedTables) { self.tables = tables }

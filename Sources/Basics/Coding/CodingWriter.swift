@@ -1,14 +1,16 @@
-/// Takes a value apart into pieces, in the order in which the value names them.
+/// Receives the parts of a value in the order in which the value encodes them.
 ///
-/// ``StreamEncoder`` drives it: it opens and closes maps and arrays and writes scalars between.
+/// ``StreamEncoder`` calls the writer to open and close maps and arrays and to write scalars.
 protocol CodingWriter: AnyObject {
-    /// Grows with every piece that is written.
+    /// Increases with every write.
     var position: Int { get }
     func beginMap()
     func beginArray()
     /// Closes the map or array that was opened last.
     func end()
-    /// Names the value that comes next; only inside a map.
+    /// Writes the key of the next value.
+    ///
+    /// Valid only inside a map.
     func key(_ name: String)
     func null()
     func write(_ value: Bool)
@@ -17,9 +19,9 @@ protocol CodingWriter: AnyObject {
     func write(_ value: Double)
     func write(_ value: Float)
     func write(_ value: String)
-    /// Writes raw bytes in a form of its own; `false` if it has none.
+    /// Writes raw bytes, or returns `false` if the format has no special form for them.
     func writeBytes(_ bytes: [UInt8]) -> Bool
-    /// Writes one of many equal values that is to be kept once; `false` if it keeps none.
+    /// Writes a deduplicated value, or returns `false` if the writer does not deduplicate.
     func writeShared<Value: Encodable>(_ value: Shared<Value>) throws -> Bool
 }
 
@@ -28,16 +30,15 @@ extension CodingWriter {
     func writeShared<Value: Encodable>(_ value: Shared<Value>) throws -> Bool { false }
 }
 
-/// What an encoding in progress knows: the writer, and how many containers are open.
+/// The state of an encoding in progress: the writer and the number of open containers.
 ///
-/// A container is closed as soon as something is written outside of it: by its parent, or by the
-/// end of the value that opened it. So containers may be nested in any way, but one that was left
-/// cannot be written again.
+/// A container is closed as soon as its parent writes or the value that opened it ends. Containers
+/// can be nested freely, but a closed container cannot be written to again.
 final class EncodingState<Writer: CodingWriter> {
     let writer: Writer
     private(set) var depth = 0
     private var hole: Int?
-    /// What was found out of the types that came last, each at a place that its address gives.
+    /// Caches whether recently seen types are unordered, indexed by the address of the type.
     private var unorderedTypes = [(type: ObjectIdentifier?, isUnordered: Bool)](
         repeating: (nil, false),
         count: 61
@@ -51,7 +52,7 @@ final class EncodingState<Writer: CodingWriter> {
         return depth
     }
 
-    /// Closes what is open deeper than `depth`.
+    /// Closes the containers nested deeper than `depth`.
     func close(to depth: Int) {
         fillHole()
         while self.depth > depth {
@@ -60,7 +61,7 @@ final class EncodingState<Writer: CodingWriter> {
         }
     }
 
-    /// Notes that a value is to follow that may never come: a super encoder's.
+    /// Reserves a slot for a super encoder's value, which may never be written.
     func leaveHole() { hole = writer.position }
 
     private func fillHole() {
@@ -68,7 +69,7 @@ final class EncodingState<Writer: CodingWriter> {
         hole = nil
     }
 
-    /// Writes one value at the present place.
+    /// Writes a value at the current position.
     func encode<Value: Encodable>(_ value: Value) throws {
         if Value.self == [UInt8].self, let bytes = value as? [UInt8], writer.writeBytes(bytes) {
             return

@@ -1,18 +1,18 @@
-/// Values as JSON text, in the order in which they write their fields; equal values, equal text.
+/// Encodes values as deterministic JSON, with fields in the order in which they are written.
 ///
-/// Dictionaries are sorted by key; numbers and escapes are as Go's encoder has them.
+/// Dictionaries are sorted by key. Numbers and escapes match Go's encoder.
 package enum OrderedJSON {
     /// One line, without spaces.
     package static func compact(_ value: some Encodable) throws -> String {
         try text(of: value, indent: nil)
     }
 
-    /// Many lines, four spaces a level, as `docker inspect` prints objects.
+    /// Indented by four spaces per level, like the output of `docker inspect`.
     package static func indented(_ value: some Encodable) throws -> String {
         try text(of: value, indent: 4)
     }
 
-    /// Each value as one line without spaces, in UTF-8; quicker than one after the other.
+    /// Encodes each value as one compact UTF-8 line, faster than encoding them separately.
     ///
     /// Equal ``Shared`` values are encoded once.
     package static func pieces(_ values: [some Encodable]) throws -> [[UInt8]] {
@@ -37,7 +37,9 @@ private final class JSONWriter: CodingWriter {
     private let indent: Int?
     private var open: [Container] = []
     private var isAfterKey = false
-    /// What shared values came to, with the values, so that no other gets the identity of one.
+    /// The encoded shared values.
+    ///
+    /// Each is retained so that its object identifier is not reused.
     private var shared: [ObjectIdentifier: (value: AnyObject, bytes: [UInt8])] = [:]
 
     private struct Container {
@@ -49,12 +51,12 @@ private final class JSONWriter: CodingWriter {
 
     var position: Int { bytes.count }
 
-    /// What was written of a whole value; the next one begins anew.
+    /// Returns the bytes of a complete value and resets the writer for the next value.
     func taken(of value: some Encodable) throws -> [UInt8] {
         guard isRepresentable else {
             throw EncodingError.invalidValue(
                 value,
-                .init(codingPath: [], debugDescription: "JSON has no infinite numbers")
+                .init(codingPath: [], debugDescription: "JSON does not support infinity or NaN")
             )
         }
         let taken = Array(bytes)
@@ -77,7 +79,7 @@ private final class JSONWriter: CodingWriter {
         bytes.append(container.end)
     }
 
-    /// Writes what stands between the last piece and the next one.
+    /// Writes the separator before the next element.
     private func separate() {
         if isAfterKey { return isAfterKey = false }
         guard let last = open.indices.last else { return }
@@ -122,7 +124,7 @@ private final class JSONWriter: CodingWriter {
         quote(value)
     }
 
-    /// Lines that are indented depend on where they stand, others do not.
+    /// Only compact output is cached, because indented output depends on the nesting level.
     func writeShared<Value: Encodable>(_ value: Shared<Value>) throws -> Bool {
         guard indent == nil else { return false }
         let known: [UInt8]

@@ -2,7 +2,9 @@
 struct PackedDecoder: Decoder {
     let source: PackedSource
     let offset: Int
-    /// Not kept; an error tells the byte instead.
+    /// Not tracked.
+    ///
+    /// Errors report the byte offset instead.
     var codingPath: [any CodingKey] { [] }
     var userInfo: [CodingUserInfoKey: Any] { [:] }
 
@@ -19,8 +21,8 @@ struct PackedDecoder: Decoder {
     }
 }
 
-/// Fields are looked for from where the last one was found, as they are read mostly in the order
-/// in which they were written.
+/// Field lookup starts after the previous match, because fields are usually read in the order in
+/// which they were written.
 private final class PackedMap<Key: CodingKey>: KeyedDecodingContainerProtocol {
     private let source: PackedSource
     private let range: Range<Int>
@@ -47,7 +49,7 @@ private final class PackedMap<Key: CodingKey>: KeyedDecodingContainerProtocol {
         return keys
     }
 
-    /// Where the value of a field begins; `nil` if there is none.
+    /// Returns the offset of a field's value, or `nil` if the field is absent.
     private func find(_ key: some CodingKey) throws -> Int? {
         let name = key.stringValue
         return try find(name, in: next..<range.upperBound)
@@ -61,7 +63,7 @@ private final class PackedMap<Key: CodingKey>: KeyedDecodingContainerProtocol {
             let isFound = try source.text(&reader) == name
             offset = try source.end(ofValueAt: reader.offset)
             guard offset <= range.upperBound else {
-                throw PackedSource.corrupted("outside of its map", at: offset)
+                throw PackedSource.corrupted("value extends past the end of its map", at: offset)
             }
             if isFound {
                 next = offset
@@ -146,11 +148,11 @@ private struct PackedArray: UnkeyedDecodingContainer {
         self.offset = range.lowerBound
     }
 
-    /// Not known without walking through them.
+    /// The count is unknown without scanning the elements.
     var count: Int? { nil }
     var isAtEnd: Bool { offset >= range.upperBound }
 
-    /// Reads the element here, and goes past it if that succeeds.
+    /// Reads the current element and advances on success.
     private mutating func next<Value>(_ read: (PackedSource, Int) throws -> Value) throws -> Value {
         let end = try source.end(ofValueAt: offset)
         guard end <= range.upperBound else {

@@ -1,19 +1,19 @@
-/// Packed bytes, with the tables at their front taken in.
+/// Packed bytes whose string and shared-value tables have been parsed.
 ///
-/// Whatever the bytes, reading either gives a value or throws; it never reads outside of them.
+/// For any input, a read returns a value or throws. It never goes out of bounds.
 final class PackedSource {
     private let bytes: [UInt8]
     let texts: [String]
-    /// Where the shared values begin.
+    /// The offsets of the shared values.
     private let sharedOffsets: [Int]
     private var sharedValues: [Int: AnyObject] = [:]
     private var sharedTypes: [ObjectIdentifier: (any SharedDecodable.Type)?] = [:]
-    /// Where the value begins.
+    /// The offset of the root value.
     let root: Int
 
     init(_ bytes: [UInt8]) throws {
         guard bytes.starts(with: BinaryCoder.magic) else {
-            throw PackedSource.corrupted("not a packed value of this version", at: 0)
+            throw PackedSource.corrupted("unknown format or unsupported version", at: 0)
         }
         self.bytes = bytes
         var reader = PackedReader(offset: BinaryCoder.magic.count, end: bytes.count)
@@ -45,13 +45,13 @@ final class PackedSource {
             let number = try reader.number(bytes)
             let decoded = try shared.decodeShared(Int(clamping: number), from: self)
             if let value = decoded as? Value { return value }
-            throw Self.corrupted("a reference to something else", at: offset)
+            throw Self.corrupted("reference has the wrong type", at: offset)
         }
         return try Value(from: PackedDecoder(source: self, offset: offset))
     }
 
     private func sharedType<Value>(_ type: Value.Type) -> (any SharedDecodable.Type)? {
-        // To learn that a type does not conform, the runtime reads all conformances of the program.
+        // A failed conformance check is slow: the runtime scans every conformance in the program.
         guard type is AnyClass else { return nil }
         if let known = sharedTypes[ObjectIdentifier(type)] { return known }
         let found = type as? any SharedDecodable.Type
@@ -59,7 +59,7 @@ final class PackedSource {
         return found
     }
 
-    /// The shared value of that number, made by `make` the first time.
+    /// Returns the shared value at an index, and calls `make` to create it on first use.
     func shared<Object: AnyObject>(
         _ number: Int,
         make: (PackedDecoder) throws -> Object
@@ -103,7 +103,7 @@ extension PackedSource {
         return try text(&reader)
     }
 
-    /// Reads a text and goes past it.
+    /// Reads a string and advances the reader.
     func text(_ reader: inout PackedReader) throws -> String {
         let start = reader.offset
         let tag = try reader.byte(bytes)
@@ -113,7 +113,9 @@ extension PackedSource {
             case PackedTag.text: Int(clamping: try reader.number(bytes))
             default: throw mismatch(String.self, at: start)
             }
-        guard number < texts.count else { throw Self.corrupted("no text \(number)", at: start) }
+        guard number < texts.count else {
+            throw Self.corrupted("string index \(number) is out of range", at: start)
+        }
         return texts[number]
     }
 
@@ -143,7 +145,7 @@ extension PackedSource {
         }
     }
 
-    /// The part that a container's contents take.
+    /// Returns the byte range of a container's contents.
     func contents(of tag: UInt8, at offset: Int) throws -> Range<Int> {
         var reader = reader(at: offset)
         guard try reader.byte(bytes) == tag else {
@@ -152,7 +154,7 @@ extension PackedSource {
         return try reader.contents(bytes)
     }
 
-    /// Where the value after the one at `offset` begins.
+    /// Returns the offset just past the value at `offset`.
     func end(ofValueAt offset: Int) throws -> Int {
         var reader = reader(at: offset)
         switch try reader.byte(bytes) {
@@ -172,18 +174,20 @@ extension PackedSource {
     private func mismatch(_ type: any Any.Type, at offset: Int) -> DecodingError {
         .typeMismatch(
             type,
-            .init(codingPath: [], debugDescription: "another kind of value (byte \(offset))")
+            .init(codingPath: [], debugDescription: "unexpected value type (byte \(offset))")
         )
     }
 }
 
-/// A place in packed bytes that moves forward.
+/// A forward-only cursor over packed bytes.
 struct PackedReader {
     private(set) var offset: Int
     let end: Int
 
     mutating func byte(_ bytes: [UInt8]) throws -> UInt8 {
-        guard offset >= 0, offset < end else { throw PackedSource.corrupted("cut off", at: offset) }
+        guard offset >= 0, offset < end else {
+            throw PackedSource.corrupted("unexpected end of data", at: offset)
+        }
         defer { offset += 1 }
         return bytes[offset]
     }
@@ -195,30 +199,30 @@ struct PackedReader {
             value |= UInt64(byte & 0x7F) << shift
             if byte < 0x80 { return value }
         }
-        throw PackedSource.corrupted("number without end", at: offset)
+        throw PackedSource.corrupted("unterminated number", at: offset)
     }
 
-    /// A number of things that take a byte each at the least.
+    /// Reads a count of items that each take at least one byte.
     mutating func count(_ bytes: [UInt8]) throws -> Int {
         let count = try number(bytes)
         guard count <= UInt64(end - offset) else {
-            throw PackedSource.corrupted("more than there can be", at: offset)
+            throw PackedSource.corrupted("count exceeds the remaining data", at: offset)
         }
         return Int(count)
     }
 
-    /// A length, and the part of that length, which is gone past.
+    /// Reads a variable-length size, skips that many bytes and returns their range.
     mutating func block(_ bytes: [UInt8]) throws -> Range<Int> {
         let length = try count(bytes)
         defer { offset += length }
         return offset..<(offset + length)
     }
 
-    /// Four bytes of length, and the part of that length, which is gone past.
+    /// Reads a four-byte size, skips that many bytes and returns their range.
     mutating func contents(_ bytes: [UInt8]) throws -> Range<Int> {
         let length = try fixed(bytes) as UInt32
         guard Int(length) <= end - offset else {
-            throw PackedSource.corrupted("cut off", at: offset)
+            throw PackedSource.corrupted("unexpected end of data", at: offset)
         }
         defer { offset += Int(length) }
         return offset..<(offset + Int(length))

@@ -1,4 +1,6 @@
-/// Written as its value; the packed form keeps it once, however many refer to it.
+/// Encodes as the wrapped value.
+///
+/// The packed format stores the value once for all references.
 extension Shared: Encodable where Value: Encodable {
     package func encode(to encoder: any Encoder) throws {
         if let sharing = encoder as? any SharingEncoder, try sharing.encodeShared(self) { return }
@@ -12,13 +14,13 @@ extension Shared: Decodable where Value: Decodable {
     }
 }
 
-/// An encoder that may keep one of many equal values once.
+/// An encoder that can deduplicate equal values.
 protocol SharingEncoder {
-    /// Writes a reference to the value; `false` if the form has no references.
+    /// Writes a reference to the value, or returns `false` if the format has no references.
     func encodeShared<Value: Encodable>(_ value: Shared<Value>) throws -> Bool
 }
 
-/// A type whose instances a decoder hands out again instead of making equal ones.
+/// A type whose instances the decoder reuses instead of creating equal copies.
 protocol SharedDecodable {
     static func decodeShared(_ reference: Int, from source: PackedSource) throws -> Self
 }

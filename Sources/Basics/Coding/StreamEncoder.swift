@@ -1,9 +1,9 @@
-/// An `Encoder` that hands every piece to a writer at once, and keeps the order of the pieces.
+/// An `Encoder` that passes each element straight to a writer, preserving the order.
 struct StreamEncoder<Writer: CodingWriter>: Encoder {
     let state: EncodingState<Writer>
     /// How many containers were open before the value of this encoder.
     let depth: Int
-    /// Not kept: it would cost an allocation for every value, and encoding hardly ever fails.
+    /// Not tracked, because it would cost an allocation per value and encoding rarely fails.
     var codingPath: [any CodingKey] { [] }
     var userInfo: [CodingUserInfoKey: Any] { [:] }
 
@@ -21,7 +21,7 @@ struct StreamEncoder<Writer: CodingWriter>: Encoder {
         ScalarWriter(state: state)
     }
 
-    /// Opens the value's container, or goes on with the one it opened before.
+    /// Opens the value's container, or continues the container that is already open.
     private func opened(asMap: Bool) -> Int {
         guard state.depth > depth else { return state.open(asMap: asMap) }
         state.close(to: depth + 1)

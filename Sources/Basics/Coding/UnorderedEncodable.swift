@@ -1,14 +1,14 @@
-/// A collection whose own order differs from process to process, so that it must be sorted before
-/// it is written: the same value gives the same bytes everywhere.
+/// A collection whose iteration order differs between processes.
+///
+/// It is sorted before encoding so that the output is deterministic.
 package protocol UnorderedEncodable {
-    /// Writes what the collection's own `encode(to:)` would, in an order that depends on the
-    /// contents only.
+    /// Encodes like the collection's `encode(to:)`, in an order that depends only on the contents.
     func encodeInOrder(to encoder: any Encoder) throws
 }
 
 extension Dictionary: UnorderedEncodable where Key: Encodable, Value: Encodable {
     package func encodeInOrder(to encoder: any Encoder) throws {
-        // Most labels and options are empty: a value that writes nothing is an empty map.
+        // Fast path for empty labels and options: a value that writes nothing becomes an empty map.
         if isEmpty, Key.self == String.self { return }
         try UnorderedEntries(Array(self)).encode(to: encoder)
     }
@@ -23,7 +23,7 @@ extension Set: UnorderedEncodable where Element: Encodable {
     }
 }
 
-/// Keys and values of a map, to be written as a dictionary writes itself, but sorted by key.
+/// Map entries that encode like a dictionary, but sorted by key.
 package struct UnorderedEntries<Key: Encodable, Value: Encodable> {
     private let entries: [(key: Key, value: Value)]
 

@@ -3,7 +3,7 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-/// Drains nodes one at a time, has a command run for each, and brings each node back.
+/// Drains nodes one at a time, requests a command run for each, and returns each node to service.
 ///
 /// Each step is stored in a ``MaintenanceRecord`` before it is taken.
 package struct Maintenance: Sendable {
@@ -29,7 +29,7 @@ package struct Maintenance: Sendable {
 
     /// ssh returns this when it cannot connect, and when a reboot closes the connection.
     package static let connectionClosedStatus: Int32 = 255
-    /// The managers need a moment to notice what a returned node is missing.
+    /// The managers need a moment to notice which tasks a returning node has lost.
     private static let settleTime = Duration.seconds(3)
 
     package private(set) var plan: MaintenancePlan
@@ -64,11 +64,13 @@ package struct Maintenance: Sendable {
 
     package var lastError: String? { gate.lastError }
 
-    /// The services that maintenance would otherwise wait for in vain.
+    /// Returns the services that lack replicas.
+    ///
+    /// Maintenance does not wait for the services that were unhealthy at the start.
     package static func unhealthyServices(in snapshot: ClusterSnapshot) -> [Service] {
         snapshot.store.services.filter { service in
             let slots = ServicePlaces(of: service, in: snapshot.store, now: snapshot.now)
-            // A task of the previous release serves too, for example during a paused update.
+            // Tasks of the previous release also count, for example during a paused update.
             let running = snapshot.store.tasks(of: service.id).filter {
                 $0.state == .running && $0.isWanted
             }

@@ -2,21 +2,25 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// A walk over several nodes, one after the other: which of them are done, and where it stands.
+/// A maintenance run over several nodes, one at a time, and its progress.
 ///
-/// It is written down before each step, so that a run that was interrupted goes on where it was.
+/// The plan is saved before each step so that an interrupted run can resume.
 package struct MaintenancePlan: Hashable, Codable, Sendable {
     package static let currentVersion = 1
 
     package enum Step: String, Hashable, Codable, Sendable, CaseIterable {
         case waiting, draining
-        /// The command has begun; whether it has ended is not known.
+        /// The command has started.
+        ///
+        /// It may or may not have finished.
         case running
         /// The command has failed.
         case broken
-        /// The command is through, and the node is to be ready again.
+        /// The command has finished.
+        ///
+        /// Waiting for the node to become ready.
         case returning
-        /// It is as it was, and services are to be whole again.
+        /// Restoring the node's availability and waiting for services to have all replicas.
         case settling
         case done
     }
@@ -24,16 +28,20 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
     package struct Stop: Hashable, Codable, Sendable {
         package let id: String
         package let name: String
-        /// What the node goes back to: one that somebody had drained stays so; `nil` = active.
+        /// The availability to restore, or `nil` for active.
+        ///
+        /// A node that was already drained stays drained.
         package let availability: NodeAvailability?
         package fileprivate(set) var step = Step.waiting
     }
 
-    /// How its nodes are drained.
+    /// The options for draining each node.
     package struct Manner: Hashable, Codable, Sendable {
-        /// Tasks of a service that are moved at once; 0 = docker's own drain.
+        /// The number of a service's tasks to move at a time.
+        ///
+        /// 0 uses Docker's plain drain.
         package var parallelism: UInt64
-        /// What may suffer, by the names of risks.
+        /// The names of the accepted risks.
         package var accepted: [String]
         /// The names of the services that stop and later start on the same node.
         package var stoppedInPlace: [String]?
@@ -46,18 +54,22 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
     }
 
     package private(set) var version = currentVersion
-    /// The id of the cluster.
+    /// The cluster ID.
     package let cluster: String
     package let startedAt: WallTime
-    /// The command's words, in which `{}` stands for the node's name.
+    /// The command and its arguments.
+    ///
+    /// `{}` is a placeholder for the node name.
     package var command: [String]
     package var manner: Manner
-    /// Services that were short of replicas before it began: nobody waits for them.
+    /// Services that already lacked replicas at the start.
+    ///
+    /// The run does not wait for them.
     package let lame: [String]
     package private(set) var stops: [Stop]
     /// Set once the cluster has a record.
     ///
-    /// If that record is gone, another skep has finished the run.
+    /// If that record no longer exists, another skep has finished the run.
     package internal(set) var isInCluster: Bool?
 
     package init(
@@ -82,22 +94,22 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         }
     }
 
-    /// The node that is next, or is being worked on; `nil` once all are done.
+    /// The node that is in progress or comes next, or `nil` once all nodes are done.
     package var current: Stop? { stops.first { $0.step != .done } }
 
     package var hasStarted: Bool { stops.contains { $0.step != .waiting } }
 
     package var doneCount: Int { stops.count { $0.step == .done } }
 
-    /// Notes how far the current node is.
+    /// Records the step that the current node has reached.
     package mutating func record(_ step: Step) {
         guard let index = stops.firstIndex(where: { $0.step != .done }) else { return }
         stops[index].step = step
     }
 
-    /// Takes the plan up again where it was left.
+    /// Prepares an interrupted plan to continue.
     ///
-    /// - Parameter isCommandDone: whether somebody has done by hand what the command was to do.
+    /// - Parameter isCommandDone: Whether the user has done the command's work manually.
     package mutating func resume(isCommandDone: Bool) {
         guard let current else { return }
         switch current.step {
@@ -139,17 +151,17 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         [doneCount, current.flatMap { Step.allCases.firstIndex(of: $0.step) } ?? 0]
     }
 
-    /// What to say of a run that ended before its end.
+    /// Describes the progress of a run that ended early.
     package var remainder: String {
         guard let current else { return "all nodes are done" }
         let words =
             switch current.step {
-            case .waiting: "\(current.name) was not touched yet"
+            case .waiting: "\(current.name) has not been changed yet"
             case .draining: "\(current.name) was being drained"
             case .running: "the command was running for \(current.name), which is drained"
             case .broken: "the command failed for \(current.name), which stays drained"
             case .returning: "\(current.name) is drained and has not come back yet"
-            case .settling: "\(current.name) is back, and services are not whole yet"
+            case .settling: "\(current.name) is back, but services do not have all replicas yet"
             case .done: ""
             }
         return "\(doneCount) of \(stops.count) nodes are done; \(words)"

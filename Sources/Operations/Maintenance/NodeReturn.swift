@@ -3,15 +3,16 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Waits until a node is back for good.
+/// Waits until a node is back and stays ready.
 ///
-/// The managers miss a node only after some seconds: one that was told to restart is ready until then.
-/// So it is back when it has been ready without a break for longer than that.
+/// The managers take several seconds to detect a missing node, so a restarting node still appears
+/// ready at first. A node counts as back once it has been continuously ready for longer than that.
 package struct NodeReturn: Hashable, Sendable {
-    /// What managers need to miss a node (DIS-2), and some time for its engine to end.
+    /// The time that managers need to detect a missing node (DIS-2), plus time for its engine to
+    /// stop.
     package static let usualSteadiness = Duration.seconds(30)
 
-    /// What changes when a node registers with the managers.
+    /// The fields used to detect that a node has registered with the managers again.
     private struct Registration: Hashable {
         let version: UInt64
         let spec: NodeSpec
@@ -22,11 +23,12 @@ package struct NodeReturn: Hashable, Sendable {
     private let steadiness: Duration
     private var readySince: WallTime?
     private var registration: Registration?
-    /// Whether it was seen to be away.
+    /// Whether the node was observed to be down or unreachable.
     package private(set) var wasAway = false
-    /// Whether there is any sign that its engine has ended, or has begun anew.
+    /// Whether there is evidence that the node's engine stopped or restarted.
     ///
-    /// One that is back before the managers miss it leaves no other than that it registers again.
+    /// If the node returns before the managers detect its absence, the only evidence is a new
+    /// registration.
     package private(set) var hasRestarted = false
 
     package init(_ node: NodeID, steadiness: Duration = usualSteadiness) {
@@ -34,9 +36,9 @@ package struct NodeReturn: Hashable, Sendable {
         self.steadiness = steadiness
     }
 
-    /// Takes in how the cluster stands; says whether the node is back.
+    /// Processes a snapshot and returns whether the node is back.
     package mutating func read(_ snapshot: ClusterSnapshot, at now: WallTime) -> Bool {
-        // What a cluster that does not answer said last is no news of the node.
+        // Without a connection or a quorum, the node's status is stale.
         guard snapshot.lostContact == nil, snapshot.managers.hasQuorum else {
             readySince = nil
             return false
@@ -58,12 +60,14 @@ package struct NodeReturn: Hashable, Sendable {
         )
         let since = readySince ?? now
         readySince = since
-        // One that was seen to go and come need not be watched for long.
+        // A node that was seen to go down and come back needs no further monitoring.
         return wasAway || now - since >= steadiness
     }
 
-    /// A new leader has every node register, unless it is this one that led; and somebody else may
-    /// change its spec.
+    /// Treats a version increase as a restart unless a spec change or a new leader explains it.
+    ///
+    /// Every node registers with a new leader, so a leader change counts only if this node was the
+    /// leader.
     private mutating func note(_ next: Registration) {
         if let last = registration, next.version > last.version, next.spec == last.spec,
             next.leader == last.leader || last.leader == node

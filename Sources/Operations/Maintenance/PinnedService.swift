@@ -19,7 +19,7 @@ package enum PinnedService {
 
     /// Whether every task has a node again.
     ///
-    /// Until then, the marker keeps it near its data.
+    /// Until then, the marker keeps the service on the nodes that have its data.
     static func isBack(_ service: Service, in store: Store) -> Bool {
         !store.tasks(of: service.id).contains { $0.isLive && $0.isWanted && $0.nodeID == nil }
     }

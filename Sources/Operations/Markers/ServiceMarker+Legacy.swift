@@ -13,7 +13,7 @@ extension ServiceMarker {
         guard let saved = spec.labels[Kind.drain.label] else { return nil }
         let config = Self.updateConfig(saved)
         guard config != nil || saved == "none" else { return nil }
-        // A drain's label does not name the node. Its constraint was appended last.
+        // A drain's label does not name the node, but the drain's constraint was appended last.
         let avoided = spec.task.placement.constraints.compactMap {
             NodeID(String($0.trimmingPrefix("node.id != ")))
         }

@@ -30,9 +30,11 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
 
     /// The update delay that pauses an update.
     ///
-    /// Swarm has no request for that.
+    /// The Engine API has no request to pause an update.
     package static let pauseDelay = Duration.seconds(30 * 24 * 3_600)
-    /// The first release wrote both of the first two labels during a rebalance.
+    /// The marker labels in order of precedence.
+    ///
+    /// The first release wrote the first two together during a rebalance.
     private static let labels = [Kind.rebalance, .drain, .maintenance, .pause].map(\.label)
 
     package let kind: Kind

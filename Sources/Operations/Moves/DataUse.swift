@@ -11,7 +11,7 @@ package struct DataUse: Hashable, Sendable {
 
     /// Volumes on the node's own disk.
     ///
-    /// A moved task starts with an empty one.
+    /// A moved task starts with an empty volume.
     ///
     /// An anonymous volume is listed by its mount path.
     package private(set) var localVolumes: [String] = []
@@ -49,6 +49,8 @@ package struct DataUse: Hashable, Sendable {
         }
     }
 
+    /// Whether a volume is local to a node.
+    ///
     /// An engine lists only its own node's volumes.
     ///
     /// For the other nodes, the spec decides.

@@ -25,7 +25,7 @@ package enum MoveObstacle: Hashable, Sendable {
     case replacesAllTasks
 }
 
-/// What a drain can harm.
+/// The risks of a drain.
 ///
 /// The raw values are the arguments of `--accept`.
 package enum RiskKind: String, Hashable, Sendable, CaseIterable {

@@ -2,13 +2,13 @@ package import Basics
 import SwarmModel
 package import SwarmStore
 
-/// The fewest tasks that have to move so that a cluster lies as Swarm would lay it out anew.
+/// The fewest task moves that balance a cluster the way a fresh scheduling run would.
 ///
-/// First each service: no node has two more of its tasks than another one that takes them. Then the
-/// nodes: none has two more tasks than another one that takes a task of it which is alone there of
-/// its service.
+/// Services are balanced first, until no node has two more of a service's tasks than another
+/// eligible node. Nodes are balanced next: a service's only task on a node moves to an eligible
+/// node that has at least two fewer tasks in total.
 package struct RebalancePlan: Hashable, Sendable {
-    /// One task that goes to another node.
+    /// The move of one task to another node.
     package struct Move: Hashable, Sendable {
         package let service: ServiceID
         package let name: String
@@ -20,19 +20,23 @@ package struct RebalancePlan: Hashable, Sendable {
         package let stopsFirst: Bool
     }
 
-    /// A service that would have to move, and may not.
+    /// A service that needs to move but is not allowed to.
     package struct Refusal: Hashable, Sendable {
         package let service: ServiceID
         package let name: String
         package let obstacle: MoveObstacle
     }
 
-    /// More than anybody waits for: the next rebalance goes on.
+    /// The maximum number of moves, more than a user would wait for.
+    ///
+    /// Another rebalance can do the rest.
     static let limit = 1_000
 
     package private(set) var moves: [Move] = []
     package private(set) var refusals: [Refusal] = []
-    /// Services that an earlier rebalance has left with its mark: they are put back first.
+    /// Services that still have the marker of an earlier rebalance.
+    ///
+    /// They are restored first.
     package private(set) var leftovers: [ServiceID] = []
     /// The source nodes of an interrupted rebalance.
     private(set) var leftoverNodes: [NodeID?] = []
@@ -43,8 +47,8 @@ package struct RebalancePlan: Hashable, Sendable {
     package var isEmpty: Bool { moves.isEmpty && !hasLeftovers }
 
     /// - Parameters:
-    ///   - store: the cluster.
-    ///   - service: the only one that may move; `nil` = all.
+    ///   - store: The cluster state.
+    ///   - service: The only service that may move, or `nil` for all services.
     package init(_ store: Store, only service: ServiceID? = nil) {
         var spread = TaskSpread(store)
         var shares: [TaskSpread.Share] = []
@@ -81,9 +85,9 @@ package struct RebalancePlan: Hashable, Sendable {
         refusals.append(Refusal(service: service.id, name: service.name, obstacle: obstacle))
     }
 
-    // MARK: - Who stays
+    // MARK: - Services that cannot move
 
-    /// Why a rebalance must not move any task of a service; `nil` if it may.
+    /// Returns why a rebalance must not move a service's tasks, or `nil` if they can move.
     static func obstacle(
         to service: Service,
         in store: Store,
@@ -114,7 +118,7 @@ package struct RebalancePlan: Hashable, Sendable {
             .map { DataUse(of: service, on: $0, in: store) }
     }
 
-    /// Whether a service that stays is why the cluster is not level.
+    /// Whether a service that cannot move contributes to the imbalance.
     private static func wouldMove(
         _ share: TaskSpread.Share,
         _ nodes: [Int],
@@ -135,7 +139,7 @@ package struct RebalancePlan: Hashable, Sendable {
         }
     }
 
-    /// From where to where a task of an uneven service goes.
+    /// Returns the source and destination of the next move for an unbalanced service.
     private static func exchange(
         of share: TaskSpread.Share,
         _ spread: TaskSpread
@@ -146,7 +150,7 @@ package struct RebalancePlan: Hashable, Sendable {
         return (from, to)
     }
 
-    /// - Returns: whether there is room for it in the plan.
+    /// - Returns: Whether the plan had room for the move.
     private mutating func add(
         _ share: TaskSpread.Share,
         _ from: Int,
@@ -190,14 +194,14 @@ package struct RebalancePlan: Hashable, Sendable {
         }
     }
 
-    /// A task that could leave a node, and where it would go.
+    /// A candidate move and its destination.
     private struct Departure {
         let share: Int
         let from: Int
         let to: Int
     }
 
-    /// The task that makes the fullest node emptier and the emptiest one fuller.
+    /// Returns the best move from the busiest nodes to a less busy node.
     private static func departure(
         _ shares: [TaskSpread.Share],
         _ alone: [Int: Set<Int>],
@@ -205,7 +209,8 @@ package struct RebalancePlan: Hashable, Sendable {
     ) -> Departure? {
         let nodes = spread.emptiestFirst
         guard let emptiest = nodes.first.map({ spread.tasks(at: $0) }) else { return nil }
-        // Of nodes that are as full, the one with the least choice; else it may have none later.
+        // Among equally busy nodes, pick the node with the fewest options, which might have none
+        // later.
         var fullest: [Departure] = []
         for from in nodes.reversed() {
             let tasks = spread.tasks(at: from)
@@ -227,8 +232,10 @@ package struct RebalancePlan: Hashable, Sendable {
         }
     }
 
-    /// The lower, the better: to an empty node; a service that no other full node could send there;
-    /// one that has not moved yet.
+    /// Ranks a move, lowest first.
+    ///
+    /// Prefers an emptier destination, then a service that fewer other busy nodes could move there,
+    /// then a service that has not moved yet.
     private static func rank(
         of way: Departure,
         _ shares: [TaskSpread.Share],
@@ -242,8 +249,9 @@ package struct RebalancePlan: Hashable, Sendable {
         return [tasks, rivals, share.hasMoved ? 1 : 0, way.share]
     }
 
-    /// Where the scheduler puts the only task of a service on a node if it has to leave it; `nil` if
-    /// that makes nothing more level.
+    /// Predicts where the scheduler would place a service's only task on a node.
+    ///
+    /// Returns `nil` if the move would not improve the balance.
     private static func departure(
         of share: TaskSpread.Share,
         from: Int,

@@ -2,9 +2,9 @@ import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// How many more tasks of a service some nodes take at most, and what sets the limit.
+/// An upper bound on how many more tasks of a service fit on some nodes, and the limiting factor.
 ///
-/// Each service is asked about alone, so that who finds no room here finds none for certain.
+/// Each service is considered alone, so a service that does not fit here cannot be scheduled.
 ///
 /// - Source: SCH-30.
 package struct RoomElsewhere: Sendable {
@@ -14,10 +14,10 @@ package struct RoomElsewhere: Sendable {
     }
 
     package private(set) var count = 0
-    /// Of the first node that meets the constraints and is full.
+    /// The limit on the first node that meets the constraints and has limited capacity.
     package private(set) var limit = Limit.constraints
 
-    /// Counts no further than `wanted`.
+    /// Stops counting at `wanted`.
     package init(for service: Service, on nodes: [Node], in store: Store, wanted: Int) {
         let rules = service.parsedConstraints
         for node in nodes where count < wanted && rules.allMatch(node) {
@@ -30,13 +30,13 @@ package struct RoomElsewhere: Sendable {
         }
     }
 
-    /// Looks at all other nodes that accept tasks.
+    /// Considers all other nodes that accept tasks.
     init(for service: Service, leaving node: NodeID, in store: Store, wanted: Int) {
         let others = store.nodes.filter { $0.id != node && $0.acceptsNewTasks }
         self.init(for: service, on: others, in: store, wanted: wanted)
     }
 
-    /// `nil` where nothing sets a limit.
+    /// Returns the remaining capacity of a node, or `nil` if it is unlimited.
     private static func room(
         for service: Service,
         on node: Node,
@@ -48,7 +48,7 @@ package struct RoomElsewhere: Sendable {
         guard reserved.nanoCPUs > 0 || reserved.memoryBytes > 0 || most > 0 || !ports.isEmpty else {
             return nil
         }
-        // What is stopping will have made room.
+        // Tasks that are stopping will release their resources.
         let staying = store.tasks(on: node.id).filter {
             $0.isLive && $0.state >= .assigned && $0.desiredState <= .complete
         }

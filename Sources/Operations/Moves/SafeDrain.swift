@@ -4,7 +4,7 @@ package import SwarmStore
 
 /// Moves the tasks off a node before it drains the node.
 ///
-/// Swarm's own drain stops them first.
+/// Swarm's own drain stops tasks before it starts their replacements.
 ///
 /// The node is paused, and its services move concurrently, each with a ``TaskMove``.
 package struct SafeDrain: ClusterOperation {
@@ -36,7 +36,8 @@ package struct SafeDrain: ClusterOperation {
     package let parallelism: UInt64
     package private(set) var phase = Phase.pausing
     package private(set) var moves: [TaskMove] = []
-    /// Services whose tasks stop and are not replaced: global ones, and those pinned to the node.
+    /// Services whose tasks stop without a replacement: global services and those pinned to the
+    /// node.
     package private(set) var stopping: [String] = []
     /// Swarm does not move the tasks of jobs, so the drain waits until they end.
     package private(set) var jobs: [String] = []
@@ -92,7 +93,8 @@ package struct SafeDrain: ClusterOperation {
         if phase == .held { phase = .draining }
     }
 
-    /// Decides a held drain without a user: drains anyway if every obstacle is accepted.
+    /// Resolves a blocked drain without prompting: drains anyway if every obstacle is accepted, and
+    /// cancels otherwise.
     package mutating func resolveObstacles(accepting accepted: [RiskAcceptance]) {
         guard phase == .held else { return }
         let isAccepted = moves.allSatisfy { move in
@@ -134,7 +136,7 @@ package struct SafeDrain: ClusterOperation {
         case .draining: return drain(node, store, now: now)
         case .canceling:
             if let commands = cleanup.next(store, now: now) { return commands }
-            // The node's marker is gone once the node is drained.
+            // Draining the node removed its marker, so restore the saved availability.
             if node.spec.availability == .drain, availability != .drain {
                 return [node.unmarking(as: availability)]
             }

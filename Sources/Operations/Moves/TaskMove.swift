@@ -14,7 +14,7 @@ package struct TaskMove: Sendable {
         case moved
         case blocked(MoveObstacle)
 
-        /// Also while the marker is still being removed.
+        /// The obstacle, which is also reported while the marker is being removed.
         package var obstacle: MoveObstacle? {
             switch self {
             case .restoring(let obstacle?), .blocked(let obstacle): obstacle
@@ -99,7 +99,7 @@ package struct TaskMove: Sendable {
         if let marker = service.spec.marker, marker.kind == kind, marker.node == node {
             return follow(service, store, now: now)
         }
-        // The marker is gone, possibly because another client replaced the spec.
+        // The marker no longer exists, possibly because another client replaced the spec.
         switch state {
         case .restoring(let obstacle?): state = .blocked(obstacle)
         case .restoring(nil), .moving, .moved: state = needsMove ? .waiting : .moved

@@ -2,26 +2,26 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// A cluster's tasks on its nodes as numbers, and where Swarm puts one more or takes one away.
+/// A numeric model of the tasks on each node that predicts where Swarm adds or removes a task.
 struct TaskSpread: Sendable {
-    /// What a node has, and what is left of it.
+    /// A node's task count and unreserved resources.
     private struct Room: Sendable {
         let node: Node
-        /// Tasks that are wanted to run there, of whatever service.
+        /// The number of tasks, of all services, that should run on the node.
         var tasks: Int
         var nanoCPUs: Int64
         var memoryBytes: Int64
     }
 
-    /// A service whose tasks all run, one in each slot.
+    /// The placement of a service that has exactly one running task in each slot.
     struct Share: Sendable {
         let service: Service
-        /// The numbers of the slots on each node, by the node's position, ascending.
+        /// The slot numbers on each node in ascending order, keyed by node index.
         fileprivate(set) var slots: [Int: [Int]]
-        /// The nodes that may take a task of it; `nil` = all that take any.
+        /// The nodes that are eligible for the service, or `nil` for all nodes that accept tasks.
         fileprivate let takers: Set<Int>?
         fileprivate let needs: Resources
-        /// Whether one of its tasks was moved already.
+        /// Whether a task of the service has already been moved.
         fileprivate(set) var hasMoved = false
 
         func count(on position: Int) -> Int { slots[position]?.count ?? 0 }
@@ -38,7 +38,7 @@ struct TaskSpread: Sendable {
 
     private var rooms: [Room]
     private var positions: [NodeID: Int] = [:]
-    /// Those that take tasks.
+    /// The indexes of the nodes that accept tasks.
     private let open: [Int]
     private let runsOnOnePlatform: Bool
 
@@ -69,7 +69,7 @@ struct TaskSpread: Sendable {
         rooms[position].memoryBytes -= needs.memoryBytes * times
     }
 
-    /// How a service's tasks lie; `nil` unless each of its slots has one task, which runs.
+    /// Returns a service's placement, or `nil` unless each slot has exactly one running task.
     func share(of service: Service, in store: Store) -> Share? {
         guard let replicas = service.spec.mode.replicas else { return nil }
         var slots: [Int: [Int]] = [:]
@@ -97,7 +97,7 @@ struct TaskSpread: Sendable {
     private func takers(of service: Service, running: some Sequence<Int>) -> Set<Int>? {
         let placement = service.spec.task.placement
         let rules = service.parsedConstraints
-        // What it was built for is known by where it runs.
+        // Infer the image's platforms from the nodes on which it already runs.
         let isBuiltForSome = !placement.platforms.isEmpty && !runsOnOnePlatform
         guard !rules.isEmpty || isBuiltForSome else { return nil }
         let platforms = Set(running.map { rooms[$0].node.description.platform })
@@ -116,12 +116,12 @@ struct TaskSpread: Sendable {
     func tasks(at position: Int) -> Int { rooms[position].tasks }
     func isOpen(_ position: Int) -> Bool { rooms[position].node.acceptsNewTasks }
 
-    /// The nodes that take tasks, the emptiest first.
+    /// The nodes that accept tasks, sorted by ascending task count.
     var emptiestFirst: [Int] {
         open.sorted { (rooms[$0].tasks, $0) < (rooms[$1].tasks, $1) }
     }
 
-    /// Whether the scheduler would let a node take one more task of a service.
+    /// Whether the scheduler would allow one more task of a service on a node.
     func takes(_ share: Share, at position: Int) -> Bool {
         let most = share.service.spec.task.placement.maxReplicas
         let room = rooms[position]
@@ -131,15 +131,15 @@ struct TaskSpread: Sendable {
             && (share.needs.memoryBytes == 0 || share.needs.memoryBytes <= room.memoryBytes)
     }
 
-    /// Where the scheduler puts one more task: where the fewest of the service are, and of those
-    /// nodes where the fewest of all are.
+    /// Predicts the node for a service's next task: the node with the fewest tasks of that service,
+    /// then with the fewest tasks in total.
     func next(of share: Share) -> Int? {
         open.filter { takes(share, at: $0) }.min {
             (share.count(on: $0), rooms[$0].tasks, $0) < (share.count(on: $1), rooms[$1].tasks, $1)
         }
     }
 
-    /// Moves a task of a service in these numbers.
+    /// Moves one task of a service in the model.
     mutating func move(_ share: inout Share, from: Int, to: Int) {
         guard let slot = share.slots[from]?.popLast() else { return }
         if share.slots[from]?.isEmpty == true { share.slots[from] = nil }

@@ -12,7 +12,7 @@ package enum ReleaseOutcome: String, Hashable, Codable, Sendable {
 
     /// Whether a rollback may choose it.
     ///
-    /// As with docker, an unknown outcome does not prevent that.
+    /// As with the docker CLI, an unknown outcome does not prevent a rollback.
     package var isGood: Bool { self == .succeeded || self == .unknown }
 }
 

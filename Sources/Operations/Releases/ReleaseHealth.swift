@@ -2,11 +2,12 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What the tasks that Swarm still lists show about one release.
+/// The health of one release, derived from the tasks that Swarm still lists.
 struct ReleaseHealth {
     /// A task must run this long to disprove a crash loop.
     private static let stableUptime = Duration.seconds(60)
-    /// The same for an ended task whose start time the Engine API no longer returns.
+    /// The equivalent threshold for an ended task whose start time the Engine API no longer
+    /// returns.
     ///
     /// Its lifetime includes the image pull and the health checks.
     private static let stableLifetime = Duration.seconds(300)

@@ -104,7 +104,7 @@ package struct ReleaseRecord: Codable, Sendable {
 package struct ReleaseBookkeeping: Sendable {
     /// Send this first.
     ///
-    /// It stores what the command makes Swarm forget.
+    /// It stores the history that the command overwrites in Swarm.
     package private(set) var write: ClusterCommand?
     /// Send these afterwards, unless the write failed.
     package private(set) var removals: [ClusterCommand] = []
@@ -140,7 +140,7 @@ package struct ReleaseBookkeeping: Sendable {
         let history = ReleaseHistory(of: service, in: store, now: now)
         let record = ReleaseRecord(history, before: spec, isRollback: isRollback, now: now)
         if record.next == nil {
-            // A change of settings needs a write only if the history has something new.
+            // A change of settings needs a write only if the history has changed.
             let stored = ReleaseRecord(of: service.id, in: store)?.releases.last
             let isStored =
                 stored?.number == history.current.number

@@ -1,18 +1,18 @@
 import Basics
 package import SwarmModel
 
-/// Why nothing comes any more where a task has ended: its restart policy has nothing left to ask for.
+/// The reason that the restart policy does not replace a task that has ended.
 ///
 /// - Source: RST-10 to RST-14.
 package enum RestartEnd: Hashable, Sendable {
-    /// It ended well, and that was all.
+    /// The task completed successfully and needs no restart.
     case complete
-    /// It was replaced as often as the policy allows.
+    /// The maximum number of restart attempts was reached.
     case attemptsUsed(UInt64)
-    /// The policy replaces nothing.
+    /// The restart condition is `none`.
     case never
 
-    /// `nil` for a task that lives, is replaced, or had to make room.
+    /// Returns `nil` if the task is still active, will be restarted, or was shut down on purpose.
     package init?(_ task: SwarmTask) {
         guard task.isDead, task.desiredState == .shutdown else { return nil }
         let policy = task.spec.value.restart ?? RestartPolicy()

@@ -20,7 +20,9 @@ package protocol RolloutDescribing: Sendable {
 }
 
 extension UpdateStatus {
-    /// The task whose end stopped the update: Swarm's message ends with its id.
+    /// The task whose failure stopped the update.
+    ///
+    /// Swarm's message ends with its ID.
     package var culprit: TaskID? {
         message.split(separator: " ").last.flatMap { TaskID(String($0)) }
     }

@@ -1,14 +1,14 @@
 import SwarmModel
 
-/// What has changed in services that somebody waits for, a line each.
+/// A change in a watched service, printed as one line.
 package enum RolloutEvent: Hashable, Sendable {
-    /// A place has its new task, which runs.
+    /// The new task of a slot is running.
     case up(place: String, node: String, count: Int, wanted: Int)
     case failed(TaskFailure)
-    /// The service as a whole has come to another point.
+    /// The state of the service changed.
     case turned(service: String, ServiceWatch.State)
 
-    /// Whether it ends the wait, and so is told with all that belongs to it.
+    /// Whether the event ends the wait, and is therefore reported with full details.
     package var isReason: Bool {
         switch self {
         case .turned(_, .failed), .turned(_, .superseded): true

@@ -26,7 +26,7 @@ package struct RolloutSupervisor: ClusterOperation {
     private var services: Set<ServiceID> = []
     /// Whether no supervised update is making progress.
     ///
-    /// A paused one needs an operator.
+    /// A paused update needs an operator.
     package private(set) var isOver = true
     private var nextCheck = Moment(nanoseconds: .min)
     private var gate = CommandGate()
@@ -60,7 +60,7 @@ package struct RolloutSupervisor: ClusterOperation {
         gate.receive(result, now: now)
     }
 
-    /// What a service needs now, if anything.
+    /// Returns the action that a service needs now, if any.
     package static func action(for service: Service, in store: Store, now: Moment) -> Action? {
         guard let kind = service.spec.marker?.kind, kind.isRollout else { return nil }
         if let rollback = automaticRollback(of: service, in: store, now: now) {
@@ -75,7 +75,7 @@ package struct RolloutSupervisor: ClusterOperation {
         return .restoreUpdateConfig(service.updating(to: service.userSpec))
     }
 
-    /// The rollback that Swarm would have started by now if a marker had not turned that off.
+    /// The rollback that Swarm would have started by now if a marker had not disabled it.
     package static func automaticRollback(
         of service: Service,
         in store: Store,

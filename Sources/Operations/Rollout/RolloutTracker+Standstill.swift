@@ -1,34 +1,38 @@
 package import Basics
 import SwarmModel
 
-// Whether a rollout comes to its end.
+// Detects whether a rollout will complete or is stalled.
 extension RolloutTracker {
-    /// Why Swarm waits without end (UPD-25).
+    /// The reason that an update is stalled indefinitely (UPD-25).
     package enum Standstill: Hashable, Sendable {
-        /// The tasks that are next cannot come to run.
+        /// The next tasks cannot start.
         case blocked
-        /// Every slot is new, and it waits for a task that was lost before it ran.
+        /// Every slot is updated, but the updater is waiting for a task that was lost before it
+        /// ran.
         case lostTask
-        /// Of a global service, no task is left to update.
+        /// A global service has no tasks left to update.
         case abandoned
     }
 
-    /// What the end of an update may take in a busy swarm.
+    /// The grace period for an update to be marked as completed in a busy swarm.
     private static let lateness = Duration.seconds(10)
 
-    /// How long the last slot is watched after it came up: delay, then one more period (UPD-51).
+    /// How long the last slot is monitored after it starts: the delay plus one more period
+    /// (UPD-51).
     package var watch: Duration {
         let monitor = config.effectiveMonitor
         return config.delay + (config.delay >= monitor ? config.delay + .seconds(1) : monitor)
     }
 
-    /// When the rollout is complete if nothing fails any more; `nil` while slots are missing.
+    /// The expected completion time without further failures, or `nil` until all slots are updated.
     package var completesAt: Moment? {
         guard state?.isActive == true, count(.up) == count else { return nil }
         return lastRunning.map { $0 + watch }
     }
 
-    /// `nil` while it goes on, or is over; `known` is up to when the cluster has been heard.
+    /// Returns why the rollout is stalled, or `nil` if it is progressing or finished.
+    ///
+    /// `known` is the time up to which the cluster state is known.
     package func standstill(at known: Moment) -> Standstill? {
         guard state?.isActive == true else { return nil }
         if isBlocked { return .blocked }

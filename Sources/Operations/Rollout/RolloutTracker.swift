@@ -3,16 +3,16 @@ import HashTreeCollections
 package import SwarmModel
 package import SwarmStore
 
-/// Follows one update or rollback of a service, slot by slot, and keeps it when it is over.
+/// Tracks one update or rollback of a service per slot, and keeps the result afterward.
 ///
-/// It is fed with differences, so that it costs what changes; it can also be made from a service
-/// and its tasks at any time, for a rollout that began before.
+/// The tracker is updated incrementally, so its cost is proportional to the changes. It can also be
+/// created from a service and its tasks for a rollout that is already in progress.
 package struct RolloutTracker: Sendable {
     package enum Kind: Hashable, Sendable {
         case update, manualRollback, automaticRollback
     }
 
-    /// The update that an automatic rollback put an end to.
+    /// The failed update that triggered an automatic rollback.
     package struct Failure: Hashable, Sendable {
         package let image: String
         package let message: String
@@ -21,39 +21,44 @@ package struct RolloutTracker: Sendable {
 
     package private(set) var service: Service
     package private(set) var kind: Kind
-    /// When the updater was started last; another start counts failures anew (UPD-67).
+    /// The time of the updater's latest start.
+    ///
+    /// Each start resets the failure count (UPD-67).
     package private(set) var startedAt: Moment?
-    /// When it was started first.
+    /// The time of the updater's first start.
     private var beganAt: Moment?
-    /// What was there before, as far as it is known.
+    /// The image before the rollout, if known.
     package private(set) var oldImage: String?
-    /// A tree, since the past keeps what the tracker was like from moment to moment.
+    /// A persistent tree, because the history keeps a copy of the tracker for each moment.
     private var slots: TreeDictionary<TaskSlot, SlotProgress> = [:]
-    /// All places in order.
+    /// All slots, sorted.
     package private(set) var places: [TaskSlot] = []
     package private(set) var stages: [Int] = Array(
         repeating: 0,
         count: SlotProgress.Stage.allCases.count
     )
-    /// Tasks of this rollout that ended too early, each slot's first one only (UPD-32).
+    /// The tasks of this rollout that failed early.
+    ///
+    /// Only the first per slot counts (UPD-32).
     package private(set) var failures: Set<TaskID> = []
-    /// When the last new task came up.
+    /// The time at which the latest new task started running.
     package private(set) var lastRunning: Moment?
-    /// How long finished slots took from creation to running.
+    /// The time from creation to running for each finished slot.
     package private(set) var spans: [Duration] = []
     package private(set) var failed: Failure?
-    /// Tasks of another spec that may stay all the same: only constraints differ, which they meet.
+    /// Tasks with an older spec that need no replacement, because only the constraints changed and
+    /// their nodes satisfy them.
     private var spared: Set<TaskID> = []
-    /// Places that had nothing to replace when it began.
+    /// The number of slots that were already up to date when the rollout began.
     private var keptCount = 0
     private var downNodes: Set<NodeID> = []
-    /// New tasks that were given up on their nodes before they ran.
+    /// New tasks whose desired state changed to shutdown before they ran.
     private var unstarted: [TaskID: TaskSummary] = [:]
 
-    /// Whether tasks are looked at now and then, so that a state may pass unseen.
+    /// Whether tasks are polled, so that intermediate states can be missed.
     package let isSampled: Bool
 
-    /// What nodes are called, for the order of a global service's places.
+    /// Node names, used to sort the slots of a global service.
     private let nodeNames: [NodeID: SafeText]
 
     package init(
@@ -86,7 +91,7 @@ package struct RolloutTracker: Sendable {
         if isOver { keepWhatIsLeft() }
     }
 
-    /// Follows the rollout of a service in a store.
+    /// Creates a tracker for the rollout of a service in a store.
     package init(
         service: Service,
         in store: Store,
@@ -104,7 +109,8 @@ package struct RolloutTracker: Sendable {
         )
     }
 
-    /// A pause or a scale overwrites the previous spec, so the tasks being replaced come first.
+    /// A pause or a scale overwrites the previous spec, so prefer the image of the tasks being
+    /// replaced.
     private static func oldImage(of service: Service, _ tasks: [SwarmTask]) -> String? {
         let previous = service.previousSpec?.task
         guard previous?.runsSame(as: service.spec.task) == true else {
@@ -114,7 +120,9 @@ package struct RolloutTracker: Sendable {
         return old?.image ?? previous?.container.image
     }
 
-    /// The updater asks once, when it begins (UPD-4).
+    /// Returns the tasks that need no replacement.
+    ///
+    /// The updater decides this once, at its start (UPD-4).
     private static func spared(
         _ tasks: [SwarmTask],
         by service: Service,
@@ -129,14 +137,14 @@ package struct RolloutTracker: Sendable {
         return Set(staying.map(\.id))
     }
 
-    /// Swarm is through, so that what it has left running had nothing to be replaced for.
+    /// After the update completes, old tasks that are still running did not need a replacement.
     private mutating func keepWhatIsLeft() {
         for (place, slot) in slots where slot.new == nil && slot.old?.state == .running {
             keep(SlotProgress(place: place, new: slot.old))
         }
     }
 
-    /// The places that the service has: of one that was given up, only history is left.
+    /// Returns the service's current slots, excluding removed slots that have only task history.
     private static func places(
         of service: Service,
         _ tasks: [SwarmTask],
@@ -144,7 +152,7 @@ package struct RolloutTracker: Sendable {
     ) -> Set<TaskSlot> {
         let wanted = Set(tasks.filter { $0.desiredState <= .complete }.map(\.place))
         if let replicas = service.spec.mode.replicas, wanted.count >= replicas { return wanted }
-        // The others have ended by themselves, and the restart policy leaves them so.
+        // Also include slots whose task exited and is not restarted because of the restart policy.
         let ended = tasks.filter { $0.desiredState == .shutdown && $0.state != .shutdown }
         return wanted.union(ended.map(\.place).filter { store?.isGivenUp($0, by: service) != true })
     }
@@ -152,8 +160,8 @@ package struct RolloutTracker: Sendable {
     private static func kind(of service: Service) -> Kind {
         if service.spec.marker?.kind == .rollback { return .manualRollback }
         guard let status = service.updateStatus, status.state.isRollback else { return .update }
-        // The engine's own words tell a rollback that was asked for (UPD-60) while it is under way;
-        // after that, that it has kept the spec that it came from.
+        // While in progress, a manual rollback (UPD-60) is identified by the engine's message.
+        // Afterward, it is identified by still having a previous spec.
         let isManual =
             status.state.isActive
             ? status.message.hasPrefix("manually") : service.previousSpec != nil
@@ -163,7 +171,7 @@ package struct RolloutTracker: Sendable {
     package var state: UpdateStatus.State? { service.updateStatus?.state }
     package var isOver: Bool { state == .completed || state == .rollbackCompleted }
     package func count(_ stage: SlotProgress.Stage) -> Int { stages[stage.rawValue] }
-    /// Whether it stands: the tasks that are next cannot come to run, and no others are begun.
+    /// Whether the rollout is stalled: the next tasks cannot start, and no other slots are started.
     package var isBlocked: Bool {
         guard state?.isActive == true, count(.working) == 0, count(.up) < count else {
             return false
@@ -172,7 +180,7 @@ package struct RolloutTracker: Sendable {
         let width = config.parallelism == 0 ? count : Int(clamping: config.parallelism)
         return waitedFor > 0 && (waitedFor >= width || count(.untouched) == 0)
     }
-    /// Tasks that the updater waits for without end: they will neither run nor fail (UPD-25).
+    /// Tasks that will neither run nor fail, so the updater waits for them forever (UPD-25).
     package var stranded: [TaskSummary] {
         guard let startedAt else { return [] }
         return unstarted.values.map(located)
@@ -180,13 +188,13 @@ package struct RolloutTracker: Sendable {
             .sorted { $0.id < $1.id }
     }
     package func name(of node: NodeID) -> String { nodeNames[node]?.string ?? node.short }
-    /// How many places there are.
+    /// The number of slots.
     package var count: Int { slots.count }
-    /// How many of them the updater has to see to: batches and the ratio of failures go by these.
+    /// The number of slots that need an update, which determines the batches and the failure ratio.
     package var dirtyCount: Int { max(0, count - keptCount) }
     package func slot(at place: TaskSlot) -> SlotProgress? { slots[place] }
 
-    /// Takes over what changed in the service's own object.
+    /// Applies a change to the service object.
     package mutating func record(_ next: Service) {
         let old = service.updateStatus
         service = next
@@ -202,7 +210,7 @@ package struct RolloutTracker: Sendable {
         if old?.state != status.state, isOver { keepWhatIsLeft() }
     }
 
-    /// Takes over what changed in one of the service's tasks.
+    /// Applies a change to one of the service's tasks.
     package mutating func record(_ task: SwarmTask) {
         noteUnstarted(task)
         if task.desiredState == .remove {
@@ -210,27 +218,29 @@ package struct RolloutTracker: Sendable {
             if newest?.id == task.id { leave(task.place) }
             return
         }
-        // What was on its way at the end is followed until it runs.
+        // After the rollout ends, keep tracking only the slots whose task is not running yet.
         if isOver, slots[task.place].map({ $0.stage == .up }) ?? true { return }
-        // What is left of a place that was given up may still be stopping.
+        // A task of a removed slot may still be stopping.
         guard slots[task.place] != nil || task.desiredState <= .complete else { return }
         let count = slots.count
         place(task)
         if slots.count != count { sortPlaces() }
     }
 
-    /// Takes over which nodes are down; O(places).
+    /// Updates the set of down nodes.
+    ///
+    /// O(slots).
     package mutating func record(downNodes nodes: Set<NodeID>) {
         guard nodes != downNodes else { return }
         downNodes = nodes
         for slot in slots.values { keep(slot) }
     }
 
-    /// Takes in that the swarm has forgotten a task, whose end may have passed unseen.
+    /// Handles the deletion of a task, whose final state may have been missed.
     package mutating func forget(_ task: SwarmTask) {
         unstarted[task.id] = nil
         guard var slot = slots[task.place] else { return }
-        // A task that lives goes only with its place.
+        // An active task is deleted only together with its slot.
         if slot.new?.id == task.id, slot.new?.isDead == false { return leave(task.place) }
         guard slot.old?.id == task.id, slot.old?.isDead == false else { return }
         slot.old?.state = .shutdown
@@ -248,14 +258,14 @@ package struct RolloutTracker: Sendable {
         }
     }
 
-    /// Forgets a place that the service has no more, also when the rollout is over.
+    /// Removes a slot that the service no longer has, even after the rollout has ended.
     package mutating func leave(_ place: TaskSlot) {
         guard let slot = slots.removeValue(forKey: place) else { return }
         stages[slot.stage.rawValue] -= 1
         sortPlaces()
     }
 
-    /// Whether a task is as the service's spec wants it (UPD-1, UPD-4).
+    /// Whether a task matches the service's current spec (UPD-1, UPD-4).
     package static func isClean(_ task: SwarmTask, for service: Service) -> Bool {
         if let version = task.specVersion, version == service.specVersion { return true }
         return task.spec == service.taskSpec && !service.wantsOtherEndpoint(than: task)
@@ -286,10 +296,10 @@ package struct RolloutTracker: Sendable {
         stages[slot.stage.rawValue] += 1
     }
 
-    /// Whether a task is what the rollout wants in its place.
+    /// Whether a task is the up-to-date task of its slot.
     ///
-    /// After a rollback the tasks that the failed update has stopped are clean again, and yet
-    /// they are the past.
+    /// After a rollback, the tasks that the failed update stopped match the spec again, but they
+    /// must not count as new.
     private func isNew(_ task: SwarmTask, in slot: SlotProgress) -> Bool {
         guard spared.contains(task.id) || Self.isClean(task, for: service) else { return false }
         if slot.new?.id == task.id || task.isLive && task.desiredState <= .running { return true }
@@ -309,19 +319,21 @@ package struct RolloutTracker: Sendable {
         spans.append(running - task.milestones.created)
     }
 
-    /// Whether a clean task takes the place of another one: of two, one that may stay, else the newer one.
+    /// Whether an up-to-date task supersedes another.
+    ///
+    /// A task that should keep running wins, and otherwise the newer task wins.
     private static func supersedes(_ task: SwarmTask, _ known: TaskSummary) -> Bool {
         let mayStay = task.desiredState <= .running
         guard mayStay == (known.desired <= .running) else { return mayStay }
         return task.meta.createdAt >= known.createdAt
     }
 
-    /// Whether a clean task was there before the rollout began, and never had to go.
+    /// Whether an up-to-date task predates the rollout and never needed a replacement.
     package func isKept(_ task: TaskSummary) -> Bool {
         beganAt.map { task.milestones.created < $0 } ?? false
     }
 
-    /// UPD-31: ended before it ran, or within the monitor period after.
+    /// Records a task that ended before it ran or within the monitor period (UPD-31).
     private mutating func noteFailure(of task: SwarmTask, attempts: Int) {
         guard task.isDead, attempts == 1, task.desiredState <= .running || task.state >= .failed,
             let startedAt, task.milestones.created >= startedAt
@@ -343,14 +355,14 @@ package struct RolloutTracker: Sendable {
         }
     }
 
-    /// The configuration that the rollout goes by (UPD-16).
+    /// The update or rollback config that applies to the rollout (UPD-16).
     package var config: UpdateConfig {
         let isUpdate = kind == .update || state?.isRollback == false
         let wanted = isUpdate ? service.spec.update : service.spec.rollback
         return wanted ?? .standard
     }
 
-    /// What an automatic rollback needs to know of the update that it ends.
+    /// Summarizes this update for the automatic rollback that ends it.
     package func asFailure(message: String) -> Failure {
         Failure(
             image: service.spec.task.container.image,

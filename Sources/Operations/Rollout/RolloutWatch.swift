@@ -3,7 +3,7 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-/// Follows services until all are as they were told, or one never will be.
+/// Watches services until all of them converge or one of them cannot.
 package struct RolloutWatch: Sendable {
     package enum Outcome: String, Hashable, Sendable {
         case done, failed, superseded
@@ -17,7 +17,7 @@ package struct RolloutWatch: Sendable {
 
     /// Supervises the watched services that have a rollout marker.
     ///
-    /// Call it before each look.
+    /// Call this before each ``look(at:)``.
     package mutating func supervise(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
         let store = snapshot.store
         for service in services.compactMap({ store.service($0.id) }) { supervisor.add(service) }
@@ -39,16 +39,16 @@ package struct RolloutWatch: Sendable {
         supervisor.receive(result, now: now)
     }
 
-    /// Looks at the cluster again.
+    /// Processes a new snapshot.
     ///
-    /// - Returns: what has changed since the last look.
+    /// - Returns: The changes since the previous snapshot.
     package mutating func look(at snapshot: ClusterSnapshot) -> [RolloutEvent] {
         services.indices.flatMap { services[$0].look(at: snapshot) }
     }
 
-    /// What it has come to; `nil` while it goes on.
+    /// The result, or `nil` while the rollout is in progress.
     ///
-    /// One failure decides, since nothing that the others do makes it good.
+    /// A single failed service fails the whole rollout.
     package var outcome: Outcome? {
         guard supervisor.isOver else { return nil }
         var isDone = true
@@ -65,7 +65,7 @@ package struct RolloutWatch: Sendable {
         return isDone ? .done : nil
     }
 
-    /// How far it is, in one line: what is not done yet.
+    /// A one-line progress summary of the unfinished services.
     package var line: String {
         let open = services.filter { $0.state != .done }
         if open.isEmpty { return "done" }
@@ -83,6 +83,6 @@ package struct RolloutWatch: Sendable {
 }
 
 extension ServiceWatch {
-    /// `web 3/5`.
+    /// The name and replica count, such as `web 3/5`.
     fileprivate var tally: String { "\(name) \(up)/\(wanted)" }
 }

@@ -2,25 +2,25 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// How many places of a service are as its newest spec wants them.
+/// Counts the slots of a service that match its current spec.
 ///
-/// A place counts whose task is up to date, runs, and is on no node that is down; so does one whose
-/// task has ended as it was meant to.
+/// A slot counts if its task is up to date, running and not on a down node, or if its task
+/// completed as intended.
 ///
 /// - Source: LIF-63, RST-10 to RST-14.
 struct ServicePlaces: Sendable {
     private(set) var up = 0
-    /// Places whose task has ended well, and where nothing comes any more.
+    /// The number of slots whose task completed successfully and will not be restarted.
     private(set) var complete = 0
     private(set) var wanted = 0
-    /// The last task of a place where it ended badly, and nothing comes any more.
+    /// The last task of a slot that failed and will not be restarted.
     private(set) var lost: SwarmTask?
-    /// When the last of those that run began to.
+    /// The latest start time of the running tasks.
     private(set) var lastUp: Moment?
     /// The tasks that are not running although they should be by now.
     private var waiting: [SwarmTask] = []
 
-    /// Those that are given up must have gone, too.
+    /// Whether all desired slots are filled and the surplus slots have stopped.
     var areFilled: Bool { up + complete >= wanted && up <= wanted }
 
     init(of service: Service, in store: Store, now: Moment) {
@@ -62,23 +62,23 @@ struct ServicePlaces: Sendable {
             up += 1
             lastUp = max(lastUp ?? .zero, task.milestones.running ?? task.status.timestamp)
         }
-        // Each task waits a moment for its addresses.
+        // Every new task waits briefly for its addresses.
         waiting += tasks.filter { $0.isRefused || now - $0.meta.createdAt > .seconds(2) }
             .filter { !running.contains($0) }
     }
 
-    /// Why a task finds no node, or no address, or stays on a node that is down.
+    /// Returns why a task has no node or no address, or remains on a down node.
     func obstacle(in store: Store, _ text: some RolloutDescribing) -> String? {
         waiting.lazy.compactMap {
             $0.isRefused ? $0.status.error : text.waitReason(of: $0, in: store)
         }.first
     }
 
-    /// Takes a place in which nothing lives.
+    /// Records a slot that has no active task.
     ///
-    /// - Returns: whether the place is still the service's.
+    /// - Returns: Whether the slot still belongs to the service.
     private mutating func note(end task: SwarmTask) -> Bool {
-        // Tasks also stop where their place is not wanted any more.
+        // Tasks are also shut down when their slot is removed.
         guard task.state != .shutdown else { return false }
         switch RestartEnd(task) {
         case .complete: complete += 1

@@ -3,17 +3,17 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-/// Follows a service until it is as it was told, or never will be.
+/// Watches a service until it converges or can no longer converge.
 ///
-/// It is bound to the revision that it begins with: a later one is somebody else's, and ends it.
+/// The watch is bound to the revision that it starts with. A later revision supersedes it.
 package struct ServiceWatch: Sendable {
     package enum State: Hashable, Sendable {
-        /// So many places are as they should be, and why the others may stay as they are.
+        /// In progress, with the number of up-to-date slots and what may be blocking the rest.
         case turning(up: Int, wanted: Int, obstacle: String?)
-        /// All are; they are watched for so long still.
+        /// All slots are up to date, and the monitor period has not ended yet.
         case settling
         case done
-        /// Swarm goes back to the spec before, for this reason.
+        /// The update is being rolled back for this reason.
         case rollingBack(String)
         case failed(String)
         case superseded(String)
@@ -28,33 +28,36 @@ package struct ServiceWatch: Sendable {
         package var words: String {
             switch self {
             case .turning(let up, let wanted, nil) where up > wanted:
-                "\(up - wanted) more than wanted run still"
+                "\(up - wanted) more than desired still running"
             case .turning(let up, let wanted, nil) where up == wanted:
-                "all \(wanted) are as they should be, and Swarm watches the last ones"
-            case .turning(let up, let wanted, nil): "\(up) of \(wanted) are as they should be"
+                "\(up) of \(wanted) running and up to date, monitoring"
+            case .turning(let up, let wanted, nil): "\(up) of \(wanted) running and up to date"
             case .turning(let up, let wanted, let obstacle?): "\(up) of \(wanted); \(obstacle)"
-            case .settling: "all run, and are watched for a while"
+            case .settling: "all tasks running, monitoring"
             case .done: "done"
-            case .rollingBack(let reason): "is rolled back: \(reason)"
+            case .rollingBack(let reason): "rolling back: \(reason)"
             case .failed(let reason): reason
             case .superseded(let by): "superseded by \(by)"
             }
         }
     }
 
-    /// How the wait came about.
+    /// The reason for the wait.
     package enum Occasion: Hashable, Sendable {
-        /// The service was changed just now, so that nothing of it may have begun yet.
+        /// The service was just changed, so its rollout may not have started yet.
         case change
-        /// Nothing was changed: what became of earlier updates is no matter.
+        /// The service was not changed, so the results of earlier updates are ignored.
         case presence
-        /// Whatever was done to it last; a rollback by itself is a failure.
+        /// Waits for the most recent update.
+        ///
+        /// An automatic rollback counts as a failure.
         case lastUpdate
     }
 
-    /// What a manager may have written of a service since somebody changed it.
+    /// How long after a change a manager's own writes may still advance the service's update time.
     private static let lateness = Duration.seconds(5)
-    /// What nothing comes any more for must be so for a moment: lists of an engine come one by one.
+    /// How long a failure must persist before it is reported, because an engine's service and task
+    /// lists are not loaded atomically.
     private static let doubt = Duration.seconds(2)
 
     package let id: ServiceID
@@ -62,9 +65,9 @@ package struct ServiceWatch: Sendable {
     package private(set) var state: State
     package private(set) var up = 0
     package private(set) var wanted = 0
-    /// How long it still takes, as far as one can tell.
+    /// The estimated time left.
     package private(set) var remaining: Duration?
-    /// What failed of the revision, the newest last.
+    /// The failed tasks of this revision, oldest first.
     package private(set) var failures: [TaskFailure] = []
 
     /// Whether an operator has paused the update.
@@ -75,10 +78,14 @@ package struct ServiceWatch: Sendable {
     private var rollbackReason: String?
     private let revision: Shared<TaskSpec>
     private let endpoint: EndpointSpec?
-    /// Another number ends the wait; `nil` = it is followed.
+    /// The replica count to wait for.
+    ///
+    /// A different count ends the wait, and `nil` accepts any count.
     private let replicas: UInt64?
     private let occasion: Occasion
-    /// Tasks that are older are not told of; by the managers' clock, as tasks have it.
+    /// Older tasks are not reported.
+    ///
+    /// The time uses the managers' clock, like task timestamps.
     private let beganAt: Moment
     private var hasLooked = false
     private var toldRunning: Set<TaskID> = []
@@ -87,11 +94,11 @@ package struct ServiceWatch: Sendable {
     private var behindSince: Moment?
 
     /// - Parameters:
-    ///   - service: with the revision that is waited for.
-    ///   - occasion: how the wait came about.
-    ///   - replicas: the number that somebody asked for, if that is what is waited for.
-    ///   - now: the cluster's time.
-    ///   - text: describes the states.
+    ///   - service: The service at the revision to wait for.
+    ///   - occasion: The reason for the wait.
+    ///   - replicas: The requested replica count, when waiting for a scale.
+    ///   - now: The cluster time.
+    ///   - text: Supplies the text for the states.
     package init(
         _ service: Service,
         after occasion: Occasion,
@@ -116,9 +123,9 @@ package struct ServiceWatch: Sendable {
         state = .turning(up: 0, wanted: 0, obstacle: nil)
     }
 
-    /// Looks at the service again.
+    /// Processes a new snapshot.
     ///
-    /// - Returns: what has changed since the last look.
+    /// - Returns: The changes since the previous snapshot.
     package mutating func look(at snapshot: ClusterSnapshot) -> [RolloutEvent] {
         if state.isOver { return [] }
         var events: [RolloutEvent] = []
@@ -129,7 +136,7 @@ package struct ServiceWatch: Sendable {
             let places = ServicePlaces(of: service, in: snapshot.store, now: snapshot.now)
             if isFirst, occasion == .lastUpdate { recordTakenBack(of: service, snapshot.store) }
             events = record(snapshot.store, places)
-            // What was there before anybody waited is no news.
+            // Do not report events that happened before the wait began.
             if isFirst, occasion != .change { events = [] }
             (up, wanted) = (places.up + places.complete, places.wanted)
             state = state(of: service, places, in: snapshot)
@@ -147,11 +154,13 @@ package struct ServiceWatch: Sendable {
             isPausedByFailure
             ? text.updateMessage(of: service, in: snapshot) : failures.last?.words
         rollbackReason = reason ?? "its new tasks failed"
-        // The next look reports the rollback, even if the failure had ended the wait.
+        // The next snapshot reports the rollback, even if the failure had ended the wait.
         state = .turning(up: up, wanted: wanted, obstacle: nil)
     }
 
-    /// Numbers alone are told by the tasks.
+    /// Whether a state change is worth an event.
+    ///
+    /// Task events already report changed counts.
     private func isNews(after before: State) -> Bool {
         if case .turning(_, _, let old) = before, case .turning(_, _, let new) = state {
             return new != nil && new != old
@@ -160,7 +169,8 @@ package struct ServiceWatch: Sendable {
         return state != before
     }
 
-    /// Who comes after a rollback by itself finds the failures among the tasks of the spec that is gone.
+    /// For a watch that starts after an automatic rollback, collects the failed tasks of the spec
+    /// that was rolled back.
     private mutating func recordTakenBack(of service: Service, _ store: Store) {
         guard service.updateStatus?.state.isRollback == true, service.previousSpec == nil else {
             return
@@ -205,7 +215,7 @@ package struct ServiceWatch: Sendable {
     }
 }
 
-// MARK: - What it has come to
+// MARK: - State evaluation
 
 extension ServiceWatch {
     private mutating func state(
@@ -262,8 +272,10 @@ extension ServiceWatch {
         return settled(service, places, now: snapshot.now)
     }
 
-    /// Whether the task that has stopped an update is still shown as living: lists of an engine come one
-    /// by one, and the reason is worth a moment.
+    /// Whether the task that stopped an update is still listed as active.
+    ///
+    /// An engine's task list can lag behind its service list, so the watch waits briefly for the
+    /// task's error.
     private mutating func isBehind(_ status: UpdateStatus, in snapshot: ClusterSnapshot) -> Bool {
         guard status.state.isPaused || status.state == .rollbackStarted,
             let task = status.culprit.flatMap({ snapshot.store.task($0) }), task.isLive
@@ -276,7 +288,7 @@ extension ServiceWatch {
         return snapshot.now - since < Self.doubt
     }
 
-    /// The state of an update that is of interest.
+    /// Returns the update status, unless it belongs to an earlier update that this watch ignores.
     private func status(of service: Service) -> UpdateStatus? {
         guard let status = service.updateStatus else { return nil }
         let isPast = status.state == .completed || status.state == .rollbackCompleted
@@ -299,7 +311,7 @@ extension ServiceWatch {
     ) -> State {
         let cause = Self.cause(in: text.updateMessage(of: service, in: snapshot))
         var reason = cause
-        // Its end says nothing of its beginning.
+        // The final status message no longer contains the original cause.
         if case .rollingBack(let words) = state { reason = words }
         switch status.state {
         case .rollbackStarted: return .rollingBack(reason)
@@ -310,12 +322,14 @@ extension ServiceWatch {
         }
     }
 
-    /// What a later change means: nothing where it was over already.
+    /// Returns the state after a later change.
+    ///
+    /// An update that was rolling back still counts as failed.
     private func end(_ next: State) -> State {
         guard case .rollingBack(let reason) = state, case .superseded(let by) = next else {
             return next
         }
-        return .failed("was rolled back: \(reason); then came \(by)")
+        return .failed("was rolled back: \(reason); then superseded by \(by)")
     }
 
     private mutating func shortage(
@@ -337,7 +351,7 @@ extension ServiceWatch {
         return .failed("\(lost.placeName) has ended (\(error)), and \(text.explanation(of: end))")
     }
 
-    /// Whether all have run for long enough: as long as Swarm would watch an update.
+    /// Returns `.done` once all tasks have run for the update monitor period.
     private mutating func settled(
         _ service: Service,
         _ places: ServicePlaces,
@@ -347,7 +361,7 @@ extension ServiceWatch {
         let since = filledSince ?? now
         filledSince = since
         if now - since >= monitor { return .done }
-        // What was there before anybody waited has been watched already.
+        // Time that passed before the wait began counts toward the monitor period.
         let lastChange = max(places.lastUp ?? .zero, service.meta.updatedAt)
         return occasion != .change && now - lastChange >= monitor ? .done : .settling
     }
@@ -355,12 +369,12 @@ extension ServiceWatch {
     private static func successor(_ service: Service, in snapshot: ClusterSnapshot) -> String {
         let time = snapshot.wallTime(of: service.meta.updatedAt).toTheSecond.rfc3339
         let kind = service.updateStatus?.state.isRollback == true ? "a rollback" : "another change"
-        return "\(kind) of \(time) (image \(ImageWords.short(service.spec.task.container.image)))"
+        return "\(kind) at \(time) (image \(ImageWords.short(service.spec.task.container.image)))"
     }
 }
 
 extension WallTime {
-    /// Without the fraction, as readers have it.
+    /// The time truncated to whole seconds, for display.
     package var toTheSecond: WallTime {
         WallTime(nanoseconds: nanoseconds - nanoseconds % 1_000_000_000)
     }

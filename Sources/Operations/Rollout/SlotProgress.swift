@@ -1,7 +1,7 @@
 package import Basics
 package import SwarmModel
 
-/// What is remembered of a task in a rollout, also after the swarm has forgotten the task.
+/// The details of a task in a rollout, kept even after Swarm deletes the task.
 package struct TaskSummary: Hashable, Sendable {
     package let id: TaskID
     package let createdAt: Moment
@@ -13,7 +13,7 @@ package struct TaskSummary: Hashable, Sendable {
     /// When the state was entered.
     package var since: Moment
     package var milestones: TaskMilestones
-    /// Whether its node is down: nobody will tell what becomes of it.
+    /// Whether the task's node is down, so that no status updates will arrive.
     package var isCutOff = false
 
     package init(_ task: SwarmTask) {
@@ -29,20 +29,20 @@ package struct TaskSummary: Hashable, Sendable {
     }
 
     package var isDead: Bool { state > .running }
-    /// Whether it was given up, and will not end all the same: no agent has it, or none that is heard.
+    /// Whether the task should stop but cannot, because it is unassigned or its node is down.
     package var isStranded: Bool {
         !isDead && desired > .running && (isCutOff || state < .assigned)
     }
-    /// Whether the scheduler has found no room: on any node, or on a global service's own.
+    /// Whether the scheduler found no suitable node (for a global service, rejected its own node).
     package var isRefused: Bool { state == .pending && !error.isEmpty }
 }
 
-/// One place of a service in a rollout: the task that was there, and the one that takes over.
+/// One slot of a rollout: the old task and its replacement.
 package struct SlotProgress: Hashable, Sendable {
     package let place: TaskSlot
     package var old: TaskSummary?
     package var new: TaskSummary?
-    /// Tasks of the new spec that were made here, failed ones included.
+    /// The number of tasks created from the new spec in this slot, including failed tasks.
     package var attempts = 0
 
     package init(place: TaskSlot, old: TaskSummary? = nil, new: TaskSummary? = nil) {
@@ -51,9 +51,10 @@ package struct SlotProgress: Hashable, Sendable {
         self.new = new
     }
 
-    /// How far a place is, without regard to time.
+    /// The progress of a slot, independent of timing.
     package enum Stage: Int, Hashable, Sendable, CaseIterable {
-        /// `blocked`: no node takes the new task, and nothing here makes room for it.
+        /// `blocked` means that no node accepts the new task and the old task is not freeing
+        /// capacity.
         case untouched, working, blocked, up, failed
     }
 

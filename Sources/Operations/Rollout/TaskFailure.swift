@@ -2,15 +2,15 @@ package import Basics
 import SwarmModel
 import SwarmStore
 
-/// A task that ended, or never came up, though it was not told to.
+/// A task that ended unexpectedly or never started.
 package struct TaskFailure: Hashable, Sendable {
     package let task: TaskID
     package let service: ServiceID
-    /// `web.3`; the service's name where places have no numbers.
+    /// The slot name, such as `web.3`, or the service name if the task has no slot number.
     package let place: String
-    /// The node's name; empty for a task that had none.
+    /// The node name, or empty if the task was never assigned.
     package let node: String
-    /// What its node says of it.
+    /// The task's error, or its state if it has no error.
     package let error: String
     package let exitCode: Int32?
     package let moment: Moment
@@ -25,11 +25,11 @@ package struct TaskFailure: Hashable, Sendable {
         moment = task.status.timestamp
     }
 
-    /// `web.3 on node2: task: non-zero exit (1)`.
+    /// A one-line description, such as `web.3 on node2: task: non-zero exit (1)`.
     package var words: String { "\(place)\(node.isEmpty ? "" : " on \(node)"): \(error)" }
 }
 
 extension SwarmTask {
-    /// `web.3`; the service's name where places have no numbers.
+    /// The slot name, such as `web.3`, or the service name if the task has no slot number.
     var placeName: String { slot == 0 ? serviceName : "\(serviceName).\(slot)" }
 }

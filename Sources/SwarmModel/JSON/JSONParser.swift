@@ -1,14 +1,14 @@
-/// Why a text is not JSON, in the words of Go's decoder, which clients are used to.
+/// A JSON error, worded like the errors of Go's decoder that clients expect.
 package struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
     package let description: String
     package init(_ description: String) { self.description = description }
 }
 
-/// Reads one JSON text.
+/// Parses one JSON document.
 ///
-/// Strict, and bounded in depth: what comes here was sent by somebody.
+/// The input is untrusted, so the parser is strict and limits the nesting depth.
 package struct JSONParser {
-    /// How deep arrays and objects may lie in one another.
+    /// The maximum nesting depth of arrays and objects.
     private static let depthMaximum = 128
 
     private let bytes: [UInt8]
@@ -17,9 +17,9 @@ package struct JSONParser {
 
     private init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-    /// The value that the bytes are.
+    /// Parses a complete JSON document.
     ///
-    /// - Throws: ``JSONError`` for bytes that are no JSON, or have something after it.
+    /// - Throws: ``JSONError`` if the input is invalid or has trailing data.
     package static func parse(_ bytes: [UInt8]) throws(JSONError) -> JSONValue {
         var parser = JSONParser(bytes)
         let value = try parser.value()
@@ -130,7 +130,7 @@ package struct JSONParser {
             switch byte {
             case UInt8(ascii: "\""):
                 position += 1
-                // What is not UTF-8 becomes replacement characters, as in Go.
+                // Invalid UTF-8 becomes replacement characters, as in Go.
                 return String(decoding: text, as: UTF8.self)
             case UInt8(ascii: "\\"):
                 position += 1
@@ -163,7 +163,9 @@ package struct JSONParser {
         text.append(plain)
     }
 
-    /// A scalar from one or two groups of four digits; half a pair becomes a replacement character.
+    /// Parses a `\u` escape or a surrogate pair.
+    ///
+    /// A lone surrogate becomes a replacement character.
     private mutating func scalar() throws(JSONError) -> Character {
         let first = try hexadecimal()
         if let scalar = Unicode.Scalar(first) { return Character(scalar) }

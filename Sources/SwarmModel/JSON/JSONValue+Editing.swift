@@ -1,22 +1,22 @@
 import Basics
 
-/// Specs of a live cluster are edited as the engine wrote them: what skep does not model survives.
+/// Edits a live cluster's specs as raw JSON, which preserves the fields that skep does not model.
 extension JSONValue {
-    /// Reads one JSON text.
+    /// Parses a JSON document.
     ///
-    /// - Throws: ``JSONError`` for bytes that are no JSON.
+    /// - Throws: ``JSONError`` if the input is invalid.
     package init(bytes: [UInt8]) throws(JSONError) { self = try JSONParser.parse(bytes) }
 
-    /// The JSON that a value is written as.
+    /// Encodes a value as JSON.
     ///
-    /// - Throws: what the value's own encoding throws.
+    /// - Throws: Any error that the value's `encode(to:)` throws.
     package init(encoding value: some Encodable) throws {
         self = try JSONParser.parse(Array(OrderedJSON.compact(value).utf8))
     }
 
-    /// The value read as one of a type.
+    /// Decodes this JSON as the given type.
     ///
-    /// - Throws: ``JSONError`` with words.
+    /// - Throws: ``JSONError`` with a message for the client.
     package func decoded<Value: Decodable>(_ type: Value.Type) throws(JSONError) -> Value {
         try JSONValueDecoder.decode(type, from: self)
     }
@@ -33,10 +33,10 @@ extension JSONValue {
         self = .object(members)
     }
 
-    /// The value of the key that is spelled exactly so.
+    /// Returns the value for a key, matched case-sensitively.
     private func exact(_ key: String) -> JSONValue? { members.last { $0.key == key }?.value }
 
-    /// Whether both say the same; the order of an object's keys says nothing.
+    /// Whether two values are equal, ignoring the order of object keys.
     package func saysTheSame(as other: JSONValue) -> Bool {
         switch (self, other) {
         case (.object(let mine), .object(let theirs)):
@@ -50,11 +50,11 @@ extension JSONValue {
         }
     }
 
-    /// What becomes of this value when somebody turned `before` into `after` in a copy of it that
-    /// may lack parts.
+    /// Applies the change from `before` to `after`, which are possibly incomplete copies of this
+    /// value.
     ///
-    /// Only what differs between the two is changed: keys that neither mentions stay, those of an array's
-    /// objects as well. Single values are replaced as wholes.
+    /// Only the differences are applied. Keys that appear in neither copy are kept, including those
+    /// of objects inside arrays. Scalars are replaced whole.
     package func applying(changeFrom before: JSONValue?, to after: JSONValue) -> JSONValue {
         if let before, before.saysTheSame(as: after) { return self }
         if case .array(let wanted) = after, case .array(let mine) = self,
@@ -71,21 +71,21 @@ extension JSONValue {
                 exact(member.key)?.applying(changeFrom: known, to: member.value) ?? member.value
         }
         for member in before?.members ?? [] where after.exact(member.key) == nil {
-            // Of an object, what was not known of it is left.
+            // When an object is removed, keep its fields that `before` did not contain.
             let rest = exact(member.key)?.remainder(without: member.value)
             result[member.key] = rest
         }
         return result
     }
 
-    /// What is left of an object without what was known of it; `nil` for nothing.
+    /// Returns this object without the fields in `known`, or `nil` if no fields remain.
     private func remainder(without known: JSONValue) -> JSONValue? {
         guard case .object = self, case .object = known else { return nil }
         let rest = applying(changeFrom: known, to: .object([]))
         return rest.members.isEmpty ? JSONValue?.none : rest
     }
 
-    /// The wanted elements, each with what `mine` has beyond what was known of it.
+    /// Returns the `wanted` elements, each merged with the unknown fields of its match in `mine`.
     private static func applying(
         changeFrom known: [JSONValue],
         to wanted: [JSONValue],
@@ -97,7 +97,7 @@ extension JSONValue {
             if let found { free.remove(found) }
             return found
         }
-        // Those that nobody changed are known first, so that none of them is taken for another.
+        // Match the unchanged elements first, so that none is mistaken for a changed element.
         let same = wanted.map { element in take { $0.saysTheSame(as: element) } }
         return zip(wanted, same).map { element, index in
             if let index { return mine[index] }
@@ -106,8 +106,8 @@ extension JSONValue {
         }
     }
 
-    /// What tells the elements of a spec's lists from one another: mounts and networks have a target,
-    /// ports a number, secrets and configs an identifier, the others a name.
+    /// The keys that identify list elements in a spec: the target for mounts and networks, the port
+    /// number for ports, the ID for secrets and configs, and otherwise the name.
     private static let marks = ["Target", "TargetPort", "SecretID", "ConfigID", "Name"]
 
     private func isSameThing(as other: JSONValue) -> Bool {

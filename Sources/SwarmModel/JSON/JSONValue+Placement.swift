@@ -1,21 +1,24 @@
-/// A service's spec never leaves skep without a `Placement`.
+/// Ensures that skep never sends a service spec without a `Placement`.
 ///
-/// Docker's client always sends one, be it empty, and managers rely on it: when only the placement
-/// changed they follow that of the new spec, and end where there is none. The spec is stored by then,
-/// so they end again at every start (moby#37883; swarmkit's `nodeMatches` until July 2026).
+/// The docker CLI always sends a placement, even an empty one, and managers rely on that. When only
+/// the placement changed, they dereference the new spec's placement and crash if it is missing. The
+/// spec is already stored, so they crash again on every start (moby#37883; SwarmKit's `nodeMatches`
+/// until July 2026).
 extension JSONValue {
-    /// This spec of a service with a placement, whatever else is in it.
+    /// This service spec, with an empty placement added if it has none.
     package var withPlacement: JSONValue {
         guard case .object = self else { return self }
         return merging("TaskTemplate") { $0.merging("Placement") { $0 } }
     }
 
-    /// Whether it is a service's spec whose placement a manager would look for in vain.
+    /// Whether this is a service spec without a placement.
     package var lacksPlacement: Bool { withPlacement != self }
 
-    /// This object with an object for the key, changed by `change`; other values but null stay.
+    /// Returns this object with `change` applied to the value for a key.
     ///
-    /// Engines read keys in any case and take the last one of several, and a null for nothing at all.
+    /// A missing or null value starts as an empty object.
+    ///
+    /// Engines match keys case-insensitively, use the last duplicate and treat null as absent.
     private func merging(_ key: String, _ change: (JSONValue) -> JSONValue) -> JSONValue {
         guard case .object(let members) = self else { return self }
         var isThere = false

@@ -1,14 +1,16 @@
-/// A JSON text as it was sent, before anybody knows what it should have been.
+/// An untyped JSON value, exactly as it was received.
 package enum JSONValue: Hashable, Sendable {
     case null
     case bool(Bool)
-    /// The digits as they were written, so that no number loses any.
+    /// The original digits, so that no precision is lost.
     case number(String)
     case string(String)
     case array([JSONValue])
     case object([Member])
 
-    /// A key with its value, in the order of the text.
+    /// A key-value pair.
+    ///
+    /// Members keep their order in the document.
     package struct Member: Hashable, Sendable {
         package let key: String
         package let value: JSONValue
@@ -18,11 +20,11 @@ package enum JSONValue: Hashable, Sendable {
         }
     }
 
-    /// The value of a key: the one spelled exactly so, else one that differs in case only.
+    /// The value for a key, preferring an exact match to a case-insensitive match.
     ///
-    /// `nil` when there is none, or for anything but an object.
+    /// The result is `nil` if the key is absent or this value is not an object.
     ///
-    /// What is set replaces the key that is spelled exactly so, where it stands, or comes last.
+    /// Setting a value replaces an exactly matching key in place, or appends the key.
     package subscript(key: String) -> JSONValue? {
         get {
             guard case .object(let members) = self else { return nil }
@@ -47,7 +49,7 @@ package enum JSONValue: Hashable, Sendable {
         return nil
     }
 
-    /// A whole number; `nil` for anything else.
+    /// The value as an integer, or `nil` if it is not an integer.
     package var integer: Int64? {
         if case .number(let digits) = self { return Int64(digits) }
         return nil
@@ -58,7 +60,7 @@ package enum JSONValue: Hashable, Sendable {
         return nil
     }
 
-    /// The kind of value in the words of Go's decoder.
+    /// The name of the value's type, as in the errors of Go's decoder.
     var kind: String {
         switch self {
         case .null: "null"
@@ -124,24 +126,24 @@ extension JSONValue: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral,
         self = .object(elements.map { Member(key: $0.0, value: $0.1) })
     }
 
-    /// A whole number.
+    /// Creates an integer.
     package init(_ number: some BinaryInteger) { self = .number(String(number)) }
 
-    /// Texts as a list.
+    /// Creates an array of strings.
     package init(_ texts: [String]) { self = .array(texts.map { .string($0) }) }
 
-    /// Labels and the like, by key.
+    /// Creates an object from a string map, such as labels, sorted by key.
     package init(_ map: [String: String]) {
         self = .object(map.sorted { $0.key < $1.key }.map { Member(key: $0, value: .string($1)) })
     }
 }
 
 extension String {
-    /// Whether two keys are the same but for their case.
+    /// Whether two keys are equal, ignoring case.
     ///
-    /// Most are ASCII, and need no copies in lower case to tell.
+    /// ASCII keys, the common case, are compared without making lowercase copies.
     func isSameKey(as other: String) -> Bool {
-        // Most keys that are asked for are absent, and begin otherwise than those that are there.
+        // Fast path: most lookups are for absent keys, which already differ in the first byte.
         if let one = utf8.first, let two = other.utf8.first, one | two < 0x80,
             one | 0x20 != two | 0x20
         {

@@ -1,10 +1,10 @@
-/// Reads values from JSON as Go's decoder does: keys in any case, unknown ones passed over, and
-/// null as good as absent.
+/// Decodes JSON like Go's decoder: keys are case-insensitive, unknown keys are ignored, and null is
+/// treated as absent.
 package struct JSONValueDecoder: Decoder {
     private let value: JSONValue
     private let parent: [any CodingKey]
     private let key: (any CodingKey)?
-    /// Put together only when something is inside, or wrong.
+    /// Built on demand, only for containers and errors.
     package var codingPath: [any CodingKey] { key.map { parent + [$0] } ?? parent }
     package var userInfo: [CodingUserInfoKey: Any] { [:] }
 
@@ -20,9 +20,9 @@ package struct JSONValueDecoder: Decoder {
         self.key = key
     }
 
-    /// The value as one of a type.
+    /// Decodes a JSON value as the given type.
     ///
-    /// - Throws: ``JSONError`` with words for the client.
+    /// - Throws: ``JSONError`` with a message for the client.
     package static func decode<Value: Decodable>(
         _ type: Value.Type,
         from value: JSONValue
@@ -39,7 +39,7 @@ package struct JSONValueDecoder: Decoder {
     private static func words(of error: any Error) -> String {
         guard let error = error as? DecodingError else { return "\(error)" }
         switch error {
-        case .keyNotFound(let key, _): return "\(key.stringValue) must be given"
+        case .keyNotFound(let key, _): return "\(key.stringValue) is required"
         case .valueNotFound(_, let context), .typeMismatch(_, let context):
             return context.debugDescription
         case .dataCorrupted(let context): return context.debugDescription
@@ -149,7 +149,9 @@ private struct MemberReader<Key: CodingKey>: KeyedDecodingContainerProtocol {
 
     private func scalar(_ key: Key) throws -> ScalarReader { try reader(key).scalar }
 
-    /// `nil` for what is absent or null; looked for once, where the default looks three times.
+    /// Returns `nil` for an absent or null value.
+    ///
+    /// It takes one lookup, where the default takes three.
     private func readerIfAny(_ key: Key) -> JSONValueDecoder? {
         guard let value = find(key) else { return nil }
         if case .null = value { return nil }

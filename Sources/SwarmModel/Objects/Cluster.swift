@@ -1,15 +1,15 @@
 package import Basics
 
-/// The one object that describes the swarm itself.
+/// The singleton object that describes the swarm.
 ///
 /// - Source: OBJ-41.
 package struct Cluster: Hashable, Sendable {
     package let id: ClusterID
     package var meta = ObjectMeta()
     package var spec: ClusterSpec
-    /// What new machines join with; `nil` where it is not known.
+    /// The tokens for joining the swarm, or `nil` if they are unknown.
     package var joinTokens: JoinTokens?
-    /// What unlocks a manager after a restart; `nil` while managers are not locked (LCK-1).
+    /// The key that unlocks a restarted manager, or `nil` if autolock is disabled (LCK-1).
     package var unlockKey: String?
 
     package init(
@@ -41,31 +41,35 @@ extension Cluster: Codable {
 package struct ClusterSpec: Hashable, Sendable {
     package var name = "default"
     package var labels: [String: String] = [:]
-    /// Tasks kept per slot, the live one included; negative = all (LIF-30).
+    /// The number of tasks kept per slot, including the active task.
+    ///
+    /// Negative keeps all (LIF-30).
     package var taskHistoryRetentionLimit = 5
     package var heartbeatPeriod = Moment(nanoseconds: 5_000_000_000)
-    /// For how long nodes' certificates hold; at least an hour (VAL-70).
+    /// The validity period of node certificates, at least one hour (VAL-70).
     package var certificateExpiry = Moment(nanoseconds: 7_776_000_000_000_000)
     package var defaultAddressPool = ["10.0.0.0/8"]
     package var subnetSize = 24
-    /// Whether the pool is told to who asks for the swarm: not if it was left empty when it began.
+    /// Whether inspecting the swarm shows the address pool.
+    ///
+    /// It is hidden if it was not set at init.
     package var tellsAddressPool = false
-    /// The port for the traffic between containers.
+    /// The port for data path traffic between containers.
     package var dataPathPort: UInt32 = 4_789
-    /// Whether a manager that starts again waits for the unlock key (LCK-1).
+    /// Whether autolock is enabled, so that a restarted manager needs the unlock key (LCK-1).
     package var locksManagers = false
-    /// Where tasks log whose service names no driver; `nil` = as the engines have it (OBJ-21).
+    /// The log driver for services that set none, or `nil` for each engine's default (OBJ-21).
     package var taskLogDriver: DriverSpec?
     package var raft = RaftSettings()
-    /// How often the authority that nodes trust was to be replaced.
+    /// The number of CA rotations that have been requested.
     package var certificateRotations: UInt64 = 0
     package init() {}
 }
 
-/// What the managers are told about their log.
+/// The Raft log settings of the managers.
 ///
-/// Kept for who reads it again. Simulated managers keep as much of their log as they need, and
-/// their ticks cannot be changed in a real engine either.
+/// They are stored only so that clients can read them back. Simulated managers keep as much of the
+/// log as they need. The tick settings cannot be changed in a real engine either.
 package struct RaftSettings: Hashable, Codable, Sendable {
     package var snapshotInterval: UInt64 = 10_000
     package var keepOldSnapshots: UInt64 = 0

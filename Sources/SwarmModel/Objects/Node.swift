@@ -1,17 +1,19 @@
 package import Basics
 
-/// A machine of the swarm, as the managers know it.
+/// A node of the swarm, as seen by the managers.
 ///
 /// - Source: OBJ-30 to OBJ-34.
 package struct Node: Hashable, Codable, Sendable {
     package let id: NodeID
     package var meta = ObjectMeta()
     package var spec: NodeSpec
-    /// The role it has; `spec.role` is the role it is wanted to have.
+    /// The current role.
+    ///
+    /// `spec.role` is the desired role.
     package var role: NodeRole
     package var status: NodeStatus
     package var description: NodeDescription
-    /// Its part in the managers' consensus; `nil` for a worker.
+    /// The node's Raft status, or `nil` for a worker.
     package var manager: ManagerStatus?
 
     package init(
@@ -30,24 +32,24 @@ package struct Node: Hashable, Codable, Sendable {
         self.manager = manager
     }
 
-    /// Always accepted: since nodes join by token, none waits to be let in (OBJ-30).
+    /// Always `accepted`, because nodes join with a token and need no approval (OBJ-30).
     package var membership: NodeMembership { .accepted }
 
     /// Whether the scheduler may put new tasks here (filter 1, Ready).
     package var acceptsNewTasks: Bool { status.state == .ready && spec.availability == .active }
 
-    /// Whether tasks must leave: status down or availability drain.
+    /// Whether the node's tasks must be rescheduled, because it is down or drained.
     ///
     /// - Source: REP-6.
     package var isInvalidForTasks: Bool { status.state == .down || spec.availability == .drain }
 
-    /// What a list shows: the host name, or the id while none is known.
+    /// The name shown in lists: the hostname, or the ID if the hostname is unknown.
     package var displayName: String {
         description.hostname.isEmpty ? id.description : description.hostname
     }
 }
 
-/// What an operator wants of a node.
+/// The desired state of a node.
 package struct NodeSpec: Hashable, Sendable {
     package var name: String
     package var labels: [String: String]
@@ -71,7 +73,7 @@ package enum NodeRole: String, Hashable, Codable, Sendable, CaseIterable {
     case worker, manager
 }
 
-/// Whether a node was let into the swarm.
+/// Whether a node has been accepted into the swarm.
 package enum NodeMembership: String, Hashable, Codable, Sendable, CaseIterable {
     case pending, accepted
 }
@@ -80,7 +82,7 @@ package enum NodeAvailability: String, Hashable, Codable, Sendable, CaseIterable
     case active, pause, drain
 }
 
-/// Whether a node answers.
+/// The status of a node, as observed by the managers.
 package struct NodeStatus: Hashable, Sendable {
     package enum State: String, Hashable, Codable, Sendable, CaseIterable {
         case unknown, down, ready, disconnected
@@ -88,7 +90,7 @@ package struct NodeStatus: Hashable, Sendable {
 
     package var state: State
     package var message: String
-    /// The address the managers saw.
+    /// The node's address, as observed by the managers.
     package var address: String
 
     package init(state: State = .unknown, message: String = "", address: String = "") {
@@ -98,14 +100,16 @@ package struct NodeStatus: Hashable, Sendable {
     }
 }
 
-/// What a node's engine says of itself.
+/// The properties that a node's engine reports.
 package struct NodeDescription: Hashable, Sendable {
     package var hostname: String
     package var platform: Platform
     package var resources: Resources
     package var engineVersion: String
     package var engineLabels: [String: String]
-    /// Plugins by type (`Volume`, `Network`, `Log`) and name; empty = engine not described.
+    /// Plugins by type (`Volume`, `Network`, `Log`) and name.
+    ///
+    /// Empty if the engine has no description.
     package var plugins: [EnginePlugin]
 
     package init(
@@ -143,7 +147,7 @@ package struct Platform: Hashable, Sendable {
     }
 }
 
-/// A manager's place in the consensus.
+/// The Raft status of a manager.
 ///
 /// - Source: OBJ-34.
 package struct ManagerStatus: Hashable, Sendable {

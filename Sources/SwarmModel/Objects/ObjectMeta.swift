@@ -1,10 +1,12 @@
 package import Basics
 
-/// What every object of the store carries besides its contents.
+/// The metadata that every object in the store has.
 ///
 /// - Source: OBJ-2, OBJ-3.
 package struct ObjectMeta: Hashable, Codable, Sendable {
-    /// The store's version at the last write; only equality on the same object means anything.
+    /// The store version at the last write.
+    ///
+    /// Compare it only for equality, on the same object.
     package var version: UInt64
     package var createdAt: Moment
     package var updatedAt: Moment
@@ -16,9 +18,9 @@ package struct ObjectMeta: Hashable, Codable, Sendable {
     }
 }
 
-/// A name and labels, as every spec begins with them.
+/// The name and labels that every spec has.
 ///
-/// Labels keep no order of their own.
+/// Labels are unordered.
 package struct Annotations: Hashable, Codable, Sendable {
     package var name: String
     package var labels: [String: String]

@@ -7,7 +7,9 @@ package struct Network: Hashable, Codable, Sendable {
     package let id: NetworkID
     package var meta = ObjectMeta()
     package var spec: NetworkSpec
-    /// Subnets as allocated; empty until then, and for node-local drivers.
+    /// The allocated subnets.
+    ///
+    /// Empty before allocation and for node-local drivers.
     package var subnets: [Subnet]
     package var vxlanID: UInt32?
 
@@ -22,7 +24,7 @@ package struct Network: Hashable, Codable, Sendable {
     package var stack: String? { spec.labels[StackLabel.namespace] }
 }
 
-/// A subnet in CIDR form with its gateway's address.
+/// A subnet in CIDR notation, with its gateway address.
 package struct Subnet: Hashable, Sendable {
     package var subnet: String
     package var range: String
@@ -37,15 +39,17 @@ package struct Subnet: Hashable, Sendable {
 package struct NetworkSpec: Hashable, Sendable {
     package var name: String
     package var labels: [String: String]
-    /// Empty name = `overlay`.
+    /// An empty name means `overlay`.
     package var driver: DriverSpec
     package var attachable: Bool
     package var ingress: Bool
     package var isInternal: Bool
     package var ipv6: Bool
-    /// Subnets the user asked for; empty = from the cluster's pool.
+    /// The requested subnets.
+    ///
+    /// If empty, a subnet is allocated from the cluster's pool.
     package var subnets: [Subnet]
-    /// Who hands out addresses; `nil` = the swarm's own.
+    /// The IPAM driver, or `nil` for Swarm's built-in driver.
     package var addressDriver: DriverSpec?
 
     package init(
@@ -68,10 +72,12 @@ package struct NetworkSpec: Hashable, Sendable {
         self.subnets = subnets
     }
 
-    /// What carries it out: the ingress network that a swarm begins with names no driver.
+    /// The effective driver name.
+    ///
+    /// A swarm's initial ingress network names no driver.
     package var driverName: String { driver.name.isEmpty ? "overlay" : driver.name }
 
-    /// Drivers whose networks live on each node alone (ALC-23).
+    /// Whether the driver's networks are local to each node (ALC-23).
     package var isNodeLocal: Bool {
         ["bridge", "host", "macvlan", "ipvlan", "null", "none"].contains(driver.name)
     }
@@ -79,12 +85,14 @@ package struct NetworkSpec: Hashable, Sendable {
 
 /// A secret.
 ///
-/// Its data is sealed by the host before the core sees it, and never shown.
+/// The host encrypts its data before the core receives it. The data is never displayed.
 package struct Secret: Hashable, Codable, Sendable {
     package let id: SecretID
     package var meta = ObjectMeta()
     package var spec: SecretSpec
-    /// Made by the swarm itself: lists do not show it (SEC-6).
+    /// Whether Swarm created the secret for its own use.
+    ///
+    /// Lists omit internal secrets (SEC-6).
     package var isInternal: Bool
 
     package init(id: SecretID, spec: SecretSpec, isInternal: Bool = false) {
@@ -104,7 +112,7 @@ package struct Secret: Hashable, Codable, Sendable {
     package var name: String { spec.name }
     package var stack: String? { spec.labels[StackLabel.namespace] }
 
-    /// The secret as it may leave the managers: without its data (SEC-6).
+    /// The secret without its data, as the managers return it (SEC-6).
     package var redacted: Secret {
         var copy = self
         copy.spec.data = .withheld
@@ -116,9 +124,9 @@ package struct SecretSpec: Hashable, Codable, Sendable {
     package var name: String
     package var labels: [String: String]
     package var data: SecretData
-    /// Who keeps the data; `nil` = the managers.
+    /// The driver that stores the data, or `nil` if the managers store it.
     package var driver: DriverSpec?
-    /// How the data is expanded for each task; `nil` = as it is (LIF-52).
+    /// The template driver that expands the data for each task, or `nil` for none (LIF-52).
     package var templating: DriverSpec?
 
     package init(
@@ -136,16 +144,20 @@ package struct SecretSpec: Hashable, Codable, Sendable {
     }
 }
 
-/// The data of a secret on its way in, or at rest.
+/// The data of a secret, either as submitted or as stored.
 package enum SecretData: Hashable, Sendable {
-    /// As a client hands it to a session; the session's host seals it at once.
+    /// Plaintext from a client.
+    ///
+    /// The session's host encrypts it immediately.
     case plain([UInt8])
-    /// Ciphertext; only the host has the key. `size` counts the bytes of the plain data (SEC-1).
+    /// Ciphertext that only the host can decrypt.
+    ///
+    /// `size` is the plaintext size in bytes (SEC-1).
     case sealed([UInt8], size: Int)
-    /// Held by an engine that never gives it out.
+    /// Stored by an engine, which never returns it.
     case withheld
 
-    /// The number of bytes of the plain data; `nil` when nobody here knows.
+    /// The plaintext size in bytes, or `nil` if it is unknown.
     package var size: Int? {
         switch self {
         case .plain(let bytes): bytes.count
@@ -155,7 +167,7 @@ package enum SecretData: Hashable, Sendable {
     }
 }
 
-/// A config: plain data under a name.
+/// A config: named, unencrypted data.
 package struct Config: Hashable, Codable, Sendable {
     package let id: ConfigID
     package var meta = ObjectMeta()
@@ -172,7 +184,7 @@ package struct ConfigSpec: Hashable, Sendable {
     package var name: String
     package var labels: [String: String]
     package var data: [UInt8]
-    /// How the data is expanded for each task; `nil` = as it is (LIF-52).
+    /// The template driver that expands the data for each task, or `nil` for none (LIF-52).
     package var templating: DriverSpec?
 
     package init(
@@ -196,7 +208,7 @@ package struct Volume: Hashable, Codable, Sendable {
     package let node: NodeID
     package var driver: String
     package var labels: [String: String]
-    /// The driver's options, as they were given.
+    /// The driver options, as specified.
     package var options: [String: String]
     package var createdAt: Moment
 
@@ -222,18 +234,18 @@ package struct Volume: Hashable, Codable, Sendable {
         node = try fields.decode(NodeID.self, forKey: .node)
         driver = try fields.decode(String.self, forKey: .driver)
         labels = try fields.decode([String: String].self, forKey: .labels)
-        // Clusters that were saved earlier have none.
+        // Clusters saved by earlier versions have no options.
         options = try fields.decodeIfPresent([String: String].self, forKey: .options) ?? [:]
         createdAt = try fields.decode(Moment.self, forKey: .createdAt)
     }
 }
 
-/// A volume that a user asks for, before any container does.
+/// A request to create a volume explicitly, before any container mounts it.
 package struct NewVolume: Hashable, Codable, Sendable {
     package var name: String
     package var node: NodeID
     package var labels: [String: String]
-    /// The driver's options; `local` is the only driver.
+    /// The options for `local`, which is the only driver.
     package var options: [String: String]
 
     package init(

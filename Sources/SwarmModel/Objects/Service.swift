@@ -1,6 +1,6 @@
 package import Basics
 
-/// A service: a spec, the spec before it, and how far the swarm has followed.
+/// A service, with its current spec, previous spec and update status.
 ///
 /// - Source: OBJ-10.
 package struct Service: Hashable, Codable, Sendable {
@@ -14,15 +14,19 @@ package struct Service: Hashable, Codable, Sendable {
             }
         }
     }
-    /// `spec.task` as its tasks share it.
+    /// The shared instance of `spec.task` that the service's tasks reference.
     package private(set) var taskSpec: Shared<TaskSpec>
-    /// The name and labels as its tasks share them; `nil` without labels.
+    /// The name and labels that the service's tasks share, or `nil` if there are no labels.
     package private(set) var sharedAnnotations: Shared<Annotations>?
-    /// The version the client sent with the last update; tasks carry the one they were made from.
+    /// The version that the client sent with the last update.
+    ///
+    /// Each task records its spec's version.
     package var specVersion: UInt64?
     package var previousSpec: ServiceSpec?
     package var previousSpecVersion: UInt64?
-    /// Ports and addresses as allocated; written by the allocator only.
+    /// The allocated ports and addresses.
+    ///
+    /// Only the allocator writes this.
     package var endpoint: Endpoint?
     package var updateStatus: UpdateStatus?
     package var jobStatus: JobStatus?
@@ -47,7 +51,7 @@ package struct Service: Hashable, Codable, Sendable {
     package var isReplicated: Bool { spec.mode.replicas != nil }
     package var isGlobal: Bool { spec.mode == .global }
 
-    /// The stack that owns it, by the label that `docker stack deploy` sets.
+    /// The stack that owns the service, from the label that `docker stack deploy` sets.
     package var stack: String? { spec.labels[StackLabel.namespace] }
 }
 
@@ -57,11 +61,11 @@ package enum StackLabel {
     package static let image = "com.docker.stack.image"
 }
 
-/// Ports and virtual addresses of a service, or of a task at the time it was allocated.
+/// The ports and virtual IPs of a service, or of a task at the time of its allocation.
 package struct Endpoint: Hashable, Sendable {
     package struct VirtualIP: Hashable, Sendable {
         package var network: NetworkID
-        /// In CIDR form, such as `10.0.1.2/24`.
+        /// In CIDR notation, such as `10.0.1.2/24`.
         package var address: String
         package init(network: NetworkID, address: String) {
             self.network = network
@@ -70,7 +74,7 @@ package struct Endpoint: Hashable, Sendable {
     }
 
     package var spec: EndpointSpec
-    /// Whether the service has an endpoint spec, be it an empty one.
+    /// Whether the service has an endpoint spec, even an empty one.
     package var hasSpec: Bool
     package var ports: [PortConfig]
     package var virtualIPs: [VirtualIP]
@@ -87,7 +91,7 @@ package struct Endpoint: Hashable, Sendable {
     }
 }
 
-/// How the last update or rollback went.
+/// The status of the last update or rollback.
 ///
 /// - Source: OBJ-11.
 package struct UpdateStatus: Hashable, Codable, Sendable {
@@ -126,7 +130,7 @@ package struct JobStatus: Hashable, Codable, Sendable {
 }
 
 extension UpdateStatus.State {
-    /// Whether the updater is at work.
+    /// Whether an update or rollback is in progress.
     package var isActive: Bool { self == .updating || self == .rollbackStarted }
     package var isRollback: Bool {
         switch self {

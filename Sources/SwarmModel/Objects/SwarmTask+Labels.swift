@@ -1,7 +1,7 @@
 import Basics
 
 extension SwarmTask {
-    /// The labels of its container: the spec's, and the swarm's own, which win.
+    /// The container's labels: those of the spec, overridden by Swarm's own.
     ///
     /// - Source: LIF-51.
     package var containerLabels: [String: String] {

@@ -1,12 +1,15 @@
 package import Basics
 package import GoTemplate
 
-/// One place of a service, run once; a change of the spec always means another task (OBJ-24).
+/// A single run of one slot of a service.
 ///
-/// Copies share their fields until one of them is changed, as tasks are handed round by the
-/// hundred thousand.
+/// A spec change always creates a new task (OBJ-24).
+///
+/// The fields are copy-on-write, because tasks are passed around by the hundred thousand.
 package struct SwarmTask: Hashable, Sendable, Identifiable {
-    /// Always exactly one element: an array is what the language shares and copies on write.
+    /// Always exactly one element.
+    ///
+    /// The array provides the copy-on-write storage.
     private var fields: [TaskFields]
 
     package init(
@@ -40,7 +43,9 @@ package struct SwarmTask: Hashable, Sendable, Identifiable {
         )
     }
 
-    /// A task of no service: the network side of a container that the swarm did not start.
+    /// Creates a network attachment task for a standalone container.
+    ///
+    /// It belongs to no service.
     ///
     /// - Source: ALC-26.
     package init(attachment id: TaskID, spec: Shared<TaskSpec>, node: NodeID, now: Moment) {
@@ -59,7 +64,7 @@ package struct SwarmTask: Hashable, Sendable, Identifiable {
         )
     }
 
-    /// Makes a task from all its parts, as a snapshot or an engine has them.
+    /// Creates a task from all of its fields, as loaded from a snapshot or an engine.
     package init(
         id: TaskID,
         meta: ObjectMeta,
@@ -105,19 +110,21 @@ package struct SwarmTask: Hashable, Sendable, Identifiable {
     init(_ fields: TaskFields) { self.fields = [fields] }
 
     package var state: TaskState { fields[0].status.state }
-    /// Observed past running: it will never run again.
+    /// Whether the observed state is past `running`, so the task will never run again.
     package var isDead: Bool { state > .running }
-    /// Observed up to running.
+    /// Whether the observed state is `running` or earlier.
     package var isLive: Bool { state <= .running }
-    /// Wanted to run or be ready to; a job's task, which is wanted complete, until it has ended.
+    /// Whether the desired state is `running` or earlier.
+    ///
+    /// A job's task, whose desired state is `complete`, counts until it ends.
     package var isWanted: Bool { desiredState <= .running || desiredState == .complete && isLive }
     package var image: String { spec.value.container.image }
-    /// Whether it belongs to no service (ALC-26).
+    /// Whether the task belongs to no service (ALC-26).
     package var isServiceless: Bool { serviceID == .none }
 
-    /// Its container as its node expands it: each task has its own environment and mounts.
+    /// Returns the container spec with its templates expanded for this task and node.
     ///
-    /// - Throws: The template's fault, for which the node rejects the task.
+    /// - Throws: The template error, which makes the node reject the task.
     /// - Source: LIF-52.
     package func container(
         on node: NodeDescription?
@@ -127,32 +134,36 @@ package struct SwarmTask: Hashable, Sendable, Identifiable {
         return try container.expanded(TaskContext(self, on: node))
     }
 
-    /// The place it fills: its slot number, or its node in global modes (OBJ-23).
+    /// The task's slot: a number, or its node in global modes (OBJ-23).
     package var place: TaskSlot {
         if slot == 0, jobIteration == nil, let nodeID { return .node(nodeID) }
         return .slot(slot)
     }
 
-    /// `SERVICE.SLOT` as `service ps` names rows; the node's id stands for slot 0 (LIF-60).
+    /// `SERVICE.SLOT`, as `docker service ps` names rows.
+    ///
+    /// The node ID replaces slot 0 (LIF-60).
     package var rowName: String { "\(serviceName).\(slotText)" }
 
-    /// `SERVICE.SLOT.TASKID`: the container's name, and what lists are filtered by.
+    /// `SERVICE.SLOT.TASKID`, which is the container name and the name that list filters match.
     ///
-    /// The node's id stands for slot 0, which the first task of a replicated job has, too.
+    /// The node ID replaces slot 0, which also applies to the first task of a replicated job.
     ///
     /// - Source: LIF-50, LIF-51.
     package var name: String { "\(rowName).\(id)" }
 
-    /// The slot's number; the node's id for slot 0, empty while there is none.
+    /// The slot number.
+    ///
+    /// For slot 0, the node ID, or empty if the task is unassigned.
     package var slotText: String { slot == 0 ? nodeID?.description ?? "" : "\(slot)" }
 
-    /// The moment by which tasks are ordered: when a manager last took a report over, else the
-    /// report's own time.
+    /// The time by which tasks are sorted: when a manager last applied a status, or else the
+    /// timestamp of the status.
     package var orderingMoment: Moment { status.appliedAt ?? status.timestamp }
 
-    /// Takes a new status over unless it is older than what is known.
+    /// Applies a status report, unless its state is earlier than the current state.
     ///
-    /// - Returns: whether anything changed.
+    /// - Returns: Whether anything changed.
     /// - Source: LIF-2, LIF-10.
     package mutating func observe(_ report: TaskStatus) -> Bool {
         guard report.state >= state, report != fields[0].status else { return false }
@@ -163,14 +174,14 @@ package struct SwarmTask: Hashable, Sendable, Identifiable {
         return true
     }
 
-    /// Has the identifier remember where the store keeps the task.
+    /// Records the task's store index as the lookup hint in its ID.
     package mutating func notePosition(_ position: Int) {
         fields[0].id = TaskID(digits: id.digits, hint: Int32(truncatingIfNeeded: position))
     }
 
-    /// Raises the desired state; never lowers it (LIF-3).
+    /// Advances the desired state, which never moves backward (LIF-3).
     ///
-    /// - Returns: whether anything changed.
+    /// - Returns: Whether anything changed.
     package mutating func raiseDesired(to state: TaskState) -> Bool {
         guard state > desiredState else { return false }
         desiredState = state
@@ -183,16 +194,20 @@ package struct SwarmTask: Hashable, Sendable, Identifiable {
 extension SwarmTask {
     package var id: TaskID { fields[0].id }
     package var serviceID: ServiceID { fields[0].serviceID }
-    /// The service's name when the task was made.
+    /// The service's name when the task was created.
     package var serviceName: String { fields[0].serviceName }
-    /// The service's labels when the task was made (OBJ-20).
+    /// The service's labels when the task was created (OBJ-20).
     package var serviceLabels: [String: String] {
         fields[0].serviceAnnotations?.value.labels ?? [:]
     }
-    /// From 1 for replicated services, from 0 for replicated jobs; 0 in global modes (OBJ-22).
+    /// Starts at 1 for replicated services and at 0 for replicated jobs.
+    ///
+    /// Always 0 in global modes (OBJ-22).
     package var slot: Int { Int(fields[0].slot) }
     package var spec: Shared<TaskSpec> { fields[0].spec }
-    /// The service's spec version it was made from; `nil` is scheduled alone (SCH-15).
+    /// The version of the task's service spec.
+    ///
+    /// A task without a version is scheduled alone (SCH-15).
     package var specVersion: UInt64? { fields[0].specVersion }
     package var meta: ObjectMeta {
         get { fields[0].meta }
@@ -219,8 +234,9 @@ extension SwarmTask {
         get { fields[0].extras.endpoint }
         set { fields[0].extras.endpoint = newValue }
     }
-    /// Where it logs: its service's driver, else the cluster's when it was made; `nil` = as its
-    /// node's engine has it (OBJ-21).
+    /// The service's log driver, or else the cluster's default when the task was created.
+    ///
+    /// `nil` means the default of the node's engine (OBJ-21).
     package var logDriver: DriverSpec? {
         spec.value.logDriver ?? fields[0].extras.defaultLogDriver?.value
     }
@@ -238,20 +254,20 @@ extension SwarmTask {
     }
 }
 
-/// Saved as its fields.
+/// Encoded as its fields.
 extension SwarmTask: Codable {
     package init(from decoder: any Decoder) throws { self.init(try TaskFields(from: decoder)) }
 
     package func encode(to encoder: any Encoder) throws { try fields[0].encode(to: encoder) }
 }
 
-/// What identifies a slot: a number, or a node for global services.
+/// Identifies a slot by number, or by node for global services.
 package enum TaskSlot: Hashable, Comparable, Sendable {
     case slot(Int)
     case node(NodeID)
 }
 
-/// A network of a task with the addresses it got there, in CIDR form.
+/// A task's attachment to a network, with its addresses in CIDR notation.
 package struct NetworkAttachment: Hashable, Codable, Sendable {
     package var network: NetworkID
     package var addresses: [String]
@@ -262,6 +278,6 @@ package struct NetworkAttachment: Hashable, Codable, Sendable {
 }
 
 extension SwarmTask {
-    /// Whether the scheduler has found no room for it: on any node, or on a global service's own.
+    /// Whether the scheduler found no suitable node (for a global service, rejected its own node).
     package var isRefused: Bool { state == .pending && !status.error.isEmpty }
 }

@@ -1,8 +1,8 @@
 import Basics
 
-/// What a task consists of, in an order that leaves few gaps: every change of a task copies it.
+/// The fields of a task, ordered to minimize padding because every change copies them.
 struct TaskFields: Hashable, Sendable {
-    // What is asked for most comes first, as one line of the processor's cache brings it.
+    // The most frequently read fields come first so that they share a cache line.
     var id: TaskID
     var status: TaskStatus
     var desiredState: TaskState
@@ -49,10 +49,10 @@ struct TaskFields: Hashable, Sendable {
     }
 }
 
-/// What only some tasks have, in a box that a task without any of it does not need.
+/// Rarely used task fields, boxed so that most tasks need no storage for them.
 struct TaskExtras: Hashable, Sendable {
     private struct Contents: Hashable, Sendable {
-        /// The cluster's; `nil` as a rule.
+        /// The cluster's default log driver, usually `nil`.
         var defaultLogDriver: Shared<DriverSpec>?
         var networks: [NetworkAttachment] = []
         var endpoint: Endpoint?
@@ -60,7 +60,7 @@ struct TaskExtras: Hashable, Sendable {
         var jobIteration: UInt64?
     }
 
-    /// `nil` while there is nothing to keep.
+    /// `nil` while all fields are empty.
     private var box: Shared<Contents>?
 
     init(

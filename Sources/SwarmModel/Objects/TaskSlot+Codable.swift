@@ -1,6 +1,6 @@
 import Basics
 
-/// Saved as the slot's number or the node's id.
+/// Encoded as the slot number or the node ID.
 extension TaskSlot: Codable {
     package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()

@@ -1,10 +1,10 @@
 import Basics
 
-/// What the control API refuses in the cluster's spec.
+/// The control API's validation of a cluster spec.
 ///
 /// - Source: VAL-70.
 package enum ClusterValidation {
-    /// The first reason to refuse the spec; `nil` if it is fine.
+    /// Returns the first validation error, or `nil` if the spec is valid.
     package static func refusal(of spec: ClusterSpec) -> EngineError? {
         if spec.certificateExpiry < Moment(nanoseconds: 3_600_000_000_000) {
             return .rpc(.invalidArgument, "minimum certificate expiry time is: 1h0m0s")

@@ -12,15 +12,17 @@ package struct Constraint: Hashable, Sendable, CustomStringConvertible {
     /// The key as written.
     package let key: String
     package let comparison: Operator
-    /// The value as written, without white space around it; never empty.
+    /// The value as written, without surrounding whitespace.
+    ///
+    /// Never empty.
     package let value: String
     private let subject: Subject
 
     package var description: String { "\(key) \(comparison.rawValue) \(value)" }
 
-    /// Reads a list of constraints, all of which must hold (CON-3).
+    /// Parses a list of constraints, all of which must match (CON-3).
     ///
-    /// - Throws: the first expression's fault.
+    /// - Throws: The error of the first invalid expression.
     package static func parse(_ expressions: [String]) throws(ConstraintError) -> [Constraint] {
         var constraints: [Constraint] = []
         constraints.reserveCapacity(expressions.count)
@@ -28,7 +30,7 @@ package struct Constraint: Hashable, Sendable, CustomStringConvertible {
         return constraints
     }
 
-    /// Reads one expression, `KEY == VALUE` or `KEY != VALUE` (CON-1, CON-2).
+    /// Parses one expression, `KEY == VALUE` or `KEY != VALUE` (CON-1, CON-2).
     package init(parsing expression: String) throws(ConstraintError) {
         let text = Array(expression.utf8)
         guard let (comparison, position) = Self.findOperator(in: text) else {
@@ -42,7 +44,7 @@ package struct Constraint: Hashable, Sendable, CustomStringConvertible {
         subject = Subject(key: key, value: value)
     }
 
-    /// Whether a node may have tasks with this constraint.
+    /// Whether a node satisfies the constraint.
     package func matches(_ node: Node) -> Bool {
         guard let isEqual = subject.compare(node, with: value) else { return false }
         return isEqual == (comparison == .equal)
@@ -50,11 +52,11 @@ package struct Constraint: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension Sequence<Constraint> {
-    /// Whether the node meets every one of the constraints (CON-3).
+    /// Whether a node satisfies all of the constraints (CON-3).
     package func allMatch(_ node: Node) -> Bool { allSatisfy { $0.matches(node) } }
 }
 
-/// What is wrong with a constraint, in the engine's words.
+/// A constraint syntax error, with the engine's message.
 package enum ConstraintError: Error, Hashable, Sendable, CustomStringConvertible {
     case missingOperator(String)
     case invalidKey(String)
@@ -71,14 +73,14 @@ package enum ConstraintError: Error, Hashable, Sendable, CustomStringConvertible
     }
 }
 
-/// What a constraint looks at, found once when it is read.
+/// The node attribute that a constraint tests, resolved once during parsing.
 private enum Subject: Hashable, Sendable {
     case id, hostname, role, operatingSystem, architecture
     case address(InternetAddress)
     case subnet(InternetSubnet)
     case label(String)
     case engineLabel(String)
-    /// An unknown key, or an address that is none: no node matches (CON-7, CON-8).
+    /// An unknown key or an invalid address, which no node matches (CON-7, CON-8).
     case nothing
 
     private static let words: [String: Subject] = [
@@ -104,7 +106,7 @@ private enum Subject: Hashable, Sendable {
         return .nothing
     }
 
-    /// What follows the prefix, in its own case (CON-5); `nil` if nothing does.
+    /// Returns the rest of the key with its case preserved (CON-5), or `nil` if there is no rest.
     private static func suffix(of key: String, after prefix: String) -> String? {
         guard key.utf8.count > prefix.utf8.count,
             key.utf8.starts(with: prefix.utf8, by: { folded($0) == $1 })
@@ -112,7 +114,8 @@ private enum Subject: Hashable, Sendable {
         return String(decoding: key.utf8.dropFirst(prefix.utf8.count), as: UTF8.self)
     }
 
-    /// Whether the node has the value here; `nil` if there is nothing to compare.
+    /// Whether the node's attribute equals the value, or `nil` if the constraint cannot be
+    /// evaluated.
     func compare(_ node: Node, with value: String) -> Bool? {
         switch self {
         case .id: isSame(node.id.description, value)
@@ -130,7 +133,9 @@ private enum Subject: Hashable, Sendable {
     }
 }
 
-/// Compares without regard to case (CON-4); constraint values are ASCII, so other text differs.
+/// Compares case-insensitively (CON-4).
+///
+/// Constraint values are ASCII, so other text never matches.
 private func isSame(_ text: String, _ value: String) -> Bool {
     text.utf8.count == value.utf8.count
         && zip(text.utf8, value.utf8).allSatisfy { folded($0) == folded($1) }
@@ -140,10 +145,10 @@ private func folded(_ byte: UInt8) -> UInt8 {
     (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte | 0x20 : byte
 }
 
-// MARK: - Reading
+// MARK: - Parsing
 
 extension Constraint {
-    /// The operator to split at: the first `==` anywhere, else the first `!=` (CON-1).
+    /// Finds the operator to split at: the first `==` anywhere, or else the first `!=` (CON-1).
     private static func findOperator(in text: [UInt8]) -> (Operator, position: Int)? {
         for comparison in Operator.allCases {
             let sign = comparison.rawValue.utf8.first

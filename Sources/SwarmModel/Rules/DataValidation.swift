@@ -1,12 +1,12 @@
 import Basics
 
-/// What the control API refuses in a secret's or config's spec.
+/// The control API's validation of secret and config specs.
 ///
 /// - Source: SEC-1 to SEC-4.
 package enum DataValidation {
-    /// The first reason to refuse a new secret; `nil` if it is fine.
+    /// Returns the first validation error for a new secret, or `nil` if it is valid.
     ///
-    /// No node has drivers for secrets, so a named one is not found.
+    /// No node has a secret driver, so any named driver is reported as not found.
     package static func refusal(of spec: SecretSpec) -> EngineError? {
         if let refusal = NameRules.refusal(ofDataName: spec.name) { return refusal }
         if let driver = spec.driver {
@@ -24,7 +24,7 @@ package enum DataValidation {
         return nil
     }
 
-    /// The first reason to refuse a new config; `nil` if it is fine.
+    /// Returns the first validation error for a new config, or `nil` if it is valid.
     package static func refusal(of spec: ConfigSpec) -> EngineError? {
         if let refusal = NameRules.refusal(ofDataName: spec.name) { return refusal }
         if (1..<1_024_000).contains(spec.data.count) { return nil }
@@ -34,15 +34,16 @@ package enum DataValidation {
         )
     }
 
-    /// Why an update of a secret is refused; `nil` if only labels change.
+    /// Validates a secret update, which may change only labels.
     ///
-    /// Data that is sent along must be what is kept, which only who has the key can say.
+    /// Data in the request must equal the stored data. Only the holder of the key can compare them.
     ///
     /// - Parameters:
-    ///   - secret: the secret as it is kept.
-    ///   - name: the name in the request.
-    ///   - hasSameData: whether the request's data is the secret's; `nil` = it has none.
-    /// - Returns: the refusal.
+    ///   - secret: The stored secret.
+    ///   - name: The name in the request.
+    ///   - hasSameData: Whether the request's data equals the stored data, or `nil` if it has no
+    ///     data.
+    /// - Returns: The error, or `nil` if the update is valid.
     package static func refusal(
         ofUpdating secret: Secret,
         name: String,
@@ -51,7 +52,7 @@ package enum DataValidation {
         secret.name == name && hasSameData ?? true ? nil : onlyLabels
     }
 
-    /// Why an update of a config is refused; `nil` if only labels change.
+    /// Returns the error for a config update, or `nil` if only labels change.
     package static func refusal(ofUpdating config: Config, to spec: ConfigSpec) -> EngineError? {
         config.name == spec.name && (spec.data.isEmpty || spec.data == config.spec.data)
             ? nil : onlyLabels

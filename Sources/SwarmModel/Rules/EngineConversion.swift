@@ -1,17 +1,17 @@
 package import Basics
 
-/// What an engine makes of a service's spec before the managers see it.
+/// The conversion that an engine applies to a service spec before passing it to the managers.
 ///
-/// Words that it does not know and modes that contradict each other are refused when the JSON is
-/// read; one replica and a job's counts are filled in there, too.
+/// Unknown enum values and conflicting modes are rejected earlier, during JSON decoding. The
+/// default replica and job counts are also filled in there.
 ///
 /// - Source: OBJ-43.
 package enum EngineConversion {
-    /// The spec as the engine hands it on.
+    /// Returns the spec that the engine passes to the managers.
     ///
-    /// A monitor period of zero counts as not given. A service without a name gets one.
+    /// A monitor period of zero counts as unset. An unnamed service gets a generated name.
     ///
-    /// - Throws: The engine's own refusal.
+    /// - Throws: The engine's error if it rejects the spec.
     package static func spec(
         _ spec: ServiceSpec,
         using generator: inout SeededGenerator
@@ -30,7 +30,7 @@ package enum EngineConversion {
     }
 }
 
-/// Names for services that nobody named: a quality and a thing.
+/// Generates names for unnamed services from an adjective and a noun.
 package enum EngineName {
     private static let qualities = [
         "amber", "brave", "bright", "calm", "clever", "crisp", "eager", "early", "fair", "fine",

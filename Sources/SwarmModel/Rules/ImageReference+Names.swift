@@ -1,11 +1,11 @@
-/// Names as the docker command takes them apart and puts them together.
+/// Splits and normalizes image names like the docker CLI.
 ///
 /// - Source: distribution/reference `normalize.go`: `splitDockerDomain`, `familiarizeName`, `TagNameOnly`.
 extension ImageReference {
-    /// Where images come from that name no registry.
+    /// The default registry.
     package static let hub = "docker.io"
 
-    /// The registry with its port, and the path there.
+    /// The registry, including its port, and the repository path.
     private var parts: (domain: String, path: String) {
         guard let slash = repository.firstIndex(of: "/") else {
             return (Self.hub, "library/" + repository)
@@ -22,10 +22,11 @@ extension ImageReference {
         return (first, rest)
     }
 
-    /// The registry that it comes from, `docker.io` where none is named.
+    /// The registry, which defaults to `docker.io`.
     package var domain: String { parts.domain }
 
-    /// As docker writes it into specs: without what goes without saying, but for the tag.
+    /// The form that the docker CLI writes into specs: default prefixes are omitted, but not the
+    /// tag.
     package var familiar: String {
         let (domain, path) = parts
         var name = domain == Self.hub ? path : "\(domain)/\(path)"
@@ -37,12 +38,14 @@ extension ImageReference {
         return name + (tag.map { ":" + $0 } ?? "") + (digest.map { "@" + $0 } ?? "")
     }
 
-    /// An image as docker sends it, with a tag or a digest; what is no reference stays as it is.
+    /// Normalizes an image to have a tag or digest, like the docker CLI.
+    ///
+    /// Invalid references are returned unchanged.
     ///
     /// - Source: moby/client `service_create.go`: `imageWithTagString`.
     package static func tagged(_ text: String) -> String { ImageReference(text)?.familiar ?? text }
 
-    /// The same image for good: with the digest that a registry told, unless it has one.
+    /// Pins the image to a digest from the registry, unless it already has a digest.
     ///
     /// - Source: moby/client `service_create.go`: `imageWithDigestString`.
     package func pinned(to told: String) -> String {

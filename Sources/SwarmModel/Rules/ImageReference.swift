@@ -1,11 +1,11 @@
-/// An image reference, taken apart: `[domain/]path[:tag][@digest]`.
+/// A parsed image reference: `[domain/]path[:tag][@digest]`.
 package struct ImageReference: Hashable, Sendable {
     /// Domain and path, as written.
     package let repository: String
     package let tag: String?
     package let digest: String?
 
-    /// Reads a reference; `nil` when an engine would not accept it.
+    /// Parses a reference, or returns `nil` if an engine would reject it.
     package init?(_ text: String) {
         var rest = Substring(text)
         if let at = rest.firstIndex(of: "@") {
@@ -30,7 +30,7 @@ package struct ImageReference: Hashable, Sendable {
         repository = String(rest)
     }
 
-    /// The repository with its tag, `latest` when none is named.
+    /// The repository with its tag, which defaults to `latest`.
     package var tagged: String { "\(repository):\(tag ?? "latest")" }
 
     private static func isTag(_ text: Substring) -> Bool {
@@ -42,13 +42,13 @@ package struct ImageReference: Hashable, Sendable {
             }
     }
 
-    /// An algorithm with its parts, a colon and at least 32 hexadecimal digits.
+    /// Whether the text is an algorithm, a colon and at least 32 hexadecimal digits.
     private static func isDigest(_ text: Substring) -> Bool {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
         guard parts.count == 2, parts[1].utf8.count >= 32,
             parts[1].utf8.allSatisfy({ isLowerHexadecimal($0) })
         else { return false }
-        // Only what an engine can compute; the lengths go with the algorithms.
+        // Accept only the algorithms that an engine supports, each with its own digest length.
         switch parts[0] {
         case "sha256": return parts[1].utf8.count == 64
         case "sha384": return parts[1].utf8.count == 96
@@ -66,7 +66,7 @@ package struct ImageReference: Hashable, Sendable {
         isLowerHexadecimal(byte) || (UInt8(ascii: "A")...UInt8(ascii: "F")).contains(byte)
     }
 
-    /// A domain, if the first part looks like one, and lower-case path parts.
+    /// Whether the text is an optional domain followed by lowercase path components.
     private static func isRepository(_ text: Substring) -> Bool {
         var parts = text.split(separator: "/", omittingEmptySubsequences: false)
         guard !parts.isEmpty, text.utf8.count <= 255 else { return false }
@@ -75,7 +75,7 @@ package struct ImageReference: Hashable, Sendable {
         } else if parts.count == 1, parts[0].utf8.count == 64,
             parts[0].utf8.allSatisfy({ isLowerHexadecimal($0) })
         {
-            // It would be taken for an image's id.
+            // This name would be mistaken for an image ID.
             return false
         }
         return parts.allSatisfy(isPathComponent)
@@ -91,7 +91,7 @@ package struct ImageReference: Hashable, Sendable {
 
     private static func isDomain(_ text: Substring) -> Bool {
         if text.first == "[" {
-            // An IPv6 address; only its letters are looked at.
+            // An IPv6 address. Only its character set is validated.
             let end = text.firstIndex(of: "]") ?? text.startIndex
             let address = text[..<end].dropFirst()
             return address.utf8.allSatisfy { isHexadecimal($0) || $0 == UInt8(ascii: ":") }
@@ -113,7 +113,7 @@ package struct ImageReference: Hashable, Sendable {
         }
     }
 
-    /// Lower-case letters and digits, parted by `.`, `_`, `__` or any number of `-`.
+    /// Lowercase letters and digits, separated by `.`, `_`, `__` or any number of `-`.
     private static func isPathComponent(_ part: Substring) -> Bool {
         var separator: [UInt8] = []
         var isEmpty = true

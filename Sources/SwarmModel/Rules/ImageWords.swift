@@ -1,8 +1,8 @@
-/// Images as they are shown.
+/// Formats image references for display.
 package enum ImageWords {
     private static let digits = 12
 
-    /// Without the digest that an image with a tag is pinned by.
+    /// Removes the digest from an image that also has a tag.
     ///
     /// - Source: docker/cli `cli/command/service/formatter.go`: `Image`.
     package static func short(_ image: String) -> String {
@@ -12,7 +12,7 @@ package enum ImageWords {
         return last.contains(":") ? String(name) : image
     }
 
-    /// Two images so that one sees what differs: with the beginning of the digest where nothing else does.
+    /// Formats two images for comparison, adding a digest prefix if only the digests differ.
     package static func pair(_ old: String, _ new: String) -> (old: String, new: String) {
         guard old != new, short(old) == short(new) else { return (short(old), short(new)) }
         return (pinned(old), pinned(new))

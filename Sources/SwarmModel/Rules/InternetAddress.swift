@@ -1,4 +1,6 @@
-/// An IPv4 or IPv6 address as one number; IPv4 is kept as its mapped form `::ffff:a.b.c.d`.
+/// An IPv4 or IPv6 address as one integer.
+///
+/// IPv4 is stored in the mapped form `::ffff:a.b.c.d`.
 package struct InternetAddress: Hashable, Comparable, Sendable, LosslessStringConvertible {
     package let bits: UInt128
 
@@ -6,10 +8,10 @@ package struct InternetAddress: Hashable, Comparable, Sendable, LosslessStringCo
 
     package init(bits: UInt128) { self.bits = bits }
 
-    /// The IPv4 address with that number: `0x0A00_0001` for `10.0.0.1`.
+    /// Creates an IPv4 address from its number, such as `0x0A00_0001` for `10.0.0.1`.
     package init(v4 number: UInt32) { bits = Self.mappedPrefix | UInt128(number) }
 
-    /// Reads `10.0.0.1`, `2001:db8::2` or `::ffff:10.0.0.1`; `nil` for anything else.
+    /// Parses `10.0.0.1`, `2001:db8::2` or `::ffff:10.0.0.1`, or returns `nil`.
     package init?(_ description: String) {
         let text = Array(description.utf8)
         if text.contains(UInt8(ascii: ":")) {
@@ -21,7 +23,7 @@ package struct InternetAddress: Hashable, Comparable, Sendable, LosslessStringCo
         }
     }
 
-    /// The number of an IPv4 address; `nil` for IPv6.
+    /// The IPv4 address as a number, or `nil` for IPv6.
     package var v4: UInt32? {
         bits >> 32 == 0xFFFF ? UInt32(truncatingIfNeeded: bits) : nil
     }
@@ -92,7 +94,9 @@ package struct InternetAddress: Hashable, Comparable, Sendable, LosslessStringCo
         return number(of: head + Array(repeating: 0, count: 8 - head.count - tail.count) + tail)
     }
 
-    /// Hexadecimal groups between colons, no group for no text; the address may end in IPv4.
+    /// Parses colon-separated hexadecimal groups.
+    ///
+    /// Empty text has none, and the last may be IPv4.
     private static func parseGroups(_ text: ArraySlice<UInt8>, atEnd: Bool) -> [UInt16]? {
         if text.isEmpty { return [] }
         var groups: [UInt16] = []
@@ -116,14 +120,14 @@ package struct InternetAddress: Hashable, Comparable, Sendable, LosslessStringCo
     }
 }
 
-/// A range of addresses in CIDR form: `10.0.1.0/24`.
+/// A subnet in CIDR notation, such as `10.0.1.0/24`.
 package struct InternetSubnet: Hashable, Sendable, LosslessStringConvertible {
     /// The lowest address.
     package let base: InternetAddress
-    /// Leading bits that all addresses share, counted in the address's own family (24 in `/24`).
+    /// The prefix length within the address's own family, such as 24 for `/24`.
     package let prefixLength: Int
 
-    /// The subnet that `address` is in.
+    /// Creates the subnet that contains `address`.
     package init(containing address: InternetAddress, prefixLength: Int) {
         let isV4 = address.v4 != nil
         let hostBits = (isV4 ? 32 : 128) - prefixLength
@@ -132,7 +136,7 @@ package struct InternetSubnet: Hashable, Sendable, LosslessStringConvertible {
         self.prefixLength = prefixLength
     }
 
-    /// Reads CIDR form, without its host bits; `nil` for anything else.
+    /// Parses CIDR notation and clears the host bits, or returns `nil`.
     package init?(_ description: String) {
         let parts = description.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2, let address = InternetAddress(String(parts[0])),
@@ -144,7 +148,7 @@ package struct InternetSubnet: Hashable, Sendable, LosslessStringConvertible {
 
     package var description: String { "\(base)/\(prefixLength)" }
 
-    /// The number of bits that tell addresses of this subnet apart.
+    /// The number of host bits.
     package var hostBits: Int { (base.v4 == nil ? 128 : 32) - prefixLength }
 
     /// The highest address: the broadcast address of an IPv4 subnet.

@@ -1,14 +1,14 @@
 package import Basics
 
-/// A join token, taken apart.
+/// A parsed join token.
 ///
 /// - Source: TOK-1, TOK-2.
 package struct JoinToken: Hashable, Sendable, LosslessStringConvertible {
-    /// Of the root certificate: 50 digits of base 36.
+    /// The digest of the root certificate, as 50 base-36 digits.
     package let digest: String
-    /// Sixteen random bytes: 25 digits of base 36.
+    /// Sixteen random bytes, as 25 base-36 digits.
     package let secret: String
-    /// Whether it is for a FIPS cluster; ordinary machines refuse to join one.
+    /// Whether the token is for a FIPS cluster, which non-FIPS nodes refuse to join.
     package let isFIPS: Bool
 
     package init(digest: String, secret: String, isFIPS: Bool = false) {
@@ -17,12 +17,12 @@ package struct JoinToken: Hashable, Sendable, LosslessStringConvertible {
         self.isFIPS = isFIPS
     }
 
-    /// A token with a fresh secret.
+    /// Creates a token with a random secret.
     package init(digest: String, using generator: inout SeededGenerator) {
         self.init(digest: digest, secret: Base36.text(of: generator.bytes(16), length: 25))
     }
 
-    /// Reads what ``description`` prints; `nil` for anything else.
+    /// Parses the format of ``description``, or returns `nil`.
     package init?(_ description: String) {
         let parts = description.split(separator: "-", omittingEmptySubsequences: false)
         guard parts.count >= 4, parts[0] == "SWMTKN" else { return nil }
@@ -43,7 +43,9 @@ package struct JoinToken: Hashable, Sendable, LosslessStringConvertible {
     }
 }
 
-/// The two tokens of a swarm, as texts: which one a machine joins with decides its role.
+/// The two join tokens of a swarm.
+///
+/// The token that a node joins with determines its role.
 package struct JoinTokens: Hashable, Codable, Sendable {
     package var worker: String
     package var manager: String
@@ -53,7 +55,7 @@ package struct JoinTokens: Hashable, Codable, Sendable {
         self.manager = manager
     }
 
-    /// Tokens for a swarm whose root certificate has that digest.
+    /// Generates the tokens for a swarm whose root certificate has the given digest.
     package init(digest: String, using generator: inout SeededGenerator) {
         worker = JoinToken(digest: digest, using: &generator).description
         manager = JoinToken(digest: digest, using: &generator).description
@@ -64,15 +66,15 @@ package struct JoinTokens: Hashable, Codable, Sendable {
         set { if role == .manager { manager = newValue } else { worker = newValue } }
     }
 
-    /// The role that goes with a secret; `nil` if it is neither token's.
+    /// Returns the role that a token grants, or `nil` if its secret matches neither token.
     package func role(of token: JoinToken) -> NodeRole? {
         NodeRole.allCases.first { JoinToken(self[$0])?.secret == token.secret }
     }
 }
 
-/// Numbers of many bytes in base 36.
+/// Formats large numbers in base 36.
 package enum Base36 {
-    /// The bytes as one number, most significant first, padded with zeros to `length` digits.
+    /// Formats the bytes as one big-endian number, padded with zeros to `length` digits.
     package static func text(of bytes: [UInt8], length: Int) -> String {
         var number = bytes
         var digits: [UInt8] = []
@@ -101,7 +103,7 @@ package enum Base36 {
 }
 
 extension SeededGenerator {
-    /// So many bytes of chance.
+    /// Returns `count` random bytes.
     package mutating func bytes(_ count: Int) -> [UInt8] {
         (0..<count).map { _ in UInt8(truncatingIfNeeded: next()) }
     }

@@ -1,7 +1,7 @@
 extension Mount {
-    /// Why a Linux node makes no container with this mount; `nil` = it does.
+    /// The error with which a Linux node rejects this mount, or `nil` if the mount is valid.
     ///
-    /// Managers accept all of these, and templates are not expanded yet when a node looks.
+    /// Managers do not check these rules. A node checks them before it expands templates.
     ///
     /// - Source: AGT-25; moby `daemon/cluster/executor/container/validate.go`.
     package var refusalOfNode: String? {

@@ -1,8 +1,8 @@
-/// Which names the control API accepts.
+/// The control API's validation of names.
 package enum NameRules {
-    /// Why a service's, network's or cluster's name is refused; `nil` if it is fine.
+    /// Returns the error for a service, network or cluster name, or `nil` if it is valid.
     ///
-    /// - Source: VAL-2, in this order: empty, form, length.
+    /// - Source: VAL-2, checked in this order: empty, format, length.
     package static func refusal(ofObjectName name: String) -> EngineError? {
         if name.isEmpty { return .rpc(.invalidArgument, "meta: name must be provided") }
         if !isObjectName(name) {
@@ -14,7 +14,7 @@ package enum NameRules {
         return nil
     }
 
-    /// Why a secret's or config's name is refused; `nil` if it is fine.
+    /// Returns the error for a secret or config name, or `nil` if it is valid.
     ///
     /// - Source: SEC-2.
     package static func refusal(ofDataName name: String) -> EngineError? {

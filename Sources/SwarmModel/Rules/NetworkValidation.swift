@@ -1,21 +1,21 @@
 import Basics
 
-/// Marks the networks that the swarm makes itself (LDR-2).
+/// The label of the networks that Swarm creates itself (LDR-2).
 package let predefinedNetworkLabel = "com.docker.swarm.predefined"
 
-/// What the control API refuses in a network's spec, before it looks at other objects.
+/// The control API's validation of a network spec, excluding checks against other objects.
 ///
 /// - Source: VAL-60, in evaluation order.
 package enum NetworkValidation {
     /// Drivers that every engine has.
     private static let builtIn: Set<String> = ["overlay", "bridge", "host", "ipvlan", "macvlan"]
 
-    /// The first reason to refuse the spec; `nil` if it is fine.
+    /// Returns the first validation error of a spec.
     ///
     /// - Parameters:
-    ///   - spec: what is asked for.
-    ///   - plugins: names of network drivers that some node has besides the usual ones.
-    /// - Returns: the refusal.
+    ///   - spec: The requested spec.
+    ///   - plugins: The names of the network driver plugins that are installed on any node.
+    /// - Returns: The error, or `nil` if the spec is valid.
     package static func refusal(
         of spec: NetworkSpec,
         plugins: Set<String> = []
@@ -37,7 +37,7 @@ package enum NetworkValidation {
 
     private static func invalid(_ text: String) -> EngineError { .rpc(.invalidArgument, text) }
 
-    /// An unknown driver is the engine's own refusal, given before the managers are asked.
+    /// The engine itself rejects an unknown driver, before it calls the managers.
     private static func refusal(
         ofDriverOf spec: NetworkSpec,
         plugins: Set<String>

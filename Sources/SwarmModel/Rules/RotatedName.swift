@@ -1,12 +1,12 @@
-/// Names of configs and secrets that take one another's place, since none can be changed.
+/// Versioned names for rotating configs and secrets, which are immutable.
 package enum RotatedName {
-    /// What follows `NAME-v3` is `NAME-v4`, and what follows `NAME` is `NAME-v2`.
+    /// Returns the next name: `NAME-v4` after `NAME-v3`, and `NAME-v2` after `NAME`.
     package static func next(after name: String) -> String {
         guard let (base, version) = parts(of: name) else { return name + "-v2" }
         return "\(base)-v\(version + 1)"
     }
 
-    /// The objects that took the place of one, the oldest first; it is among them, if it is there.
+    /// Returns the named object, if it exists, and its later versions, oldest first.
     package static func versions<Object>(
         of name: String,
         in objects: some Sequence<Object>,

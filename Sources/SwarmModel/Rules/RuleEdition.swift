@@ -1,17 +1,20 @@
-/// Which edition of the rules a cluster lives by.
+/// The version of the simulation rules that a cluster uses.
 ///
-/// A journal is told again from a snapshot on, and names what it changes by ids, which hang on all that
-/// was drawn before. So what was written down under one edition is told by that edition; a cluster goes
-/// over to the newest when it is opened. A rule that a stored cluster may see at work is changed here,
-/// with a new edition.
+/// A journal is replayed from a snapshot and refers to objects by ID, and IDs depend on all earlier
+/// random draws. A journal is therefore replayed with the rules that recorded it, and a cluster
+/// upgrades to the newest rules when it is opened. Add a version for any rule change that can
+/// affect a saved cluster.
 package enum RuleEdition: Int, Codable, Comparable, Sendable {
-    /// Task specs are compared by what is in them.
+    /// Task specs are compared by their contents.
     case first = 1
-    /// They are compared as managers do, an empty block and none being two things; and branches of a
-    /// spread are asked in another order each time.
+    /// Task specs are compared as managers compare them, so an empty block differs from an absent
+    /// block.
+    ///
+    /// The branches of a spread preference are visited in a different order each time.
     case second = 2
-    /// Containers carry their commands out, as far as the shell knows them; and nodes reject mounts
-    /// whose paths cannot be.
+    /// Containers run their commands, as far as the simulated shell supports them.
+    ///
+    /// Nodes reject mounts with invalid paths.
     case third = 3
 
     package static let newest = third

@@ -1,20 +1,21 @@
 import Basics
 
-// Which spec of a service a task was made from. An engine's API tells neither that spec's version nor
-// the task's endpoint: of its tasks, both are inferred from the times.
+// Determines which service spec a task was created from. The Engine API returns neither a task's
+// spec version nor its endpoint, so for an engine's tasks both are inferred from timestamps.
 extension Service {
-    /// Whether a task waits that is of an earlier spec: after a change of its service the scheduler
-    /// tries it once more at most (NSN-3).
+    /// Whether a task is pending with an outdated spec.
+    ///
+    /// After the service changes, the scheduler retries such a task at most once (NSN-3).
     package func passesOver(_ task: SwarmTask) -> Bool {
         guard task.state == .pending, task.nodeID == nil, task.desiredState <= .complete else {
             return false
         }
         if let own = task.specVersion, let current = specVersion { return own < current }
-        // The allocation of addresses writes a service, too, but within the second.
+        // Address allocation also writes the service, but within a second.
         return previousSpec != nil && specChangedAt - task.meta.createdAt > .seconds(1)
     }
 
-    /// The ports that a task was made with.
+    /// Returns the endpoint that a task was created with.
     package func endpoint(of task: SwarmTask) -> Endpoint {
         if let own = task.endpoint { return own }
         if task.specVersion != nil { return Endpoint(spec: nil) }
@@ -24,13 +25,13 @@ extension Service {
         return Endpoint(spec: spec.endpoint, ports: endpoint?.ports ?? spec.endpoint?.ports ?? [])
     }
 
-    /// Whether a task has to be replaced for its ports, or its endpoint's mode (UPD-5).
+    /// Whether a task must be replaced because the ports or the endpoint mode changed (UPD-5).
     package func wantsOtherEndpoint(than task: SwarmTask) -> Bool {
         if let version = task.specVersion, version == specVersion { return false }
         return endpoint(of: task).spec != spec.endpoint ?? EndpointSpec()
     }
 
-    /// For a task of an engine, after a change that replaces all tasks.
+    /// Whether an engine's task has the previous spec, assuming that the change replaces all tasks.
     private func isOfPreviousSpec(_ task: SwarmTask) -> Bool {
         let state = updateStatus?.state
         if state == .completed || state == .rollbackCompleted { return false }
@@ -38,6 +39,8 @@ extension Service {
         return task.meta.createdAt < specChangedAt
     }
 
-    /// Each change of the spec takes the state of an update away, so one that is there began after it.
+    /// The estimated time of the last spec change.
+    ///
+    /// Each change clears the update status, so an existing status started after the change.
     private var specChangedAt: Moment { updateStatus?.startedAt ?? meta.updatedAt }
 }

@@ -1,8 +1,9 @@
 extension ServiceSpec {
-    /// The spec with what was left out filled in, for display only: stored specs keep their gaps.
+    /// The spec with defaults filled in, for display only.
     ///
-    /// Blocks that are always there in the model (DNS, resources, placement) are filled in by who
-    /// writes the JSON.
+    /// Stored specs keep their fields unset.
+    ///
+    /// The JSON encoder fills in the blocks that the model always has (DNS, resources, placement).
     ///
     /// - Source: OBJ-42.
     package var withDefaults: ServiceSpec {

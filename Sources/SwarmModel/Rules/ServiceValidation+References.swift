@@ -14,7 +14,9 @@ extension ServiceValidation {
         return nil
     }
 
-    /// VAL-26, VAL-27; a config without a file is meant for the runtime.
+    /// Validates config references (VAL-26, VAL-27).
+    ///
+    /// A config without a file is a runtime target.
     static func refusal(
         ofConfigs references: [ConfigReference],
         credentials: ConfigID?
@@ -34,7 +36,7 @@ extension ServiceValidation {
         )
     }
 
-    /// File names that are taken; secrets and configs have their own.
+    /// The target file names in use, tracked separately for secrets and configs.
     private struct Targets {
         let kind: String
         var owners: [String: String] = [:]

@@ -2,7 +2,7 @@ import Basics
 import GoTemplate
 
 extension ServiceValidation {
-    /// Resources, restart, placement, secrets, configs, then what it runs.
+    /// Validates resources, restart policy, placement, secrets, configs and runtime, in that order.
     static func refusal(of task: TaskSpec) -> EngineError? {
         refusal(of: task.resources)
             ?? refusal(of: task.restart)
@@ -11,7 +11,9 @@ extension ServiceValidation {
             ?? refusal(ofRuntimeOf: task)
     }
 
-    /// VAL-10: limits, then reservations; generic resources pass, whatever they are.
+    /// Validates limits, then reservations (VAL-10).
+    ///
+    /// Generic resources are not validated.
     private static func refusal(of resources: ResourceRequirements) -> EngineError? {
         let pairs = [
             (resources.limits.nanoCPUs, resources.limits.memoryBytes),
@@ -28,7 +30,7 @@ extension ServiceValidation {
         return nil
     }
 
-    /// Billionths of a core as Go prints the number of cores (`%g`).
+    /// Formats nano-CPUs as cores, like Go's `%g`.
     private static func cores(_ nanoCPUs: Int64) -> String {
         var text = "\(Double(nanoCPUs) / 1e9)"
         if text.hasSuffix(".0") { text.removeLast(2) }
@@ -47,7 +49,7 @@ extension ServiceValidation {
         return nil
     }
 
-    /// VAL-12: the parser's own words, under the code Unknown.
+    /// Returns the constraint parser's message with the code `Unknown` (VAL-12).
     private static func refusal(ofConstraints constraints: [String]) -> EngineError? {
         do {
             _ = try Constraint.parse(constraints)
@@ -70,7 +72,7 @@ extension ServiceValidation {
     private static func refusal(ofRuntimeOf task: TaskSpec) -> EngineError? {
         switch task.runtime {
         case .container: refusal(of: task.container)
-        // The engine hands a plugin on under its own kind, which is always in order.
+        // The engine passes a plugin on with its own runtime kind, which is always valid.
         case .plugin: nil
         case .generic(let runtime): refusal(of: runtime)
         case .missing: invalid("TaskSpec: missing runtime")
@@ -95,7 +97,7 @@ extension ServiceValidation {
         return nil
     }
 
-    /// VAL-15: templates are tried out first, and what they give is what is looked at.
+    /// Expands the templates with placeholder values and validates the result (VAL-15).
     private static func refusal(of container: ContainerSpec) -> EngineError? {
         let expanded: ContainerSpec
         do throws(TemplateError) {

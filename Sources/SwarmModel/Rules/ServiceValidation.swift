@@ -1,12 +1,12 @@
 import Basics
 
-/// What the control API refuses in a service's spec, before it looks at other objects.
+/// The control API's validation of a service spec, excluding checks against other objects.
 ///
 /// - Source: VAL-10 to VAL-18, VAL-25 to VAL-27, in evaluation order.
 package enum ServiceValidation {
-    /// The first reason to refuse the spec; `nil` if it is fine.
+    /// Returns the first validation error, or `nil` if the spec is valid.
     ///
-    /// The rollback configuration is not looked at (VAL-13).
+    /// The rollback config is not validated (VAL-13).
     package static func refusal(of spec: ServiceSpec) -> EngineError? {
         NameRules.refusal(ofObjectName: spec.name)
             ?? refusal(of: spec.task)
@@ -17,7 +17,7 @@ package enum ServiceValidation {
 
     static func invalid(_ text: String) -> EngineError { .rpc(.invalidArgument, text) }
 
-    /// VAL-17: counts that were negative numbers once.
+    /// Rejects counts that are negative when read as signed numbers (VAL-17).
     private static func refusal(of mode: ServiceMode) -> EngineError? {
         switch mode {
         case .replicated(let replicas):
@@ -36,7 +36,7 @@ package enum ServiceValidation {
         return nil
     }
 
-    /// VAL-13; job modes take no update configuration.
+    /// Validates the update config, which job modes must not have (VAL-13).
     private static func refusal(of update: UpdateConfig?, mode: ServiceMode) -> EngineError? {
         guard let update else { return nil }
         if mode.isJob { return invalid("Jobs may not have an update config") }

@@ -1,16 +1,18 @@
 import Basics
 
-/// Whether tasks are still what their service wants.
+/// Determines whether tasks still match their service's spec.
 ///
-/// As swarmkit's `IsTaskDirty` has it. New registry credentials alone replace no running task, but
-/// combined with a placement change they replace all tasks (UPD-3).
+/// This follows SwarmKit's `IsTaskDirty`. New registry credentials alone replace no running task,
+/// but combined with a placement change they replace all tasks (UPD-3).
 ///
 /// - Source: UPD-1 to UPD-6.
 package struct TaskDirtiness: Sendable {
     package let rules: RuleEdition
     private let service: Shared<Service>
     private let constraints: [Constraint]
-    /// The verdict on the task spec that was compared last; most tasks share one.
+    /// The cached result for the last task spec compared.
+    ///
+    /// Most tasks share one spec.
     private var lastCompared: (spec: Shared<TaskSpec>, effect: TaskEffect)?
 
     package init(service: Service, rules: RuleEdition = .newest) {
@@ -19,9 +21,9 @@ package struct TaskDirtiness: Sendable {
         constraints = service.parsedConstraints
     }
 
-    /// Whether a task must be replaced by one of the service's current spec.
+    /// Whether a task must be replaced with a task of the service's current spec.
     ///
-    /// `node` is the task's; `nil` if it has none or the node is gone.
+    /// `node` is the task's node, or `nil` if it is unassigned or the node no longer exists.
     package mutating func isDirty(_ task: SwarmTask, on node: @autoclosure () -> Node?) -> Bool {
         if let version = task.specVersion, version == service.value.specVersion { return false }
         switch effect(on: task.spec) {
@@ -40,10 +42,10 @@ package struct TaskDirtiness: Sendable {
         return version < auth.specVersion
     }
 
-    /// Whether the endpoint spec is another one than when the task was made.
+    /// Whether the endpoint spec has changed since the task was created.
     private func hasOtherEndpoint(_ task: SwarmTask) -> Bool {
         let wanted = service.value.spec.endpoint
-        // An engine does not tell the endpoints of its tasks, nor their versions.
+        // The Engine API returns neither the endpoints nor the spec versions of tasks.
         if rules >= .second, task.specVersion != nil,
             (task.endpoint?.hasSpec ?? false) != (wanted != nil)
         {
@@ -71,11 +73,11 @@ package struct TaskDirtiness: Sendable {
 }
 
 extension Service {
-    /// The placement constraints; none if they cannot be read (SCH-22, ENF-3).
+    /// The placement constraints, or an empty list if they cannot be parsed (SCH-22, ENF-3).
     package var parsedConstraints: [Constraint] { spec.task.placement.parsedConstraints }
 }
 
 extension Placement {
-    /// The constraints; none if they cannot be read (SCH-22, ENF-3).
+    /// The constraints, or an empty list if they cannot be parsed (SCH-22, ENF-3).
     package var parsedConstraints: [Constraint] { (try? Constraint.parse(constraints)) ?? [] }
 }

@@ -1,15 +1,15 @@
 package import Basics
 
-/// What a client may ask of a cluster, embedded or real.
+/// A client's request to change a cluster, whether embedded or real.
 ///
-/// Ids and versions, never names or rows.
+/// Commands refer to objects by ID and version, never by name or row.
 ///
-/// Indirect, since it is handed on many times and a spec is long to copy.
+/// The enum is indirect because commands are passed around often and specs are costly to copy.
 package indirect enum ClusterCommand: Hashable, Codable, Sendable {
     case createService(ServiceSpec)
     /// Replaces the spec if the service still has `version` (OBJ-4).
     case updateService(ServiceID, version: UInt64, spec: ServiceSpec)
-    /// Goes back to the previous spec (UPD-60).
+    /// Rolls back to the previous spec (UPD-60).
     case rollbackService(ServiceID, version: UInt64)
     case removeService(ServiceID)
 
@@ -18,11 +18,13 @@ package indirect enum ClusterCommand: Hashable, Codable, Sendable {
 
     case createNetwork(NetworkSpec)
     case removeNetwork(NetworkID)
-    /// Attaches a container of a node, which the swarm did not start, to a network by id or name.
+    /// Attaches a standalone container on a node to a network, given by ID or name.
     case attachNetwork(String, node: NodeID, container: String)
-    /// Ends what ``attachNetwork(_:node:container:)`` made.
+    /// Removes an attachment created by ``attachNetwork(_:node:container:)``.
     case detachNetwork(TaskID, node: NodeID)
-    /// Deletes the task's object; a replicated service makes another one (VAL-80).
+    /// Deletes a task.
+    ///
+    /// A replicated service creates a replacement (VAL-80).
     case removeTask(TaskID)
     case createSecret(SecretSpec)
     case updateSecret(SecretID, version: UInt64, labels: [String: String])
@@ -32,49 +34,53 @@ package indirect enum ClusterCommand: Hashable, Codable, Sendable {
     case removeConfig(ConfigID)
     case removeVolume(name: String, node: NodeID, force: Bool)
     case updateCluster(version: UInt64, spec: ClusterSpec)
-    /// A new join token for that role; the old one no longer works (TOK-3).
+    /// Generates a new join token for a role and invalidates the old token (TOK-3).
     case rotateJoinToken(NodeRole)
-    /// A new unlock key, if the managers are locked (LCK-1).
+    /// Generates a new unlock key if autolock is enabled (LCK-1).
     case rotateUnlockKey
 
-    /// Ends the container of a task as `docker container rm -f` on its node does.
+    /// Removes a task's container, like `docker container rm -f` on its node.
     case removeContainer(TaskID)
-    /// Asks a task's container to end, and kills it when it has not after `grace`.
+    /// Stops a task's container, and kills it if it is still running after `grace`.
     ///
-    /// `nil` = the time that its service grants.
+    /// `nil` uses the service's stop grace period.
     case stopContainer(TaskID, grace: Duration?)
-    /// Sends the process of a task's container a signal, by name or number.
+    /// Sends a signal, given by name or number, to a task's container.
     case signalContainer(TaskID, signal: String)
-    /// What a command that was run in a task's container did to its files, as the shell saves it.
+    /// Records the file changes of a command run in a task's container, in the shell's format.
     case changeFiles(TaskID, changes: [UInt8])
-    /// A named volume of that node; nothing if it has one of that name.
+    /// Creates a named volume on a node, unless the node already has a volume with that name.
     case createVolume(NewVolume)
-    /// What became of a replica that runs for real.
+    /// Reports an event of a replica that runs as a real process or container.
     case reportReplica(ReplicaReport)
     /// Records which registry credentials came with the current spec of a service.
     case setRegistryAuth(ServiceID, checksum: UInt16)
-    /// The engine that runs all nodes' replicas has fallen silent, or answers again.
+    /// Reports that the engine running all replicas stopped or resumed responding.
     case reportRuntime(isSilent: Bool)
 
-    /// Only the embedded cluster can do what follows: its nodes are simulated.
+    /// This and the following commands require the embedded cluster, whose nodes are simulated.
     case addNode(NewNode)
-    /// `docker swarm join` on a new machine: the token decides its role (TOK-2).
+    /// Runs `docker swarm join` on a new machine.
     ///
-    /// `via` is the manager whose address it is given; `nil` = any that can be reached.
+    /// The token determines its role (TOK-2).
+    ///
+    /// `via` is the manager to join through, or `nil` for any reachable manager.
     case joinSwarm(NewNode, token: String, via: NodeID?)
-    /// `docker swarm leave` on that node.
+    /// Runs `docker swarm leave` on a node.
     case leaveSwarm(NodeID, force: Bool)
-    /// `docker swarm unlock` on a manager that waits for the key (LCK-3).
+    /// Runs `docker swarm unlock` on a locked manager (LCK-3).
     case unlockSwarm(NodeID, key: String)
-    /// `docker swarm init --force-new-cluster` on that manager (RFT-7).
+    /// Runs `docker swarm init --force-new-cluster` on a manager (RFT-7).
     case forceNewCluster(NodeID)
     case fault(Fault)
-    /// `count` requests to a task's published application, as a user's browser would send them.
+    /// Sends `count` requests to a service's published application, as a browser would.
     case sendRequests(ServiceID, count: Int)
-    /// `count` requests over the networks; the outcome says which way each one took.
+    /// Sends `count` requests over the networks.
+    ///
+    /// The outcome includes the route of each request.
     case request(RequestTarget, count: Int)
 
-    /// Whether only an embedded, simulated cluster can carry it out.
+    /// Whether only an embedded, simulated cluster supports the command.
     package var isSimulationOnly: Bool {
         switch self {
         case .addNode, .joinSwarm, .leaveSwarm, .unlockSwarm, .forceNewCluster, .fault,
@@ -86,12 +92,12 @@ package indirect enum ClusterCommand: Hashable, Codable, Sendable {
     }
 }
 
-/// What came of a command.
+/// The result of a command.
 package struct CommandOutcome: Hashable, Codable, Sendable {
-    /// The id or name of what was created; `nil` for the rest.
+    /// The ID or name of the created object, or `nil` for other commands.
     package var createdID: String?
     package var warnings: [String]
-    /// What became of requests that were sent; `nil` for the rest.
+    /// The results of the requests that were sent, or `nil` for other commands.
     package var requests: RequestReport?
 
     package init(

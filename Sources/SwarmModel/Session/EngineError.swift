@@ -1,4 +1,4 @@
-/// A refusal or failure as a docker client sees it: a status code and the engine's own words.
+/// An error as a Docker client receives it: a status code and the engine's message.
 package struct EngineError: Error, Hashable, Codable, Sendable, CustomStringConvertible {
     /// HTTP status of the Engine API.
     package let status: Int
@@ -11,7 +11,7 @@ package struct EngineError: Error, Hashable, Codable, Sendable, CustomStringConv
 
     package var description: String { message }
 
-    /// A refusal of the control API, worded as the engine passes it on.
+    /// Creates a control API error in the format in which the engine returns it.
     package static func rpc(_ code: Code, _ text: String) -> EngineError {
         EngineError(
             status: code.status,
@@ -30,27 +30,27 @@ package struct EngineError: Error, Hashable, Codable, Sendable, CustomStringConv
             + "Make sure more than half of the managers are online."
     )
 
-    /// What a call ends with that hung because there was no leader (RFT-6).
+    /// The error of a call that timed out because there was no leader (RFT-6).
     package static let deadlineExceeded = EngineError(
         status: 500,
         message: "rpc error: code = DeadlineExceeded desc = context deadline exceeded"
     )
 
-    /// What a worker's engine says to everything that only a manager can answer.
+    /// The error that a worker returns for any request that requires a manager.
     package static let notAManager = EngineError(
         status: 503,
         message: "This node is not a swarm manager. Worker nodes can't be used to view or modify "
             + "cluster state. Please run this command on a manager node or promote the current "
             + "node to a manager."
     )
-    /// What a manager says that was started again and waits for the unlock key (LCK-3).
+    /// The error that a restarted manager returns until it is unlocked (LCK-3).
     package static let locked = EngineError(
         status: 503,
         message: "Swarm is encrypted and needs to be unlocked before it can be used. Please use "
             + "\"docker swarm unlock\" to unlock it."
     )
 
-    /// The codes of the control API that clients get to see.
+    /// The gRPC status codes that the control API returns to clients.
     package enum Code: String, Sendable {
         case invalidArgument = "InvalidArgument"
         case failedPrecondition = "FailedPrecondition"

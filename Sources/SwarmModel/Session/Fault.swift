@@ -1,42 +1,50 @@
 package import Basics
 
-/// A trouble that is brought about on purpose, or ended.
+/// A fault to inject into a simulated cluster, or to clear.
 package enum Fault: Hashable, Codable, Sendable {
-    /// The machine loses its power: engine and containers are gone at once.
+    /// Powers off a machine, which stops its engine and containers immediately.
     case powerOff(NodeID)
-    /// The machine starts again, with an engine and no containers.
+    /// Powers on a machine, which starts with an engine and no containers.
     case powerOn(NodeID)
-    /// Nothing passes between the two ends any more.
+    /// Blocks all traffic between two endpoints.
     case cut(LinkEnd, LinkEnd)
-    /// Whatever passes between the two ends is as slow and as lossy as that.
+    /// Sets the latency and packet loss between two endpoints.
     case link(LinkEnd, LinkEnd, LinkQuality)
-    /// The machine is cut off from all others.
+    /// Isolates a machine from all other machines.
     case isolate(NodeID)
-    /// Takes back what was done to this very pair; a node with itself: to its isolation.
+    /// Clears the faults on exactly this pair.
+    ///
+    /// Passing the same node twice ends its isolation.
     case mend(LinkEnd, LinkEnd)
-    /// Takes back everything that was done to links.
+    /// Clears all link faults.
     case heal
-    /// What the machine's disk is told to write is safe only after so long; zero = at once.
+    /// Delays the time at which a machine's disk writes become durable.
+    ///
+    /// Zero removes the delay.
     case slowDisk(NodeID, Duration)
-    /// The machine's clock runs so many thousandths too fast and is off by so much; zeros = right.
+    /// Makes a machine's clock run fast by `permille` thousandths, with an offset.
+    ///
+    /// Zeros reset it.
     case skewClock(NodeID, permille: Int, offset: Duration)
 }
 
-/// What a link leads to: one machine, or all machines of a zone.
+/// An endpoint of a link: one machine, or all machines in a zone.
 package enum LinkEnd: Hashable, Comparable, Codable, Sendable {
     case node(NodeID)
     case zone(String)
 }
 
-/// How well messages pass over a link, in either direction.
+/// The network conditions of a link, in both directions.
 package struct LinkQuality: Hashable, Codable, Sendable {
-    /// One way.
+    /// The one-way latency.
     package var latency: Duration
-    /// Up to so much more, drawn anew for each message; messages may overtake each other by it.
+    /// The maximum random extra delay per message, which can reorder messages.
     package var jitter: Duration
-    /// The share of packets that are lost, 0 to 1; what is sent over TCP is sent again.
+    /// The fraction of packets lost, from 0 to 1.
+    ///
+    /// TCP traffic is retransmitted.
     package var loss: Double
-    /// The share of messages that arrive twice, 0 to 1.
+    /// The fraction of messages delivered twice, from 0 to 1.
     package var duplication: Double
     package var isCut: Bool
 
@@ -54,12 +62,12 @@ package struct LinkQuality: Hashable, Codable, Sendable {
         self.isCut = isCut
     }
 
-    /// Everything arrives in the moment in which it is sent.
+    /// A link without latency or loss.
     package static let immediate = LinkQuality()
     package static let cut = LinkQuality(isCut: true)
 }
 
-/// How healthy links are: what holds where no ``Fault`` says otherwise.
+/// The quality of the links that no ``Fault`` affects.
 package struct LinkDefaults: Hashable, Codable, Sendable {
     package var withinZone: LinkQuality
     package var betweenZones: LinkQuality
@@ -72,7 +80,7 @@ package struct LinkDefaults: Hashable, Codable, Sendable {
         self.betweenZones = betweenZones
     }
 
-    /// Half a millisecond within a data centre, ten between two.
+    /// Latency of 0.5 ms within a data center and 10 ms between data centers.
     package static let ordinary = LinkDefaults(
         withinZone: LinkQuality(latency: .microseconds(500)),
         betweenZones: LinkQuality(latency: .milliseconds(10), jitter: .milliseconds(1))

@@ -1,9 +1,11 @@
 package import Basics
 
-/// A name that a task's container asks the embedded DNS for.
+/// A query from a task's container to the embedded DNS server.
 package struct NameQuery: Hashable, Codable, Sendable {
     package var name: String
-    /// Who asks: what it finds depends on the networks it is on.
+    /// The querying task.
+    ///
+    /// Its networks determine which names resolve.
     package var task: TaskID
 
     package init(_ name: String, from task: TaskID) {
@@ -12,27 +14,33 @@ package struct NameQuery: Hashable, Codable, Sendable {
     }
 }
 
-/// What the embedded DNS answers, and where it found it.
+/// The response of the embedded DNS server, and where the name was found.
 package struct NameAnswer: Hashable, Sendable {
-    /// What kind of name it turned out to be.
+    /// The kind of name that was resolved.
     package enum Kind: Hashable, Sendable {
         /// A service in endpoint mode vip, or one of its aliases.
         case virtualIP
-        /// A service in endpoint mode dnsrr, or one of its aliases: all of its tasks.
+        /// A service in endpoint mode dnsrr, or one of its aliases.
+        ///
+        /// Resolves to all of its tasks.
         case roundRobin
-        /// `tasks.NAME`: all tasks, whatever the endpoint mode.
+        /// `tasks.NAME`, which resolves to all tasks in any endpoint mode.
         case tasks
-        /// One container's name, its short id, or a host name of the service.
+        /// A container's name or short ID, or a hostname of the service.
         case container
-        /// An address, answered with the container's name.
+        /// A reverse lookup of an address, which resolves to the container's name.
         case reverse
-        /// An extra host of the container: its hosts file comes before the DNS.
+        /// An extra host of the container.
+        ///
+        /// The hosts file takes precedence over DNS.
         case hostsFile
-        /// Nobody bears the name here.
+        /// The name does not resolve on the task's networks.
         case unknown
     }
 
-    /// One address that the name stands for; for ``Kind/reverse`` the name is the answer.
+    /// One address that the name resolves to.
+    ///
+    /// For ``Kind/reverse``, `name` is the result.
     package struct Record: Hashable, Sendable {
         package enum Owner: Hashable, Sendable {
             case service(ServiceID)
@@ -40,7 +48,7 @@ package struct NameAnswer: Hashable, Sendable {
             case host
         }
 
-        /// Without the length of the prefix.
+        /// The address without a prefix length.
         package var address: String
         package var owner: Owner
         package var name: String
@@ -53,13 +61,17 @@ package struct NameAnswer: Hashable, Sendable {
     }
 
     package var kind: Kind
-    /// In the order of the places; the engine shuffles them for each answer.
+    /// Sorted by slot.
+    ///
+    /// A real engine shuffles the records in each response.
     package var records: [Record]
-    /// Where it was found; `nil` for the hosts file, and when nothing was.
+    /// The network on which the name was found, or `nil` for the hosts file and unknown names.
     package var network: NetworkID?
-    /// The networks that were looked through, in order.
+    /// The networks that were searched, in order.
     package var searched: [NetworkID]
-    /// Why nothing was found, in words; empty when something was.
+    /// Explains why the name was not found.
+    ///
+    /// Empty on success.
     package var note: String
 
     package init(

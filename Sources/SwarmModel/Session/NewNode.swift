@@ -1,6 +1,6 @@
 /// A machine that joins the embedded cluster.
 package struct NewNode: Hashable, Sendable {
-    /// The zone of a machine for which none is named.
+    /// The default zone.
     package static let standardZone = "dc1"
     /// The engine label that names the zone.
     package static let zoneLabel = "zone"
@@ -11,11 +11,11 @@ package struct NewNode: Hashable, Sendable {
     package var nanoCPUs: Int64
     package var memoryBytes: Int64
     package var labels: [String: String]
-    /// The data centre it stands in; constraints know it as `engine.labels.zone`.
+    /// The machine's data center, available to constraints as `engine.labels.zone`.
     package var zone: String
-    /// What its engine was told to offer beyond CPU and memory.
+    /// The generic resources that the engine advertises.
     package var generic: [GenericResource]
-    /// What the swarm is to be like that begins with this node; `nil`: as swarms begin.
+    /// The spec of the swarm that this node initializes, or `nil` for the defaults.
     package var settings: ClusterSpec?
 
     package init(
@@ -46,7 +46,7 @@ extension NewNode: Codable {
         case hostname, role, availability, nanoCPUs, memoryBytes, labels, zone, generic, settings
     }
 
-    /// Journals of earlier versions name neither zone, generic resources nor settings.
+    /// Journals from earlier versions have no zone, generic resources or settings.
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         hostname = try fields.decode(String.self, forKey: .hostname)

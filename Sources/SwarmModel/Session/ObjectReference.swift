@@ -1,6 +1,6 @@
 package import Basics
 
-/// Points at one object of a cluster.
+/// A reference to one object of a cluster.
 package enum ObjectReference: Hashable, Comparable, Codable, Sendable {
     case node(NodeID)
     case service(ServiceID)
@@ -9,10 +9,10 @@ package enum ObjectReference: Hashable, Comparable, Codable, Sendable {
     case secret(SecretID)
     case config(ConfigID)
     case volume(name: String, node: NodeID)
-    /// A stack is a label only; it is named, not numbered.
+    /// A stack is only a label, so it has a name but no ID.
     case stack(String)
-    /// An image by its reference, as services name it.
+    /// An image, identified by the reference that services use.
     case image(String)
-    /// A container of a node that no swarm started.
+    /// A standalone container on a node.
     case container(ContainerID, node: NodeID)
 }

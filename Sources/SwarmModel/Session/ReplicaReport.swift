@@ -1,28 +1,38 @@
 package import Basics
 
-/// What became of a replica, as its runtime saw it.
+/// An event of a replica, as observed by its runtime.
 package struct ReplicaReport: Hashable, Codable, Sendable {
     package enum Event: Hashable, Codable, Sendable {
-        /// An engine has made a container for it, whose image may bring a health check along.
+        /// An engine created the container.
+        ///
+        /// `isChecked` reports a health check, which the image may define.
         case created(ContainerID, isChecked: Bool)
-        /// It can be started at once.
+        /// The replica is ready to start.
         case ready
-        /// It cannot be made, in words for the user, such as docker's `No such image: web:2`.
+        /// The replica cannot be created.
+        ///
+        /// The message is for the user, such as `No such image: web:2`.
         case refused(String)
-        /// Its process runs. `endpoints` says where connections to its ports go on this machine.
+        /// The process is running.
+        ///
+        /// `endpoints` maps its ports to addresses on this machine.
         case started(id: String, pid: Int32, endpoints: [Endpoint])
-        /// How its health check stands, with the last probe's output; told on a change only.
+        /// The health status and the last probe's output.
+        ///
+        /// Reported only when the status changes.
         case health(isWell: Bool, output: String)
-        /// Its process is over. `error` is empty if the exit code says it all.
+        /// The process exited.
+        ///
+        /// `error` is empty if there is no detail beyond the exit code.
         case ended(code: Int32, error: String)
     }
 
     package struct Endpoint: Hashable, Codable, Sendable {
-        /// The port inside, as in `published:port`.
+        /// The target port, as in `published:port`.
         package var port: UInt32
         package var address: String
         package var localPort: UInt32
-        /// `nil` = any.
+        /// `nil` matches any protocol.
         package var transport: PortConfig.TransportProtocol?
 
         package init(

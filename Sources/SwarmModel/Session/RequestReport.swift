@@ -1,35 +1,37 @@
 package import Basics
 
-/// Where requests are sent to.
+/// The destination of simulated requests.
 package enum RequestTarget: Hashable, Codable, Sendable {
-    /// A port of a node, as a user outside of the swarm reaches it.
+    /// A published port on a node, reached from outside the swarm.
     case published(node: NodeID, port: UInt32)
-    /// A name or address in the networks of a task; without a port, the one the image exposes.
+    /// A name or address on a task's networks.
+    ///
+    /// The port defaults to the image's exposed port.
     case name(String, port: UInt32?, from: TaskID)
 }
 
-/// The way that connections take to a container.
+/// The route that connections take to a container.
 package enum RequestWay: String, Hashable, Codable, Sendable {
-    /// The routing mesh: any node's published port, then whichever task's turn it is.
+    /// The routing mesh: a published port on any node, load-balanced across the tasks.
     case ingress
-    /// A port that the node itself publishes for a task of its own.
+    /// A port that a node publishes in host mode for one of its own tasks.
     case hostPort
-    /// A service's virtual address on a network that both sides share.
+    /// A service's virtual IP on a network that both sides share.
     case virtualIP
     /// A task's own address.
     case direct
 }
 
-/// Why no connection came about.
+/// The reason that a connection failed.
 package enum RequestFailure: Error, Hashable, Codable, Sendable {
-    /// Nobody listens there.
+    /// No process is listening on the port.
     case refused(String)
-    /// The machine does not answer at all.
+    /// The machine is unreachable.
     case noRoute(String)
-    /// The name stands for no address.
+    /// The name does not resolve.
     case unknownName(String)
 
-    /// What a client prints.
+    /// The error message that a client prints.
     package var words: String {
         switch self {
         case .refused: "connection refused"
@@ -38,7 +40,7 @@ package enum RequestFailure: Error, Hashable, Codable, Sendable {
         }
     }
 
-    /// What is behind it, for the user.
+    /// The underlying cause, for display.
     package var reason: String {
         switch self {
         case .refused(let reason), .noRoute(let reason), .unknownName(let reason): reason
@@ -46,17 +48,17 @@ package enum RequestFailure: Error, Hashable, Codable, Sendable {
     }
 }
 
-/// What became of requests, one by one.
+/// The results of a batch of simulated requests.
 package struct RequestReport: Hashable, Codable, Sendable {
     /// One request that reached a container.
     package struct Trace: Hashable, Codable, Sendable {
         package var task: TaskID
         package var node: NodeID
-        /// The container's address on the network, without the length of the prefix.
+        /// The container's address on the network, without a prefix length.
         package var address: String
-        /// HTTP status that the application answered.
+        /// The HTTP status that the application returned.
         package var status: Int
-        /// There and back between the node that was asked and the task's.
+        /// The round-trip time between the entry node and the task's node.
         package var roundTrip: Duration
 
         package init(
@@ -74,11 +76,11 @@ package struct RequestReport: Hashable, Codable, Sendable {
         }
     }
 
-    /// What one task got of them.
+    /// The requests that one task received.
     package struct Share: Hashable, Codable, Sendable {
         package var task: TaskID
         package var count: Int
-        /// Those that were answered with a status of 500 and above.
+        /// The number of responses with a status of 500 or higher.
         package var failed: Int
 
         package init(task: TaskID, count: Int = 0, failed: Int = 0) {
@@ -88,25 +90,27 @@ package struct RequestReport: Hashable, Codable, Sendable {
         }
     }
 
-    /// More requests than these are only counted.
+    /// The maximum number of traces.
+    ///
+    /// Further requests are only counted.
     package static let tracesMaximum = 200
 
     package var target: RequestTarget
     package var count: Int
-    /// The node that was asked, or the asking task's own.
+    /// The node that received the requests, or the node of the requesting task.
     package var entry: NodeID
     package var way: RequestWay?
     package var service: ServiceID?
     package var network: NetworkID?
-    /// The address that the connection came to first: the node's load balancer, or a virtual one.
+    /// The first address that the connection reached: the node's load balancer or a virtual IP.
     package var entryAddress = ""
     /// The port in the container.
     package var port: UInt32 = 0
-    /// The path that was asked for.
+    /// The request path.
     package var path = "/"
     package var traces: [Trace] = []
     package var shares: [Share] = []
-    /// Holds for all of them: nothing changes within the moment in which they are sent.
+    /// Applies to all requests, because they are sent at the same instant.
     package var failure: RequestFailure?
 
     package init(_ target: RequestTarget, count: Int, entry: NodeID) {

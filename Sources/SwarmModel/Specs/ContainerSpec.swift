@@ -13,17 +13,17 @@ package struct ContainerSpec: Hashable, Sendable {
     package var user = ""
     package var groups: [String] = []
     package var stopSignal = ""
-    /// `nil` = 10 s.
+    /// Defaults to 10 seconds.
     package var stopGracePeriod: Duration?
     package var tty = false
     package var openStdin = false
     package var readOnly = false
-    /// `nil` = the engine's own default.
+    /// `nil` uses the engine's default.
     package var initProcess: Bool?
     package var mounts: [Mount] = []
-    /// `nil` = the image's own check.
+    /// `nil` uses the image's health check.
     package var healthCheck: HealthConfig?
-    /// `address name [alias…]`, as the wire has it.
+    /// Entries in the API's format, `address name [alias…]`.
     package var hosts: [String] = []
     package var dns = DNSConfig()
     package var secrets: [SecretReference] = []
@@ -33,18 +33,18 @@ package struct ContainerSpec: Hashable, Sendable {
     package var capabilitiesDropped: [String] = []
     package var ulimits: [Ulimit] = []
     package var isolation = ""
-    /// How soon the kernel kills it when memory runs out, -1000 to 1000.
+    /// The OOM score adjustment, from -1000 to 1000.
     package var oomScoreAdjustment: Int64 = 0
-    /// `nil` = the engine's usual ones.
+    /// `nil` uses the engine's defaults.
     package var privileges: Privileges?
     package var emptyBlocks = EmptyBlocks()
 
     package init(image: String = "") { self.image = image }
 
-    /// The stop grace period when none is given.
+    /// The default stop grace period.
     package static let standardStopGracePeriod = Duration.seconds(10)
 
-    /// The isolation as managers take it: every word but two is `default`, and a missing one, too.
+    /// The isolation as managers interpret it: anything but `hyperv` or `process` means `default`.
     ///
     /// - Source: moby: daemon/cluster/convert/container.go, `isolationToGRPC`.
     package var effectiveIsolation: String {
@@ -52,7 +52,9 @@ package struct ContainerSpec: Hashable, Sendable {
         return ["hyperv", "process"].contains(word) ? word : "default"
     }
 
-    /// The value of an environment variable; the last one of that name counts.
+    /// Returns the value of an environment variable.
+    ///
+    /// The last definition wins.
     package func environmentValue(_ name: String) -> String? {
         for entry in environment.reversed() where entry.hasPrefix(name + "=") {
             return String(entry.dropFirst(name.count + 1))
@@ -79,7 +81,7 @@ package struct DNSConfig: Hashable, Sendable {
     package init() {}
 }
 
-/// A mount of a volume, a folder of the node, or memory.
+/// A mount of a volume, a host directory or a tmpfs.
 package struct Mount: Hashable, Sendable {
     package enum Kind: String, Hashable, Codable, Sendable, CaseIterable {
         case bind, volume, tmpfs, npipe, cluster
@@ -92,14 +94,16 @@ package struct Mount: Hashable, Sendable {
     package var volumeLabels: [String: String] = [:]
     package var volumeDriver: DriverSpec?
     package var volumeNoCopy = false
-    /// The folder of the volume that is mounted; empty = all of it.
+    /// The subdirectory of the volume to mount, or empty for the whole volume.
     package var volumeSubpath = ""
     package var bindPropagation = ""
     package var bindNonRecursive = false
     package var tmpfsSizeBytes: Int64 = 0
-    /// Unix permission bits; 0 = the engine's default.
+    /// Unix permission bits.
+    ///
+    /// 0 uses the engine's default.
     package var tmpfsMode: UInt32 = 0
-    /// Each a flag, or a key and its value.
+    /// Each option is a flag or a key-value pair.
     package var tmpfsOptions: [[String]] = []
     package var emptyBlocks = EmptyBlocks()
 
@@ -112,11 +116,11 @@ package struct Mount: Hashable, Sendable {
     }
 }
 
-/// How a container is asked whether it is well.
+/// The health check of a container.
 ///
-/// Zero durations and retries mean inherited.
+/// A duration or retry count of zero inherits the image's value.
 package struct HealthConfig: Hashable, Sendable {
-    /// Empty = inherit; `["NONE"]` = switched off; else `CMD` or `CMD-SHELL` with its words.
+    /// Empty to inherit, `["NONE"]` to disable, or `CMD` or `CMD-SHELL` followed by the command.
     package var test: [String]
     package var interval: Duration
     package var timeout: Duration
@@ -173,7 +177,7 @@ package struct SecretReference: Hashable, Sendable {
 package struct ConfigReference: Hashable, Sendable {
     package var id: ConfigID
     package var name: String
-    /// `nil` = a runtime target (VAL-26).
+    /// `nil` means a runtime target (VAL-26).
     package var file: FileTarget?
     package init(id: ConfigID, name: String, file: FileTarget?) {
         self.id = id

@@ -1,7 +1,7 @@
-/// Blocks of a spec that its client wrote down though nothing is in them.
+/// The blocks of a spec that the client sent although they are empty.
 ///
-/// An engine shows them as they came. They mean nothing, so two specs are equal that differ by them
-/// alone; but managers take an empty block and none for two task specs: see ``TaskSpec/blocks``.
+/// An engine returns them unchanged. They have no effect, so `==` ignores them. Managers, however,
+/// treat an empty block and an absent block as different task specs: see ``TaskSpec/blocks``.
 package struct EmptyBlocks: Hashable, Sendable {
     package struct Block: OptionSet, Sendable {
         package var rawValue: UInt8
@@ -25,9 +25,9 @@ package struct EmptyBlocks: Hashable, Sendable {
 }
 
 extension TaskSpec {
-    /// The blocks that are there, with or without anything in them.
+    /// The blocks that are present, whether empty or not.
     ///
-    /// Blocks that the model has as optional values are compared with these.
+    /// Blocks that the model stores as optionals are compared through those optionals instead.
     package var blocks: EmptyBlocks.Block {
         var blocks = emptyBlocks.shown.union(container.emptyBlocks.shown)
         if container.dns != DNSConfig() { blocks.insert(.dns) }
@@ -42,12 +42,12 @@ extension TaskSpec {
         return blocks
     }
 
-    /// Whether managers take both for the same, so that tasks of the one are tasks of the other.
+    /// Whether managers consider two task specs equal, so that no task needs to be replaced.
     ///
-    /// They compare task specs field by field as these came through gRPC: there an empty block is not
-    /// the same as none, while an empty list or text is (swarmkit: `IsTaskDirty`; moby:
-    /// daemon/cluster/convert). So a client that leaves a block out makes all tasks of a service dirty
-    /// (UPD-5).
+    /// Managers compare the gRPC messages field by field. An empty block differs from an absent
+    /// block, but an empty list or string does not (SwarmKit: `IsTaskDirty`; moby:
+    /// daemon/cluster/convert). A client that omits a block therefore makes all tasks of a service
+    /// dirty (UPD-5).
     package func isSame(as other: TaskSpec) -> Bool {
         blocks == other.blocks
             && container.mounts.map(\.blocks) == other.container.mounts.map(\.blocks)
@@ -64,9 +64,9 @@ extension TaskSpec {
 }
 
 extension Mount {
-    /// The blocks of options that are there, with or without anything in them.
+    /// The option blocks that are present, whether empty or not.
     ///
-    /// An engine makes none of options of a bind that name no propagation.
+    /// An engine drops bind options that specify no propagation.
     package var blocks: EmptyBlocks.Block {
         var blocks = emptyBlocks.shown
         if volumeNoCopy || !volumeLabels.isEmpty || volumeDriver != nil || !volumeSubpath.isEmpty {

@@ -1,15 +1,15 @@
 package import Basics
 
-/// What a container may do beyond, or short of, the usual.
+/// The security options of a container.
 package struct Privileges: Hashable, Sendable {
-    /// Where the credentials of a Windows container come from.
+    /// The source of a Windows container's credential spec.
     package enum CredentialSpec: Hashable, Sendable {
         case config(ConfigID)
         case file(String)
         case registry(String)
     }
 
-    /// What SELinux takes the container for.
+    /// The SELinux labels of the container.
     package struct SELinuxContext: Hashable, Sendable {
         package var isDisabled = false
         package var user = ""
@@ -19,14 +19,14 @@ package struct Privileges: Hashable, Sendable {
         package init() {}
     }
 
-    /// Which system calls it may make.
+    /// The seccomp profile, which restricts system calls.
     package struct Seccomp: Hashable, Sendable {
         package enum Mode: String, Hashable, Codable, Sendable {
             case standard = "default"
             case unconfined, custom
         }
         package var mode: Mode
-        /// A profile of one's own, as JSON.
+        /// A custom profile, as JSON.
         package var profile: [UInt8]
         package init(mode: Mode = .standard, profile: [UInt8] = []) {
             self.mode = mode
@@ -41,7 +41,7 @@ package struct Privileges: Hashable, Sendable {
 
     package var credentials: CredentialSpec?
     package var noNewPrivileges: Bool
-    /// `nil` = the engine's own, as for the two below.
+    /// `nil` uses the engine's default, as it does for `seccomp` and `appArmor`.
     package var seLinux: SELinuxContext?
     package var seccomp: Seccomp?
     package var appArmor: AppArmor?
@@ -51,7 +51,7 @@ package struct Privileges: Hashable, Sendable {
         self.noNewPrivileges = noNewPrivileges
     }
 
-    /// The config that holds the credentials; `nil` if none does.
+    /// The config that contains the credential spec, if any.
     package var credentialConfig: ConfigID? {
         if case .config(let id) = credentials { return id }
         return nil

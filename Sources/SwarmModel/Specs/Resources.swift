@@ -29,7 +29,9 @@ package enum GenericResource: Hashable, Sendable {
     }
 }
 
-/// A limit as `deploy.resources.limits` has it; pids 0 = none.
+/// The limits of `deploy.resources.limits`.
+///
+/// A `pids` value of 0 means unlimited.
 package struct ResourceLimits: Hashable, Sendable {
     package var nanoCPUs: Int64
     package var memoryBytes: Int64
@@ -42,13 +44,13 @@ package struct ResourceLimits: Hashable, Sendable {
     }
 }
 
-/// What a task may use at most, and what is kept free for it.
+/// The resource limits and reservations of a task.
 package struct ResourceRequirements: Hashable, Sendable {
     package var limits: ResourceLimits
     package var reservations: Resources
-    /// `nil` = the engine's default; -1 = no limit.
+    /// `nil` uses the engine's default, and -1 means unlimited.
     package var swapBytes: Int64?
-    /// 0 to 100; `nil` = the node's own.
+    /// From 0 to 100, or `nil` for the node's default.
     package var memorySwappiness: Int64?
 
     package init(limits: ResourceLimits = ResourceLimits(), reservations: Resources = Resources()) {

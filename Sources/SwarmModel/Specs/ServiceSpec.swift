@@ -1,14 +1,14 @@
-/// What an operator wants of a service.
+/// The desired state of a service.
 package struct ServiceSpec: Hashable, Sendable {
     package var name: String
     package var labels: [String: String]
     package var task: TaskSpec
     package var mode: ServiceMode
-    /// `nil` = the defaults of ``UpdateConfig/standard``.
+    /// Defaults to ``UpdateConfig/standard``.
     package var update: UpdateConfig?
-    /// `nil` = the defaults of ``UpdateConfig/standard``.
+    /// Defaults to ``UpdateConfig/standard``.
     package var rollback: UpdateConfig?
-    /// `nil` = mode vip without ports.
+    /// Defaults to mode vip without ports.
     package var endpoint: EndpointSpec?
 
     package init(
@@ -30,7 +30,7 @@ package struct ServiceSpec: Hashable, Sendable {
     }
 }
 
-/// How many tasks a service wants, and where.
+/// The scheduling mode of a service, with its desired task count.
 package enum ServiceMode: Hashable, Sendable {
     case replicated(replicas: UInt64)
     case global
@@ -44,13 +44,13 @@ package enum ServiceMode: Hashable, Sendable {
         }
     }
 
-    /// The number of replicas wanted; `nil` for modes that do not count them.
+    /// The desired replica count, or `nil` for modes other than replicated.
     package var replicas: UInt64? {
         if case .replicated(let replicas) = self { return replicas }
         return nil
     }
 
-    /// The mode as the command line prints it.
+    /// The name of the mode, as the docker CLI prints it.
     package var name: String {
         switch self {
         case .replicated: "replicated"
@@ -60,13 +60,13 @@ package enum ServiceMode: Hashable, Sendable {
         }
     }
 
-    /// Whether both are of the same kind, whatever their numbers.
+    /// Whether two modes are the same, ignoring their counts.
     package func isSameKind(as other: ServiceMode) -> Bool { name == other.name }
 }
 
-/// How an update or a rollback goes from slot to slot.
+/// The strategy for an update or a rollback.
 ///
-/// - Source: DEF-1, DEF-2: present but empty has parallelism 0.
+/// - Source: DEF-1, DEF-2: a config that is present but empty has parallelism 0.
 package struct UpdateConfig: Hashable, Sendable {
     package enum FailureAction: String, Hashable, Codable, Sendable, CaseIterable {
         case pause, `continue`, rollback
@@ -76,13 +76,15 @@ package struct UpdateConfig: Hashable, Sendable {
         case startFirst = "start-first"
     }
 
-    /// Slots replaced at once; 0 = all.
+    /// The number of slots replaced at a time.
+    ///
+    /// 0 replaces all at once.
     package var parallelism: UInt64
     package var delay: Duration
     package var failureAction: FailureAction
-    /// `nil` = 5 s.
+    /// Defaults to 5 seconds.
     package var monitor: Duration?
-    /// From 0 to 1; a failure share above it triggers the failure action.
+    /// The failure ratio, from 0 to 1, above which the failure action is triggered.
     package var maxFailureRatio: Float
     package var order: Order
 
@@ -102,15 +104,15 @@ package struct UpdateConfig: Hashable, Sendable {
         self.order = order
     }
 
-    /// What a spec without a configuration means.
+    /// The config that applies when a spec has none.
     package static let standard = UpdateConfig()
-    /// The monitor period when none is given.
+    /// The default monitor period.
     package static let standardMonitor = Duration.seconds(5)
 
     package var effectiveMonitor: Duration { monitor ?? Self.standardMonitor }
 }
 
-/// How a service is reached.
+/// The endpoint mode and published ports of a service.
 package struct EndpointSpec: Hashable, Sendable {
     package enum Mode: String, Hashable, Codable, Sendable {
         case vip, dnsrr
@@ -140,7 +142,7 @@ package struct PortConfig: Hashable, Sendable {
     package var name: String
     package var transport: TransportProtocol
     package var targetPort: UInt32
-    /// 0 = chosen by the swarm (30000 to 32767), or by the node in host mode.
+    /// 0 lets Swarm choose a port (30000 to 32767), or lets the node choose in host mode.
     package var publishedPort: UInt32
     package var publishMode: PublishMode
 
@@ -160,6 +162,6 @@ package struct PortConfig: Hashable, Sendable {
 }
 
 extension PortConfig {
-    /// Whether one task alone can have it on a node (SCH-24).
+    /// Whether this is a fixed host-mode port, which only one task per node can use (SCH-24).
     package var isFixedOnHost: Bool { publishMode == .host && publishedPort != 0 }
 }

@@ -1,13 +1,15 @@
 package import Basics
 
-/// One field in which two specs differ, in words that are the same in every language.
+/// A field that differs between two specs.
+///
+/// Its text is not translated.
 package struct SpecDifference: Hashable, Sendable {
-    /// `image`, `environment LOG`.
+    /// The field name, such as `image` or `environment LOG`.
     package let field: String
-    /// Empty for nothing.
+    /// Empty if the field is unset.
     package let old: String
     package let new: String
-    /// What the change of this field does to a service's tasks.
+    /// The effect of this change on the service's tasks.
     package let effect: TaskEffect
 
     package init(_ field: String, _ old: String, _ new: String, effect: TaskEffect = .none) {
@@ -17,15 +19,16 @@ package struct SpecDifference: Hashable, Sendable {
         self.effect = effect
     }
 
-    /// All fields in which two service specs differ, in the order in which a file has them.
+    /// Lists the fields that differ between two service specs, in Compose file order.
     ///
-    /// None for specs that mean the same to the managers, though one may say what the other leaves out.
+    /// Specs that are equivalent to the managers have no differences, even if one spells out a
+    /// default that the other omits.
     ///
     /// - Parameters:
-    ///   - old: the one.
-    ///   - new: the other.
-    ///   - network: what a network is called.
-    /// - Returns: the differences.
+    ///   - old: The old spec.
+    ///   - new: The new spec.
+    ///   - network: Returns the name of a network.
+    /// - Returns: The differences.
     package static func between(
         _ old: ServiceSpec,
         _ new: ServiceSpec,
@@ -63,7 +66,7 @@ package struct SpecDifference: Hashable, Sendable {
             let name = key.isEmpty ? field.name : "\(field.name) \(key)"
             return difference(name, one, other, field)
         }
-        // The same entries in another order.
+        // Only the order of the entries changed.
         if found.isEmpty {
             found = [
                 SpecDifference(

@@ -1,28 +1,30 @@
 package import Basics
 
-/// One field of a service's spec: what it is called, and what it holds in words.
+/// A field of a service spec, with its name and a way to format its value.
 ///
-/// Whoever compares, names or shows specs goes through ``all``: a property of the specs that no row
-/// mentions fails a test.
+/// All code that compares or displays specs uses ``all``. A test fails if a spec property is
+/// missing from that list.
 struct SpecField: Sendable {
-    /// What a field holds, or one entry of a field that is a map.
+    /// The value of a field, or one entry if the field is a map.
     struct Part: Hashable, Sendable {
-        /// What the entry is found by; empty for a field that is one value.
+        /// The key of the entry, or empty for a single-valued field.
         var key = ""
         var text: String
-        /// What else is in it; shown only where the texts are the same.
+        /// Extra details, which a diff shows only if the texts are equal.
         var detail = ""
-        /// All of it, for a page with room; empty where text and detail say all.
+        /// The full value for a detail page, or empty if `text` and `detail` are complete.
         var whole = ""
     }
 
-    /// As a Compose file has it; docker's own word where a file cannot say it.
+    /// The name in a Compose file, or Docker's term if Compose has no such field.
     let name: String
-    /// What a change of it does to the tasks.
+    /// The effect of a change on the tasks.
     let effect: TaskEffect
-    /// Whether it only says that a block is there: no news where something inside differs.
+    /// Whether the field only records that a block is present.
+    ///
+    /// It is hidden if a field inside differs.
     private(set) var isBlock = false
-    /// What a spec has here; networks are called as somebody knows them.
+    /// Extracts the field from a spec, given a function that names networks.
     let parts: @Sendable (ServiceSpec, (NetworkID) -> String) -> [Part]
 
     private init(
@@ -44,7 +46,9 @@ struct SpecField: Sendable {
         self.parts = { spec, _ in parts(spec) }
     }
 
-    /// A field of one value; nothing where that is empty.
+    /// Creates a single-valued field.
+    ///
+    /// An empty value counts as unset.
     init(
         _ name: String,
         _ effect: TaskEffect = .replaced,
@@ -78,21 +82,22 @@ struct SpecField: Sendable {
         self.init(name) { parts($0.task.container) }
     }
 
-    /// All fields, in the order in which a file has them.
+    /// All fields, in Compose file order.
     static let all = container + task + restart + placement + service + endpoint
 }
 
-/// What one field of a spec holds, for a page about the service.
+/// The values of one spec field, for a service's detail page.
 package struct SpecEntry: Hashable, Sendable {
-    /// As a Compose file has it; docker's own word where a file cannot say it.
+    /// The name in a Compose file, or Docker's term if Compose has no such field.
     package let field: String
-    /// `LOG: debug` for an entry of a map.
+    /// The formatted values, such as `LOG: debug` for a map entry.
     package let values: [String]
 }
 
 extension ServiceSpec {
-    /// All that the spec says of the containers, of what they need and of where they may run; how
-    /// they are restarted, paced and reached has words of its own.
+    /// Lists the container, resource and placement fields.
+    ///
+    /// The restart policy, update config and endpoint are described separately.
     package func taskEntries(network: (NetworkID) -> String) -> [SpecEntry] {
         (SpecField.container + SpecField.task + SpecField.placement).compactMap { field in
             let values = field.isBlock ? [] : field.parts(self, network).map(\.words)
@@ -108,7 +113,7 @@ extension SpecField.Part {
     }
 }
 
-// MARK: - The fields
+// MARK: - Fields
 
 extension SpecField {
     fileprivate static let container: [SpecField] =
@@ -150,7 +155,7 @@ extension SpecField {
             SpecField(block: "privileges", .replaced) { $0.container.privileges != nil },
         ]
 
-    /// What runs, and as whom.
+    /// The process to run and its user.
     private static let process: [SpecField] = [
         SpecField(container: "image", parts: { $0.image.isEmpty ? [] : [part(ofImage: $0.image)] }),
         SpecField(container: "entrypoint") { words($0.command) },
@@ -214,7 +219,7 @@ extension SpecField {
         SpecField("restart_policy.window") { $0.task.restart?.window.map(GoDuration.format) },
     ]
 
-    /// Only tasks in places that are now wrong are replaced for these.
+    /// A change to these fields replaces only the tasks whose nodes no longer match.
     fileprivate static let placement: [SpecField] = [
         SpecField("placement.constraints", .misplaced) { list($0.task.placement.constraints) },
         SpecField("placement.preferences", .misplaced) { list($0.task.placement.preferences) },
@@ -243,7 +248,9 @@ extension SpecField {
             },
         ] + pace("update_config") { $0.update } + pace("rollback_config") { $0.rollback }
 
-    /// A configuration that is not there means the usual one, and differs from that in nothing.
+    /// The fields of an update or rollback config.
+    ///
+    /// An absent config equals the default config.
     private static func pace(
         _ name: String,
         _ config: @escaping @Sendable (ServiceSpec) -> UpdateConfig?
@@ -259,7 +266,7 @@ extension SpecField {
             field("delay") { GoDuration.format($0.delay) },
             field("failure_action") { $0.failureAction.rawValue },
             field("monitor") { config in
-                // The engine takes no time at all for none given.
+                // The engine treats zero as unset.
                 let monitor = config.effectiveMonitor
                 return GoDuration.format(monitor == .zero ? UpdateConfig.standardMonitor : monitor)
             },
@@ -283,7 +290,7 @@ extension SpecField {
     ]
 }
 
-// MARK: - Words for values, the same in every language
+// MARK: - Untranslated value formatting
 
 extension SpecField {
     private static func flag(_ value: Bool) -> String? { value ? "true" : nil }
@@ -301,7 +308,7 @@ extension SpecField {
         values.sorted { $0.key < $1.key }.map { Part(key: $0.key, text: $0.value) }
     }
 
-    /// Words of a command line; those that are none to a shell stand in quotes.
+    /// Joins command arguments, quoting those that are empty or contain whitespace or quotes.
     private static func words(_ values: [String]) -> String? {
         values.map { word in
             let isPlain = !word.isEmpty && !word.contains { $0.isWhitespace || $0 == "\"" }
@@ -309,7 +316,7 @@ extension SpecField {
         }.joined(separator: " ")
     }
 
-    /// `64M`, as a file has it; bytes where no unit fits.
+    /// Formats a size as in a Compose file, such as `64M`, or in bytes if no unit divides it.
     private static func size(_ bytes: Int64) -> String? {
         if bytes == 0 { return nil }
         for (unit, shift) in [("G", 30), ("M", 20), ("K", 10)] where bytes % (1 << shift) == 0 {
@@ -318,7 +325,7 @@ extension SpecField {
         return "\(bytes)"
     }
 
-    /// `0.5` of a core.
+    /// Formats nano-CPUs as cores, such as `0.5`.
     private static func cores(_ billionths: Int64) -> String? {
         if billionths == 0 { return nil }
         var text = "\(Double(billionths) / 1e9)"
@@ -326,7 +333,9 @@ extension SpecField {
         return text
     }
 
-    /// An image by its name; two of the same name are told apart by what they are pinned to.
+    /// Formats an image by name.
+    ///
+    /// The digest distinguishes images that have the same name.
     private static func part(ofImage image: String) -> Part {
         guard let at = image.firstIndex(of: "@") else { return Part(text: image) }
         let digest = image[image.index(after: at)...].drop { $0 != ":" }.dropFirst()
@@ -359,7 +368,7 @@ extension SpecField {
         if let size = size(mount.tmpfsSizeBytes) { details.append("size \(size)") }
         if mount.tmpfsMode != 0 { details.append("mode 0\(String(mount.tmpfsMode, radix: 8))") }
         details += mount.tmpfsOptions.map { $0.joined(separator: "=") }
-        // Managers take a block of options with nothing in it for another mount.
+        // Managers treat a mount with an empty options block as a different mount.
         if details.isEmpty, !mount.blocks.isEmpty { details.append("empty options") }
         return Part(
             key: mount.target,
@@ -368,7 +377,7 @@ extension SpecField {
         )
     }
 
-    /// A secret or config by the file that it is in the containers.
+    /// Formats a secret or config, keyed by its target file in the container.
     private static func file(_ name: String, _ id: String, _ file: FileTarget?) -> Part {
         guard let file else { return Part(key: "", text: name, detail: id) }
         let mode = String(file.mode, radix: 8)

@@ -1,6 +1,6 @@
 package import Basics
 
-/// Services with what they use, apart from the cluster that they run on.
+/// The specs of a stack's services, networks and configs, independent of any cluster.
 package struct StackSpecs: Hashable, Sendable {
     package var name: String
     package var services: [ServiceSpec] = []

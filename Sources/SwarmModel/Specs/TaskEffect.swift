@@ -1,17 +1,17 @@
-/// What a change of a service's spec does to its tasks.
+/// The effect of a service spec change on the service's tasks.
 ///
 /// - Source: UPD-2, UPD-4, UPD-5.
 package enum TaskEffect: Hashable, Sendable {
-    /// They run on.
+    /// The tasks keep running.
     case none
-    /// Only those leave that are now in a wrong place.
+    /// Only the tasks whose nodes no longer match the placement are replaced.
     case misplaced
-    /// A rolling update replaces them all.
+    /// A rolling update replaces all tasks.
     case replaced
 }
 
 extension TaskSpec {
-    /// What becomes of tasks that were made of this spec when their service wants another one.
+    /// Returns the effect on tasks created from this spec when the service changes to `wanted`.
     package func effect(of wanted: TaskSpec) -> TaskEffect {
         if isSame(as: wanted) { return .none }
         var moved = self
@@ -23,7 +23,7 @@ extension TaskSpec {
 }
 
 extension ServiceSpec {
-    /// What becomes of the service's tasks when it gets another spec.
+    /// Returns the effect on the service's tasks when its spec changes to `wanted`.
     package func effect(of wanted: ServiceSpec) -> TaskEffect {
         let effect = task.effect(of: wanted.task)
         return effect == .none && endpoint != wanted.endpoint ? .replaced : effect

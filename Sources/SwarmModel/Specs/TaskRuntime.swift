@@ -1,19 +1,19 @@
-/// What kind of thing a task runs.
+/// The kind of workload that a task runs.
 ///
 /// - Source: VAL-14, VAL-16.
 package enum TaskRuntime: Hashable, Sendable {
     /// The container that the spec describes.
     case container
-    /// A plugin of the engine; the managers know it as a generic runtime.
+    /// An engine plugin, which the managers treat as a generic runtime.
     case plugin(PluginSpec)
-    /// The network side of a container that the swarm did not start (ALC-26).
+    /// The network attachment of a standalone container (ALC-26).
     case attachment(container: String)
-    /// Something that only the node's engine understands.
+    /// A runtime that only the node's engine interprets.
     case generic(GenericRuntime)
-    /// The client gave none.
+    /// The client specified no runtime.
     case missing
 
-    /// The word that lists are filtered by.
+    /// The name that list filters match.
     package var word: String {
         switch self {
         case .container: "container"
@@ -25,7 +25,7 @@ package enum TaskRuntime: Hashable, Sendable {
     }
 }
 
-/// A plugin for the engines of all nodes.
+/// A plugin to install on the engines of all nodes.
 package struct PluginSpec: Hashable, Sendable {
     package var name: String
     package var remote: String
@@ -45,10 +45,10 @@ package struct PluginSpec: Hashable, Sendable {
     }
 }
 
-/// A runtime that the managers pass on without understanding it.
+/// A runtime that is opaque to the managers.
 package struct GenericRuntime: Hashable, Codable, Sendable {
     package var kind: String
-    /// `nil` = none was given.
+    /// `nil` if the client sent no payload.
     package var payload: Payload?
 
     package struct Payload: Hashable, Codable, Sendable {

@@ -1,17 +1,19 @@
 package import Basics
 
-/// What one task runs, and under which conditions.
+/// The template of a task: its workload, resources, restart policy and placement.
 package struct TaskSpec: Hashable, Sendable {
     package var runtime: TaskRuntime
     /// Empty for runtimes other than ``TaskRuntime/container``.
     package var container: ContainerSpec
     package var resources: ResourceRequirements
-    /// `nil` = condition any, delay 5 s, no limit of attempts.
+    /// Defaults to condition `any`, a 5-second delay and unlimited attempts.
     package var restart: RestartPolicy?
     package var placement: Placement
     package var networks: [NetworkAttachmentSpec]
     package var logDriver: DriverSpec?
-    /// A counter; another number makes every task dirty (UPD-6).
+    /// A counter.
+    ///
+    /// Changing it makes every task dirty (UPD-6).
     package var forceUpdate: UInt64
     package var emptyBlocks = EmptyBlocks()
 
@@ -36,7 +38,7 @@ package struct TaskSpec: Hashable, Sendable {
     }
 }
 
-/// When a task that ended is replaced, and how often.
+/// Controls when and how often a task that has ended is replaced.
 package struct RestartPolicy: Hashable, Sendable {
     package enum Condition: String, Hashable, Codable, Sendable, CaseIterable {
         case none
@@ -45,11 +47,13 @@ package struct RestartPolicy: Hashable, Sendable {
     }
 
     package var condition: Condition
-    /// `nil` = 5 s; zero is respected.
+    /// Defaults to 5 seconds.
+    ///
+    /// Zero means no delay.
     package var delay: Duration?
-    /// 0 = unlimited.
+    /// 0 means unlimited.
     package var maxAttempts: UInt64
-    /// `nil` or zero = all attempts count.
+    /// If `nil` or zero, all attempts count.
     package var window: Duration?
 
     package init(
@@ -64,18 +68,18 @@ package struct RestartPolicy: Hashable, Sendable {
         self.window = window
     }
 
-    /// The delay when none is given.
+    /// The default restart delay.
     package static let standardDelay = Duration.seconds(5)
     package var effectiveDelay: Duration { delay ?? Self.standardDelay }
 }
 
-/// Where tasks may and should go.
+/// The placement constraints and preferences of tasks.
 package struct Placement: Hashable, Sendable {
     package var constraints: [String]
     /// Spread descriptors in order of nesting, such as `node.labels.zone`.
     package var preferences: [String]
     package var platforms: [Platform]
-    /// 0 = no limit.
+    /// 0 means unlimited.
     package var maxReplicas: UInt64
 
     package init(
@@ -91,7 +95,7 @@ package struct Placement: Hashable, Sendable {
     }
 }
 
-/// A network a task joins, by id, with names under which it is known there.
+/// A network that a task joins, with the task's aliases on that network.
 package struct NetworkAttachmentSpec: Hashable, Sendable {
     package var target: NetworkID
     package var aliases: [String]
@@ -104,7 +108,7 @@ package struct NetworkAttachmentSpec: Hashable, Sendable {
     }
 }
 
-/// A driver by name with its options.
+/// A driver name with its options.
 package struct DriverSpec: Hashable, Sendable {
     package var name: String
     package var options: [String: String]

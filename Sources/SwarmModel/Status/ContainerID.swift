@@ -1,8 +1,8 @@
 package import Basics
 
-/// Sixty-four hexadecimal digits that name a container.
+/// A container ID of 64 hexadecimal digits.
 package struct ContainerID: Hashable, Comparable, Sendable, LosslessStringConvertible {
-    // Four fields, since an array would be one more object for every task.
+    // Four fields instead of an array, which would cost an allocation for every task.
     private let first: UInt64
     private let second: UInt64
     private let third: UInt64
@@ -46,11 +46,11 @@ package struct ContainerID: Hashable, Comparable, Sendable, LosslessStringConver
         }.joined()
     }
 
-    /// The first twelve digits, as lists show them.
+    /// The first twelve digits, as shown in lists.
     package var short: String { String(description.prefix(12)) }
 }
 
-/// Saved as a list of its four words.
+/// Encoded as an array of four 64-bit words.
 extension ContainerID: Codable {
     private enum CodingKeys: CodingKey {
         case words
@@ -62,7 +62,7 @@ extension ContainerID: Codable {
             throw DecodingError.dataCorruptedError(
                 forKey: .words,
                 in: fields,
-                debugDescription: "a container's id has four words"
+                debugDescription: "a container ID must have four 64-bit words"
             )
         }
         self = id

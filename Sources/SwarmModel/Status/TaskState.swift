@@ -1,6 +1,6 @@
-/// How far a task has come, or how far it is wanted to come.
+/// The observed or desired state of a task.
 ///
-/// The numbers are compared: past ``running`` means finished.
+/// States are ordered by raw value. Any state after ``running`` means that the task has ended.
 ///
 /// - Source: LIF-1, LIF-9.
 package enum TaskState: Int16, Hashable, Comparable, Codable, Sendable, CaseIterable {
@@ -19,13 +19,14 @@ package enum TaskState: Int16, Hashable, Comparable, Codable, Sendable, CaseIter
     case remove = 800
     case orphaned = 832
 
-    // All four, because the other three would else be found at run time, for every task.
+    // All four operators are defined because the default versions are resolved at run time, for
+    // every task.
     package static func < (lhs: Self, rhs: Self) -> Bool { lhs.rawValue < rhs.rawValue }
     package static func <= (lhs: Self, rhs: Self) -> Bool { lhs.rawValue <= rhs.rawValue }
     package static func > (lhs: Self, rhs: Self) -> Bool { lhs.rawValue > rhs.rawValue }
     package static func >= (lhs: Self, rhs: Self) -> Bool { lhs.rawValue >= rhs.rawValue }
 
-    /// The word of the Engine API.
+    /// The name of the state in the Engine API.
     package var word: String {
         switch self {
         case .new: "new"
@@ -45,7 +46,7 @@ package enum TaskState: Int16, Hashable, Comparable, Codable, Sendable, CaseIter
         }
     }
 
-    /// The state of that word; `nil` for an unknown word.
+    /// Parses an Engine API state name, or returns `nil` if it is unknown.
     package init?(word: String) {
         guard let state = Self.allCases.first(where: { $0.word == word }) else { return nil }
         self = state

@@ -1,17 +1,17 @@
 package import Basics
 
-/// What was last observed of a task.
+/// The last observed status of a task.
 package struct TaskStatus: Hashable, Codable, Sendable {
-    // In an order that leaves few gaps in memory; the state first, as it is asked for most.
+    // The fields are ordered to minimize padding. The state is first because it is read most often.
 
     package var state: TaskState
     /// When the state was entered, by the reporter's clock.
     package var timestamp: Moment
-    /// When a manager took the report over; `nil` before the first report.
+    /// When a manager applied the report, or `nil` before the first report.
     @CompactMoment package var appliedAt: Moment?
     package var message: String
     package var error: String
-    /// Host-mode ports that are really bound (AGT-31).
+    /// The host-mode ports that are actually bound (AGT-31).
     package var hostPorts: [PortConfig]
     package var container: ContainerStatus?
 
@@ -47,21 +47,25 @@ package struct ContainerStatus: Hashable, Codable, Sendable {
     }
 }
 
-/// When a task entered the states that an operator watches; absent until it does.
+/// The times at which a task entered its main states.
 ///
-/// The bars of the rollout screen are cut from these.
+/// Each is `nil` until then.
+///
+/// The rollout screen draws its bars from these times.
 package struct TaskMilestones: Hashable, Codable, Sendable {
     package var created: Moment
     @CompactMoment package var assigned: Moment?
     @CompactMoment package var preparing: Moment?
     @CompactMoment package var starting: Moment?
     @CompactMoment package var running: Moment?
-    /// The first state past running.
+    /// When the task entered its first state after `running`.
     @CompactMoment package var ended: Moment?
 
     package init(created: Moment) { self.created = created }
 
-    /// Notes that `state` was entered; states that are skipped stay absent.
+    /// Records that `state` was entered.
+    ///
+    /// Skipped states stay `nil`.
     package mutating func record(_ state: TaskState, at moment: Moment) {
         switch state {
         case .new, .pending, .accepted, .ready: break
@@ -73,7 +77,8 @@ package struct TaskMilestones: Hashable, Codable, Sendable {
         }
     }
 
-    /// Keeps what an earlier look at the same task saw: an engine tells the newest state only.
+    /// Keeps the times from an earlier observation, because an engine reports only the latest
+    /// state.
     package mutating func keep(_ earlier: TaskMilestones) {
         assigned = earlier.assigned ?? assigned
         preparing = earlier.preparing ?? preparing

@@ -2,15 +2,15 @@ import Basics
 package import GoTemplate
 
 extension ContainerSpec {
-    /// Whether anything in it is a template.
+    /// Whether any field contains a template.
     package var hasTemplates: Bool {
         environment.contains { $0.contains("{{") } || hostname.contains("{{")
             || mounts.contains(where: \.hasTemplates)
     }
 
-    /// The container with its templates expanded: environment, mounts and host name.
+    /// Expands the templates in the environment, mounts and hostname.
     ///
-    /// - Throws: The first fault, with the words of the swarm around Go's.
+    /// - Throws: The first error, as Go's message wrapped in Swarm's context.
     /// - Source: LIF-52.
     package func expanded(_ context: TaskContext) throws(TemplateError) -> ContainerSpec {
         guard hasTemplates else { return self }
@@ -83,7 +83,9 @@ extension [String: String] {
 }
 
 extension String {
-    /// `KEY=value` with the value expanded; the key never is.
+    /// Expands the value of `KEY=value`.
+    ///
+    /// The key is never expanded.
     fileprivate func expandedEntry(_ context: TaskContext) throws(TemplateError) -> String {
         guard let mark = firstIndex(of: "="), contains("{{") else { return self }
         let value = String(self[index(after: mark)...])
@@ -95,7 +97,7 @@ extension String {
     }
 }
 
-/// Puts words before a fault's own.
+/// Runs `body` and prefixes any error with context.
 private func wrapping<Value>(
     _ words: @autoclosure () -> String,
     _ body: () throws(TemplateError) -> Value

@@ -1,10 +1,10 @@
 package import Basics
 package import GoTemplate
 
-/// The data of a secret or config that is a template itself.
+/// Expands the data of a templated secret or config.
 ///
-/// Besides what every template can do, it may call `env`, `secret` and `config`, which give what
-/// the task's own container has: a variable as it was written, a file by its target's name.
+/// In addition to the standard functions, the template can call `env`, `secret` and `config`. They
+/// return an unexpanded variable of the task's container, or one of its files by target name.
 ///
 /// - Source: LIF-52.
 package struct PayloadTemplate: Sendable {
@@ -13,13 +13,13 @@ package struct PayloadTemplate: Sendable {
     private let secret: @Sendable (SecretID) -> [UInt8]?
     private let config: @Sendable (ConfigID) -> [UInt8]?
 
-    /// Takes what the template may look at.
+    /// Creates an expander with the data that templates can access.
     ///
     /// - Parameters:
-    ///   - context: the task's own.
-    ///   - container: the task's container, not expanded.
-    ///   - secret: the data of a secret; `nil` = there is none.
-    ///   - config: the data of a config; `nil` = there is none.
+    ///   - context: The task's template context.
+    ///   - container: The task's unexpanded container spec.
+    ///   - secret: Returns the data of a secret, or `nil` if it does not exist.
+    ///   - config: Returns the data of a config, or `nil` if it does not exist.
     package init(
         context: TaskContext,
         container: ContainerSpec,
@@ -32,13 +32,13 @@ package struct PayloadTemplate: Sendable {
         self.config = config
     }
 
-    /// The data as the container sees it.
+    /// Returns the data as it appears in the container.
     ///
     /// - Parameters:
-    ///   - data: as it is kept.
-    ///   - templating: how it is expanded; `nil` = not at all.
-    /// - Returns: the bytes of the file.
-    /// - Throws: The fault, in Go's words.
+    ///   - data: The stored data.
+    ///   - templating: The template driver, or `nil` to leave the data unchanged.
+    /// - Returns: The contents of the file.
+    /// - Throws: The template error, with Go's message.
     package func expand(
         _ data: [UInt8],
         templating: DriverSpec?
@@ -67,7 +67,7 @@ package struct PayloadTemplate: Sendable {
         throw TemplateError("wrong type for value; expected string; got \(arguments[0].typeName)")
     }
 
-    /// The first variable of that name, as it was written; empty if there is none.
+    /// Returns the unexpanded value of the first variable with that name, or an empty string.
     private func variable(_ arguments: [TemplateValue]) throws(TemplateError) -> TemplateValue {
         let name = try argument(of: "env", arguments)
         let entry = container.environment.first { $0.hasPrefix(name + "=") }

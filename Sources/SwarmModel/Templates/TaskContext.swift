@@ -1,17 +1,17 @@
 import Basics
 package import GoTemplate
 
-/// What the templates of a task get to see.
+/// The data that is available to a task's templates.
 ///
 /// - Source: LIF-52.
 package struct TaskContext: Sendable {
     let value: TemplateValue
 
-    /// The context of a task on its node.
+    /// Creates the context of a task on its node.
     ///
     /// - Parameters:
-    ///   - task: the task.
-    ///   - node: the node's own description; `nil` while none is known.
+    ///   - task: The task.
+    ///   - node: The node's description, or `nil` if it is unknown.
     package init(_ task: SwarmTask, on node: NodeDescription?) {
         self.init(
             service: (task.serviceID.description, task.serviceName, task.serviceLabels),
@@ -84,7 +84,7 @@ package struct TaskContext: Sendable {
         )
     }
 
-    /// The stand-in by which the control API tries templates before there is a task.
+    /// The placeholder context with which the control API validates templates before a task exists.
     ///
     /// - Source: VAL-15.
     package static let dryRun = TaskContext(
@@ -99,9 +99,11 @@ package struct TaskContext: Sendable {
         task: ("", "taskname", "1")
     )
 
-    /// Expands one text; one without any `{{` is given back at once.
+    /// Expands a template.
     ///
-    /// - Throws: The template's fault, in Go's words.
+    /// Text without `{{` is returned unchanged.
+    ///
+    /// - Throws: The template error, with Go's message.
     package func expand(_ text: String) throws(TemplateError) -> String {
         guard text.utf8.count > 1, text.contains("{{") else { return text }
         return try GoTemplate(text).expand(value)

@@ -25,9 +25,11 @@ extension ConfigSpec: Codable {
     }
 }
 
-/// At rest, not on the wire: ``EngineSecret`` and ``EngineSecretRequest`` are for the wire.
+/// The storage format.
 ///
-/// Data that nobody sealed is refused: it must not reach a file.
+/// The API uses ``EngineSecret`` and ``EngineSecretRequest`` instead.
+///
+/// Encoding plaintext throws, because it must never be written to a file.
 extension SecretData: Codable {
     private enum CodingKeys: String, CodingKey {
         case sealed = "Sealed"
@@ -54,13 +56,16 @@ extension SecretData: Codable {
         case .plain:
             throw EncodingError.invalidValue(
                 "secret data",
-                .init(codingPath: encoder.codingPath, debugDescription: "the data is not sealed")
+                .init(
+                    codingPath: encoder.codingPath,
+                    debugDescription: "the secret data is not encrypted"
+                )
             )
         }
     }
 }
 
-/// Of an endpoint, the Engine API's form has everything.
+/// Endpoints are stored in the Engine API's format, which has all of their fields.
 extension Endpoint: Codable {
     private enum CodingKeys: String, CodingKey {
         case spec = "Spec"
@@ -68,7 +73,9 @@ extension Endpoint: Codable {
         case virtualIPs = "VirtualIPs"
     }
 
-    /// An endpoint spec that there is has a mode; an engine shows one that there is not as `{}`.
+    /// Detects whether a spec is present.
+    ///
+    /// A present spec has a mode, and an absent spec appears as `{}`.
     private struct Outline: Codable {
         var mode: String?
         enum CodingKeys: String, CodingKey { case mode = "Mode" }

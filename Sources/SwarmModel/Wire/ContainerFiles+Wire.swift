@@ -11,7 +11,7 @@ extension Mount: Codable {
         case tmpfsOptions = "TmpfsOptions"
     }
 
-    // `Consistency` and the other options of a bind are not here: no engine passes them on to a swarm
+    // Omits `Consistency` and the other bind options, because engines do not pass them to the swarm
     // (moby: daemon/cluster/convert/container.go, `containerToGRPC`).
     private struct BindOptions: Codable {
         var propagation: String?
@@ -49,7 +49,7 @@ extension Mount: Codable {
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         self.init(
-            // The first kind that managers know (swarmkit: `Mount_MountType`).
+            // The default is the first value of SwarmKit's `Mount_MountType`.
             kind: try fields.word(.kind, or: .bind) { "invalid MountType: \(goQuoted($0))" },
             source: try fields.value(.source, or: ""),
             target: try fields.value(.target, or: ""),

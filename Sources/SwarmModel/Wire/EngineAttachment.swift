@@ -1,8 +1,8 @@
 import Basics
 
-/// A network of a task with the task's addresses there.
+/// A task's attachment to a network, with its addresses.
 ///
-/// The network is the swarm's own object, which has another form than `GET /networks`.
+/// The network is Swarm's own object, whose format differs from that of `GET /networks`.
 struct EngineAttachment: Codable, Sendable {
     private let network: AttachedNetwork?
     private let addresses: [String]?
@@ -17,7 +17,7 @@ struct EngineAttachment: Codable, Sendable {
         self.addresses = addresses
     }
 
-    /// `nil` for a network without an identifier of the swarm.
+    /// `nil` if the network has no swarm ID.
     var attachment: NetworkAttachment? {
         network.flatMap { NetworkID($0.id) }
             .map { NetworkAttachment(network: $0, addresses: addresses ?? []) }
@@ -42,7 +42,7 @@ private struct AttachedNetwork: Codable, Sendable {
         self.network = network
     }
 
-    /// Only the identifier is read: the network itself is known from elsewhere.
+    /// Decodes only the ID, because networks are loaded separately.
     init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         id = try fields.value(.id, or: "")

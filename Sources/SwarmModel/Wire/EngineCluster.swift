@@ -1,6 +1,6 @@
 package import Basics
 
-/// The swarm itself as `GET /swarm` has it, without join tokens.
+/// The swarm in the format of `GET /swarm`, without join tokens.
 package struct EngineCluster: Codable, Sendable {
     package let id: ClusterID
     private let meta: EngineMeta
@@ -30,7 +30,7 @@ package struct EngineCluster: Codable, Sendable {
         dataPathPort = cluster.spec.dataPathPort
     }
 
-    /// The cluster, its times counted from `epoch`.
+    /// Converts to the model, with times relative to `epoch`.
     package func cluster(epoch: WallTime) -> Cluster {
         var cluster = Cluster(id: id, spec: spec.merged(into: ClusterSpec()))
         cluster.spec.defaultAddressPool = addressPool ?? cluster.spec.defaultAddressPool
@@ -49,7 +49,7 @@ package struct EngineCluster: Codable, Sendable {
         addressPool = try fields.decodeIfPresent([String].self, forKey: .addressPool)
         subnetSize = try fields.decodeIfPresent(Int.self, forKey: .subnetSize)
         dataPathPort = try fields.decodeIfPresent(UInt32.self, forKey: .dataPathPort)
-        // Nobody asks whom another cluster's nodes trust.
+        // skep does not use the TLS info of other clusters.
         tls = nil
     }
 
@@ -66,9 +66,9 @@ package struct EngineCluster: Codable, Sendable {
     }
 }
 
-/// The swarm's spec as `GET /swarm` and `POST /swarm/update` have it.
+/// The cluster spec in the format of `GET /swarm` and `POST /swarm/update`.
 ///
-/// What the core keeps is read; the rest is written with the engine's defaults.
+/// Only the fields that the core stores are read. The rest are written with the engine's defaults.
 package struct EngineClusterSpec: Codable, Sendable {
     private var name: String?
     private var labels: [String: String]?
@@ -156,8 +156,9 @@ package struct EngineClusterSpec: Codable, Sendable {
         encryption = Encryption(locksManagers: spec.locksManagers)
     }
 
-    /// Puts what was sent in the place of what `stored` has; what is absent becomes zero, as in the
-    /// engine (API-7).
+    /// Replaces the fields of `stored` with the request's.
+    ///
+    /// Absent fields become zero, as in the engine (API-7).
     package func merged(into stored: ClusterSpec) -> ClusterSpec {
         var merged = stored
         merged.name = name ?? stored.name
@@ -170,7 +171,7 @@ package struct EngineClusterSpec: Codable, Sendable {
         merged.raft.keepOldSnapshots = raft?.keepOldSnapshots ?? 0
         merged.raft.slowFollowerEntries = raft?.slowFollowerEntries ?? 0
         merged.certificateRotations = certificates?.rotations ?? 0
-        // The engine passes on an expiry only if there is one.
+        // The engine passes on the expiry only if it is set.
         if let expiry = certificates?.expiry, expiry != 0 {
             merged.certificateExpiry = Moment(nanoseconds: expiry)
         }

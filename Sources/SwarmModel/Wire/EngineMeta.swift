@@ -1,8 +1,8 @@
 package import Basics
 
-/// A time as the Engine API writes it: RFC 3339 with nanoseconds.
+/// A timestamp in the Engine API's format: RFC 3339 with nanoseconds.
 package struct EngineTime: Hashable, Codable, Sendable {
-    /// `nil` for the zero time, which stands for never.
+    /// `nil` for the zero time, which means unset.
     package var wallTime: WallTime?
 
     package init(_ moment: Moment, epoch: WallTime) { wallTime = epoch + (moment - .zero) }

@@ -1,8 +1,8 @@
 package import Basics
 
-/// A network as `GET /networks` has it.
+/// A network in the format of `GET /networks`.
 package struct EngineNetwork: Codable, Sendable {
-    /// 25 characters for a network of the swarm, 64 for one of the engine's own.
+    /// 25 characters for a swarm network, or 64 for a local network.
     package let id: String
     private let createdAt: EngineTime?
     /// `swarm` or `local`.
@@ -43,7 +43,7 @@ package struct EngineNetwork: Codable, Sendable {
         options = Self.driverState(of: network)
     }
 
-    /// The driver's options as allocated: those of the spec, and the VXLAN identifier.
+    /// The allocated driver options: those of the spec plus the VXLAN ID.
     static func driverState(of network: Network) -> [String: String] {
         var options = network.spec.driver.options
         if let vxlan = network.vxlanID { options[vxlanOption] = "\(vxlan)" }
@@ -52,9 +52,11 @@ package struct EngineNetwork: Codable, Sendable {
 
     private static let vxlanOption = "com.docker.network.driver.overlay.vxlanid_list"
 
-    /// The network, its times counted from `epoch`; `nil` for one that is not the swarm's.
+    /// Converts to the model, with times relative to `epoch`.
     ///
-    /// The list does not tell what was asked for from what was allocated: the spec gets all.
+    /// Returns `nil` for a local network.
+    ///
+    /// The API does not distinguish requested from allocated values, so the spec gets both.
     package func network(epoch: WallTime) -> Network? {
         guard let id = NetworkID(id) else { return nil }
         var network = Network(
@@ -100,7 +102,7 @@ package struct EngineNetwork: Codable, Sendable {
         try fields.encode(false, forKey: .configOnly)
         try fields.encodeNil(forKey: .containers)
         try fields.encode(options, forKey: .options)
-        // The engine makes the ingress network with labels, though there are none.
+        // The engine creates the ingress network with an empty label map instead of null.
         if spec.labels.isEmpty, !spec.ingress {
             try fields.encodeNil(forKey: .labels)
         } else {

@@ -1,6 +1,6 @@
 package import Basics
 
-/// A node as `GET /nodes` has it.
+/// A node in the format of `GET /nodes`.
 package struct EngineNode: Codable, Sendable {
     package let id: NodeID
     private let meta: EngineMeta
@@ -19,9 +19,9 @@ package struct EngineNode: Codable, Sendable {
     }
 
     /// - Parameters:
-    ///   - node: the node.
-    ///   - epoch: the wall time of ``Moment/zero``.
-    ///   - tls: whom it trusts, which its description tells, too.
+    ///   - node: The node.
+    ///   - epoch: The wall-clock time of ``Moment/zero``.
+    ///   - tls: The TLS info to include in the node's description.
     package init(_ node: Node, epoch: WallTime, tls: EngineTLSInfo? = nil) {
         self.tls = tls
         id = node.id
@@ -32,9 +32,9 @@ package struct EngineNode: Codable, Sendable {
         manager = node.manager
     }
 
-    /// The node, its times counted from `epoch`.
+    /// Converts to the model, with times relative to `epoch`.
     ///
-    /// An engine does not tell the role a node has; it is read off the manager's status.
+    /// The API does not return a node's current role, so it is inferred from the manager status.
     package func node(epoch: WallTime) -> Node {
         var node = Node(
             id: id,
@@ -73,7 +73,7 @@ package struct EngineNode: Codable, Sendable {
     }
 }
 
-/// A node's description with what the swarm adds to it.
+/// A node's description with the TLS info that Swarm adds.
 private struct TrustingDescription: Encodable {
     let description: NodeDescription
     let tls: EngineTLSInfo?

@@ -1,6 +1,6 @@
 package import Basics
 
-/// A secret as `GET /secrets` has it: without its data.
+/// A secret in the format of `GET /secrets`, without its data.
 package struct EngineSecret: Codable, Sendable {
     package let id: SecretID
     private let meta: EngineMeta
@@ -35,7 +35,9 @@ package struct EngineSecret: Codable, Sendable {
         )
     }
 
-    /// The secret, its times counted from `epoch`; an engine withholds the data.
+    /// Converts to the model, with times relative to `epoch`.
+    ///
+    /// An engine never returns the data.
     package func secret(epoch: WallTime) -> Secret {
         let spec = SecretSpec(
             name: spec.name,
@@ -64,7 +66,7 @@ package struct EngineSecret: Codable, Sendable {
     }
 }
 
-/// The body of `POST /secrets/create`, the one place where a secret's data goes over the wire.
+/// The body of `POST /secrets/create`, the only request that carries a secret's data.
 package struct EngineSecretRequest: Codable, Sendable {
     package let name: String
     package let labels: [String: String]
@@ -104,7 +106,7 @@ package struct EngineSecretRequest: Codable, Sendable {
         try fields.encodeIfPresent(templating, forKey: .templating)
     }
 
-    /// The spec as a session takes it.
+    /// The spec to pass to a session.
     package var spec: SecretSpec {
         SecretSpec(
             name: name,
@@ -116,7 +118,7 @@ package struct EngineSecretRequest: Codable, Sendable {
     }
 }
 
-/// A config as `GET /configs` has it.
+/// A config in the format of `GET /configs`.
 package struct EngineConfig: Codable, Sendable {
     package let id: ConfigID
     private let meta: EngineMeta
@@ -133,7 +135,7 @@ package struct EngineConfig: Codable, Sendable {
         spec = config.spec
     }
 
-    /// The config, its times counted from `epoch`.
+    /// Converts to the model, with times relative to `epoch`.
     package func config(epoch: WallTime) -> Config {
         var config = Config(id: id, spec: spec)
         config.meta = meta.meta(epoch: epoch)

@@ -1,6 +1,6 @@
 package import Basics
 
-/// A service as `GET /services` has it.
+/// A service in the format of `GET /services`.
 package struct EngineService: Codable, Sendable {
     package let id: ServiceID
     private let meta: EngineMeta
@@ -8,7 +8,7 @@ package struct EngineService: Codable, Sendable {
     private let previousSpec: ServiceSpec?
     private let endpoint: Endpoint?
     private let updateStatus: EngineUpdateStatus?
-    /// Only where it was asked for with `status=true`.
+    /// Present only if requested with `status=true`.
     package var counts: EngineServiceCounts?
     private let jobStatus: EngineJobStatus?
 
@@ -33,9 +33,9 @@ package struct EngineService: Codable, Sendable {
         self.counts = counts
     }
 
-    /// The service, its times counted from `epoch`.
+    /// Converts to the model, with times relative to `epoch`.
     ///
-    /// An engine does not tell its spec versions.
+    /// The API does not return spec versions.
     package func service(epoch: WallTime) -> Service {
         var service = Service(id: id, spec: spec, specVersion: nil)
         service.meta = meta.meta(epoch: epoch)
@@ -52,7 +52,7 @@ package struct EngineService: Codable, Sendable {
         meta = try EngineMeta(from: decoder)
         spec = try fields.decode(ServiceSpec.self, forKey: .spec)
         previousSpec = try fields.decodeIfPresent(ServiceSpec.self, forKey: .previousSpec)
-        // An empty one until something is allocated (API-7).
+        // The endpoint is empty until something is allocated (API-7).
         let found = try fields.decodeIfPresent(Endpoint.self, forKey: .endpoint)
         endpoint = found == Endpoint(spec: nil) ? nil : found
         updateStatus = try fields.decodeIfPresent(EngineUpdateStatus.self, forKey: .updateStatus)
@@ -73,7 +73,7 @@ package struct EngineService: Codable, Sendable {
     }
 }
 
-/// `ServiceStatus` of a list: how many tasks run, should run and have completed.
+/// The `ServiceStatus` in a service list: the running, desired and completed task counts.
 package struct EngineServiceCounts: Hashable, Codable, Sendable {
     package var running: UInt64
     package var desired: UInt64
@@ -119,8 +119,8 @@ private struct EngineUpdateStatus: Codable, Sendable {
         message = status.message.isEmpty ? nil : status.message
     }
 
-    /// `nil` for the empty status that some engines send before the first update, and for a state
-    /// that skep does not know.
+    /// Returns `nil` for an unknown state, and for the empty status that some engines send before
+    /// the first update.
     func status(epoch: WallTime) -> UpdateStatus? {
         guard let state = word.flatMap({ UpdateStatus.State(rawValue: $0) }) else { return nil }
         return UpdateStatus(
@@ -154,7 +154,7 @@ private struct EngineJobStatus: Codable, Sendable {
     }
 }
 
-/// `JobIteration`: its index is left out when it is 0.
+/// A `JobIteration`, whose index is omitted when it is 0.
 struct EngineIteration: Codable, Sendable {
     let index: UInt64?
     init(_ index: UInt64) { self.index = index == 0 ? nil : index }

@@ -1,10 +1,10 @@
-/// `TLSInfo`: whom nodes trust, as `GET /swarm` has it, and each node's description.
+/// The `TLSInfo` in `GET /swarm` and in node descriptions: the root CA that nodes trust.
 package struct EngineTLSInfo: Hashable, Encodable, Sendable {
-    /// The root's certificate, in PEM.
+    /// The root CA certificate, in PEM.
     package var trustRoot: String
-    /// The root's name in DER, as base 64.
+    /// The subject of the root CA, as Base64-encoded DER.
     package var issuerSubject: String
-    /// The root's public key in DER, as base 64.
+    /// The public key of the root CA, as Base64-encoded DER.
     package var issuerPublicKey: String
 
     private enum CodingKeys: String, CodingKey {

@@ -1,6 +1,6 @@
 package import Basics
 
-/// A task as `GET /tasks` has it.
+/// A task in the format of `GET /tasks`.
 package struct EngineTask: Codable, Sendable {
     package let id: TaskID
     private let meta: EngineMeta
@@ -28,12 +28,12 @@ package struct EngineTask: Codable, Sendable {
         case jobIteration = "JobIteration"
     }
 
-    /// Takes a task with the networks it is attached to.
+    /// Converts a task and the networks that it is attached to.
     ///
     /// - Parameters:
-    ///   - task: the task.
-    ///   - epoch: the wall time of ``Moment/zero``.
-    ///   - network: finds a network; one that is gone is left out.
+    ///   - task: The task.
+    ///   - epoch: The wall-clock time of ``Moment/zero``.
+    ///   - network: Looks up a network. Networks that no longer exist are omitted.
     package init(_ task: SwarmTask, epoch: WallTime, network: (NetworkID) -> Network?) {
         id = task.id
         meta = EngineMeta(task.meta, epoch: epoch)
@@ -52,16 +52,18 @@ package struct EngineTask: Codable, Sendable {
         jobIteration = task.jobIteration.map { EngineIteration($0) }
     }
 
-    /// The spec as a value that many tasks may share.
+    /// The task's spec, which callers can share between tasks.
     package var taskSpec: TaskSpec { spec?.value ?? TaskSpec() }
 
-    /// The task; the service's name is what the engine does not tell with it.
+    /// Converts to the model.
+    ///
+    /// The caller supplies the service name, which the API omits.
     ///
     /// - Parameters:
-    ///   - epoch: the wall time of ``Moment/zero``.
-    ///   - serviceName: the name of the service with ``serviceID``.
-    ///   - spec: ``taskSpec``, or an equal value that other tasks share already.
-    /// - Returns: `nil` for a task of no service.
+    ///   - epoch: The wall-clock time of ``Moment/zero``.
+    ///   - serviceName: The name of the service with ``serviceID``.
+    ///   - spec: ``taskSpec``, or an equal value that other tasks already share.
+    /// - Returns: The task, or `nil` if it belongs to no service.
     package func task(
         epoch: WallTime,
         serviceName: String,
@@ -118,7 +120,8 @@ package struct EngineTask: Codable, Sendable {
         enum CodingKeys: String, CodingKey { case container = "ContainerSpec" }
     }
 
-    /// A task has its state to tell, whatever its service's spec says that skep does not know.
+    /// Decodes the spec, or only its image if that fails, so that the task's state is still
+    /// available.
     private static func spec(_ fields: KeyedDecodingContainer<CodingKeys>) -> TaskSpec? {
         if let spec = try? fields.decodeIfPresent(TaskSpec.self, forKey: .spec) { return spec }
         let outline = try? fields.decodeIfPresent(SpecOutline.self, forKey: .spec)
@@ -171,7 +174,7 @@ private struct EngineTaskStatus: Codable, Sendable {
         let known = status.container.map {
             EngineContainerStatus(id: $0.id.description, pid: $0.pid, exitCode: $0.exitCode)
         }
-        // An agent that could not make a container reports an empty one.
+        // An agent that could not create a container reports an empty container status.
         let none = EngineContainerStatus(id: "", pid: 0, exitCode: 0)
         container = known ?? (status.state == .rejected ? none : nil)
         ports = EnginePortStatus(status.hostPorts)
@@ -190,7 +193,7 @@ private struct EngineTaskStatus: Codable, Sendable {
 }
 
 private struct EngineContainerStatus: Codable, Sendable {
-    /// Empty while the container does not exist, as with a rejected task.
+    /// Empty if the container does not exist, as for a rejected task.
     let id: String?
     let pid: Int32?
     let exitCode: Int32?
@@ -207,9 +210,9 @@ private struct EngineContainerStatus: Codable, Sendable {
     }
 }
 
-/// `PortStatus`, which is always there.
+/// The `PortStatus` of a task, which is always present.
 ///
-/// Engines list a port once for each of the internet's families.
+/// Engines list each port twice, for IPv4 and IPv6.
 private struct EnginePortStatus: Codable, Sendable {
     private let ports: [PortConfig]?
     private enum CodingKeys: String, CodingKey { case ports = "Ports" }

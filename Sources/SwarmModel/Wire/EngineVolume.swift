@@ -1,6 +1,6 @@
 package import Basics
 
-/// A volume as `GET /volumes` has it.
+/// A volume in the format of `GET /volumes`.
 package struct EngineVolume: Encodable, Sendable {
     private let volume: Volume
     private let createdAt: EngineTime

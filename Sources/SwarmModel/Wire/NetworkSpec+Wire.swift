@@ -1,6 +1,8 @@
 import Basics
 
-/// The form of `POST /networks/create`; what the core does not keep is neither read nor written.
+/// The format of `POST /networks/create`.
+///
+/// Fields that the core does not store are ignored.
 extension NetworkSpec: Codable {
     private enum CodingKeys: String, CodingKey {
         case name = "Name"
@@ -68,10 +70,10 @@ extension Subnet: Codable {
     }
 }
 
-/// `IPAM` of a network as the network endpoints have it.
+/// The `IPAM` block of a network, in the format of the network endpoints.
 struct AddressManagement: Hashable, Codable {
     var subnets: [Subnet] = []
-    /// Empty for networks whose addresses each node hands out alone.
+    /// Empty for networks whose addresses each node allocates locally.
     var driver = Self.standard
     var options: [String: String] = [:]
 
@@ -83,7 +85,7 @@ struct AddressManagement: Hashable, Codable {
         options = driver?.options ?? [:]
     }
 
-    /// The driver, unless it is the swarm's own.
+    /// The IPAM driver, or `nil` if it is the default driver.
     var givenDriver: DriverSpec? {
         let isStandard = (driver.isEmpty || driver == Self.standard) && options.isEmpty
         return isStandard ? nil : DriverSpec(name: driver, options: options)

@@ -1,22 +1,22 @@
 import Basics
 
-// The Engine API leaves out what is empty, and takes absent, null and empty for the same. These
-// few calls say so field by field.
+// The Engine API omits empty fields and treats absent, null and empty alike. These helpers apply
+// that rule per field.
 
 extension KeyedDecodingContainer {
-    /// The value; `fallback` where it is absent or null.
+    /// Decodes a value, or returns `fallback` if it is absent or null.
     package func value<Value: Decodable>(_ key: Key, or fallback: Value) throws -> Value {
         try decodeIfPresent(Value.self, forKey: key) ?? fallback
     }
 
-    /// Whether the field is there and not null.
+    /// Whether the field is present and not null.
     package func has(_ key: Key) -> Bool {
         contains(key) && (try? decodeNil(forKey: key)) == false
     }
 
-    /// The word as a case of an enumeration; `fallback` for one that skep does not know, and for none.
+    /// Decodes an enum value, or returns `fallback` if it is absent or unknown.
     ///
-    /// For what engines tell, not for what they are asked to do.
+    /// Use this for engine responses, not for requests.
     package func word<Word: RawRepresentable<String>>(
         _ key: Key,
         or fallback: Word
@@ -24,14 +24,14 @@ extension KeyedDecodingContainer {
         Word(rawValue: try value(key, or: "")) ?? fallback
     }
 
-    /// The word as a case of an enumeration; an unknown one is refused as the engine does.
+    /// Decodes an enum value, and rejects an unknown value as the engine does.
     ///
     /// - Parameters:
-    ///   - key: the field.
-    ///   - fallback: for a field that is absent, null or empty.
-    ///   - refusal: the engine's words about an unknown word.
-    /// - Returns: the case.
-    /// - Throws: An ``EngineError`` with status 400 for an unknown word.
+    ///   - key: The field.
+    ///   - fallback: The result for an absent, null or empty field.
+    ///   - refusal: Returns the engine's error message for an unknown value.
+    /// - Returns: The enum value.
+    /// - Throws: An ``EngineError`` with status 400 for an unknown value.
     /// - Source: OBJ-43.
     package func word<Word: RawRepresentable<String>>(
         _ key: Key,
@@ -44,24 +44,26 @@ extension KeyedDecodingContainer {
         throw EngineError(status: 400, message: refusal(text))
     }
 
-    /// A number of nanoseconds as a duration; `nil` where it is absent or null.
+    /// Decodes nanoseconds as a duration, or returns `nil` if the field is absent or null.
     package func duration(_ key: Key) throws -> Duration? {
         try decodeIfPresent(Int64.self, forKey: key).map { .nanoseconds($0) }
     }
 
-    /// Base-64 text as bytes; none where it is absent or null.
+    /// Decodes Base64 text.
+    ///
+    /// An absent or null field has no bytes.
     package func bytes(_ key: Key) throws -> [UInt8] {
         if let bytes = Base64.decode(try value(key, or: "")) { return bytes }
         throw DecodingError.dataCorruptedError(
             forKey: key,
             in: self,
-            debugDescription: "not base 64"
+            debugDescription: "invalid base64 data"
         )
     }
 }
 
 extension KeyedEncodingContainer {
-    /// Writes a text, list or map unless it is empty.
+    /// Writes a string, list or map unless it is empty.
     package mutating func put<Value: Encodable & Collection>(_ value: Value, _ key: Key) throws {
         if !value.isEmpty { try encode(value, forKey: key) }
     }
@@ -79,7 +81,9 @@ extension KeyedEncodingContainer {
         if value { try encode(value, forKey: key) }
     }
 
-    /// Writes a value unless it equals `nothing`; then, too, where it is to be shown.
+    /// Writes a value unless it equals `nothing`.
+    ///
+    /// `shown` forces it to be written.
     package mutating func put<Value: Encodable & Equatable>(
         _ value: Value,
         unless nothing: Value,
@@ -89,7 +93,9 @@ extension KeyedEncodingContainer {
         if shown || value != nothing { try encode(value, forKey: key) }
     }
 
-    /// Writes a duration as nanoseconds unless there is none; zero is written.
+    /// Writes a duration as nanoseconds unless it is `nil`.
+    ///
+    /// Zero is written.
     package mutating func putIfGiven(_ value: Duration?, _ key: Key) throws {
         try encodeIfPresent(value?.nanoseconds, forKey: key)
     }

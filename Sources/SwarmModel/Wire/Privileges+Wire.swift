@@ -9,7 +9,7 @@ extension Privileges: Codable {
         case appArmor = "AppArmor"
     }
 
-    /// AppArmor's block holds its mode alone.
+    /// The AppArmor block, which contains only the mode.
     private struct AppArmorBlock: Codable {
         var mode: AppArmor
         enum CodingKeys: String, CodingKey { case mode = "Mode" }
@@ -18,7 +18,7 @@ extension Privileges: Codable {
 
         init(from decoder: any Decoder) throws {
             let fields = try decoder.container(keyedBy: CodingKeys.self)
-            // An engine passes over words that it does not know.
+            // An engine ignores unknown values.
             mode = AppArmor(rawValue: try fields.value(.mode, or: "")) ?? .standard
         }
     }
@@ -34,7 +34,7 @@ extension Privileges: Codable {
         }
     }
 
-    /// - Throws: The engine's refusal of a credential spec that is not exactly one thing.
+    /// - Throws: The engine's error if a credential spec does not have exactly one source.
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         noNewPrivileges = try fields.value(.noNewPrivileges, or: false)
@@ -121,7 +121,7 @@ extension Privileges.Seccomp: Codable {
 
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
-        // An engine passes over words that it does not know.
+        // An engine ignores unknown values.
         mode = Mode(rawValue: try fields.value(.mode, or: "")) ?? .standard
         profile = try fields.bytes(.profile)
     }

@@ -19,7 +19,7 @@ extension ResourceRequirements: Codable {
     }
 }
 
-/// Limits and reservations, the empty ones included that are to be shown.
+/// Encodes limits and reservations, including the empty blocks that the client sent.
 struct ShownResources: Encodable {
     let resources: ResourceRequirements
     let blocks: EmptyBlocks.Block
@@ -42,7 +42,7 @@ struct ShownResources: Encodable {
         try fields.encodeIfPresent(resources.memorySwappiness, forKey: .memorySwappiness)
     }
 
-    /// Which of a spec's blocks of resources are there.
+    /// Returns the resource blocks that are present in a spec.
     static func blocks<Key>(
         _ fields: KeyedDecodingContainer<Key>,
         _ key: Key
@@ -109,7 +109,7 @@ extension GenericResource: Codable {
         case discrete = "DiscreteResourceSpec"
     }
 
-    /// An engine leaves out what is empty or zero, as in `gpu=0`.
+    /// An engine omits empty and zero values, as in `gpu=0`.
     private struct Named: Codable {
         var kind: String?
         var value: String?

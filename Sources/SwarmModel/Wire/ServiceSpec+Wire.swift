@@ -65,7 +65,7 @@ extension ServiceMode: Codable {
 
     private struct Nothing: Codable {}
 
-    /// Which of the modes a client named, whatever it said of them.
+    /// Detects which mode keys a client sent, regardless of their contents.
     fileprivate struct Kinds: Decodable {
         let isReplicated: Bool
 
@@ -125,7 +125,7 @@ extension UpdateConfig: Codable {
         case order = "Order"
     }
 
-    /// What is absent is zero here, not the default of a spec without a configuration.
+    /// Absent fields decode as zero, not as the defaults of a spec without a config.
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         parallelism = try fields.value(.parallelism, or: 0)
@@ -180,7 +180,7 @@ extension PortConfig: Codable {
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         name = try fields.value(.name, or: "")
-        // The engine takes words that it does not know for the first of the kind.
+        // The engine maps an unknown value to the first enum case.
         transport = .init(rawValue: try fields.value(.transport, or: "").lowercased()) ?? .tcp
         targetPort = try fields.value(.targetPort, or: 0)
         publishedPort = try fields.value(.publishedPort, or: 0)

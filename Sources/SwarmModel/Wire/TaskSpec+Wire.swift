@@ -35,7 +35,7 @@ extension TaskSpec: Codable {
         emptyBlocks = EmptyBlocks(blocks)
     }
 
-    /// The runtime by its word and the part of the spec that goes with it.
+    /// Decodes the runtime from its name and the matching block of the spec.
     private static func runtime(
         _ fields: KeyedDecodingContainer<CodingKeys>
     ) throws -> TaskRuntime {
@@ -93,7 +93,9 @@ extension TaskSpec: Codable {
     }
 }
 
-/// A task's spec inside its service, where it names its runtime; in a task it does not.
+/// A task spec inside a service, which includes the runtime name.
+///
+/// The spec of a task omits it.
 struct ServiceTemplate: Encodable {
     let task: TaskSpec
 
@@ -200,7 +202,9 @@ extension NetworkAttachmentSpec: Codable {
         case driverOptions = "DriverOpts"
     }
 
-    /// The target must be an id; who reads what a client wrote puts the id in the name's place first.
+    /// The target must be an ID.
+    ///
+    /// Resolve the network names in a client's request before decoding.
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         target = try fields.decode(NetworkID.self, forKey: .target)

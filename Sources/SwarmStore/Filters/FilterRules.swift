@@ -1,28 +1,32 @@
 import Basics
 package import SwarmModel
 
-/// How the lists of the control API compare; no wish means that everything fits.
+/// The matching rules of the control API's list filters.
+///
+/// An empty filter matches everything.
 ///
 /// - Source: VAL-3.
 package enum FilterRules {
-    /// Whether the text is one of those wished for; case counts.
+    /// Whether the text equals one of the values (case-sensitive).
     package static func isOne(_ text: String, of wishes: [String]) -> Bool {
         wishes.isEmpty || wishes.contains(text)
     }
 
-    /// Whether the text begins with one of those wished for; case counts.
+    /// Whether the text starts with one of the prefixes (case-sensitive).
     package static func begins(_ text: String, withOneOf prefixes: [String]) -> Bool {
         prefixes.isEmpty || prefixes.contains { text.hasPrefix($0) }
     }
 
-    /// Whether all labels wished for are there; an empty value asks for the key only.
+    /// Whether all requested labels are present.
+    ///
+    /// An empty value matches on the key only.
     package static func has(_ labels: [String: String], all wishes: [String: String]) -> Bool {
         wishes.allSatisfy { key, value in
             labels[key].map { value.isEmpty || $0 == value } ?? false
         }
     }
 
-    /// The labels of `KEY` and `KEY=VALUE` texts, as a client writes them.
+    /// Parses label filters of the form `KEY` or `KEY=VALUE`.
     package static func labels(_ texts: [String]) -> [String: String] {
         var labels: [String: String] = [:]
         for text in texts {
@@ -33,9 +37,9 @@ package enum FilterRules {
     }
 }
 
-/// What a client's `filters` parameter asks for: values by key.
+/// The `filters` parameter of a request: lists of values by key.
 ///
-/// Keys that a list does not know are refused by ``check(accepted:)``.
+/// ``check(accepted:)`` rejects the keys that a list does not support.
 package struct EngineFilters: Hashable, Sendable {
     package var values: [String: [String]]
 
@@ -44,7 +48,7 @@ package struct EngineFilters: Hashable, Sendable {
     /// The values of one key, in the order given.
     package subscript(key: String) -> [String] { values[key] ?? [] }
 
-    /// - Throws: a refusal that names the first key, in alphabetical order, that is not accepted.
+    /// - Throws: An error that names the alphabetically first unsupported key.
     package func check(accepted: Set<String>) throws(EngineError) {
         if let unknown = values.keys.sorted().first(where: { !accepted.contains($0) }) {
             throw EngineError(status: 400, message: "Invalid filter '\(unknown)'")

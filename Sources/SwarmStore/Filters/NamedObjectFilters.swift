@@ -1,7 +1,9 @@
 import Basics
 package import SwarmModel
 
-/// What a list of networks is narrowed to; kinds of wish are ANDed, the wishes of a kind ORed.
+/// Filters for a network list.
+///
+/// Different filters are ANDed, and the values of a filter are ORed.
 ///
 /// - Source: VAL-3.
 package struct NetworkFilters: Hashable, Sendable {
@@ -20,10 +22,10 @@ package struct NetworkFilters: Hashable, Sendable {
     }
 }
 
-/// What a list of secrets or configs is narrowed to.
+/// Filters for a secret or config list.
 ///
-/// Names, name prefixes and id prefixes are ORed together, labels are ANDed. Names and their
-/// prefixes are compared by the store's index alone: without regard to case.
+/// Names, name prefixes and ID prefixes are ORed together, and labels are ANDed. Names and name
+/// prefixes use only the store's index, so they are case-insensitive.
 ///
 /// - Source: SEC-6.
 package struct DataFilters: Hashable, Sendable {
@@ -34,9 +36,10 @@ package struct DataFilters: Hashable, Sendable {
 
     package init() {}
 
-    /// What an engine makes of a client's filters: `name` is a prefix, `names` are whole.
+    /// Converts a client's filters like an engine: `name` matches a prefix, and `names` a full
+    /// name.
     ///
-    /// - Throws: a refusal of an unknown key.
+    /// - Throws: An error for an unknown key.
     package init(engine filters: EngineFilters) throws(EngineError) {
         try filters.check(accepted: ["names", "name", "id", "label"])
         names = filters["names"]
@@ -62,19 +65,21 @@ package struct DataFilters: Hashable, Sendable {
 }
 
 extension Store {
-    /// The networks that a list shows, by name.
+    /// Returns the matching networks, sorted by name.
     package func networks(keptBy filters: NetworkFilters) -> [Network] {
         networks.filter { filters.keeps($0) }
     }
 
-    /// The secrets that a list shows, by name, without their data and without internal ones.
+    /// Returns the matching secrets without their data, sorted by name.
+    ///
+    /// Internal secrets are omitted.
     ///
     /// - Source: SEC-6.
     package func secrets(keptBy filters: DataFilters) -> [Secret] {
         secrets.filter { !$0.isInternal && filters.keeps($0) }.map(\.redacted)
     }
 
-    /// The configs that a list shows, by name.
+    /// Returns the matching configs, sorted by name.
     package func configs(keptBy filters: DataFilters) -> [Config] {
         configs.filter { filters.keeps($0) }
     }

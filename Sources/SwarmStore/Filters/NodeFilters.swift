@@ -1,27 +1,30 @@
 import Basics
 package import SwarmModel
 
-/// What a list of nodes is narrowed to; kinds of wish are ANDed, the wishes of a kind ORed.
+/// Filters for a node list.
+///
+/// Different filters are ANDed, and the values of a filter are ORed.
 ///
 /// - Source: VAL-3, VAL-51.
 package struct NodeFilters: Hashable, Sendable {
-    /// Host names.
+    /// Hostnames.
     package var names: [String] = []
     package var namePrefixes: [String] = []
     package var idPrefixes: [String] = []
-    /// Labels of the engine.
+    /// Engine labels.
     package var labels: [String: String] = [:]
-    /// Labels that operators gave the node.
+    /// Labels that operators added to the node.
     package var nodeLabels: [String: String] = [:]
-    /// Roles that nodes have, not those they are wanted to have (OBJ-31).
+    /// Current roles, not desired roles (OBJ-31).
     package var roles: [NodeRole] = []
     package var memberships: [NodeMembership] = []
 
     package init() {}
 
-    /// What an engine makes of a client's filters: `name` is a prefix, words may be in any case.
+    /// Converts a client's filters like an engine: `name` matches a prefix, and roles and
+    /// memberships are case-insensitive.
     ///
-    /// - Throws: a refusal of an unknown key, role or membership.
+    /// - Throws: An error for an unknown key, role or membership.
     package init(engine filters: EngineFilters) throws(EngineError) {
         try filters.check(
             accepted: ["name", "id", "label", "node.label", "role", "membership"]
@@ -56,7 +59,7 @@ package struct NodeFilters: Hashable, Sendable {
 }
 
 extension Store {
-    /// The nodes that a list shows, by host name.
+    /// Returns the matching nodes, sorted by hostname.
     package func nodes(keptBy filters: NodeFilters) -> [Node] {
         nodes.filter { filters.keeps($0) }
     }

@@ -2,10 +2,12 @@ package import Basics
 package import SwarmModel
 
 extension Store {
-    /// How many tasks of a service run, should run and have completed; zeros for an unknown one.
+    /// Returns the running, desired and completed task counts of a service, or zeros if it is
+    /// unknown.
     ///
-    /// The tasks of a service that is gone still count as running. During a scale-down more may
-    /// run than are wanted. O(1) for replicated services, O(tasks of the service) for others.
+    /// The tasks of a removed service still count as running. During a scale-down, the running
+    /// count can exceed the desired count. O(1) for replicated services, otherwise O(tasks of the
+    /// service).
     ///
     /// - Source: VAL-90, VAL-91.
     package func counts(of id: ServiceID) -> EngineServiceCounts {
@@ -31,14 +33,14 @@ extension Store {
         return counts
     }
 
-    /// The same for several services, in the order asked for.
+    /// Returns the counts of several services, in the given order.
     ///
     /// - Source: VAL-90.
     package func counts(of ids: [ServiceID]) -> [EngineServiceCounts] { ids.map { counts(of: $0) } }
 }
 
 extension SwarmTask {
-    /// Wanted to run, or to complete without having done so yet.
+    /// Whether the task should be running, or should complete and has not yet.
     fileprivate var isWantedByGlobalMode: Bool {
         desiredState == .running || (desiredState == .complete && state != .complete)
     }

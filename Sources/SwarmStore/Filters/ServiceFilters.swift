@@ -1,24 +1,31 @@
 import Basics
 package import SwarmModel
 
-/// What a list of services is narrowed to; kinds of wish are ANDed, the wishes of a kind ORed.
+/// Filters for a service list.
+///
+/// Different filters are ANDed, and the values of a filter are ORed.
 ///
 /// - Source: VAL-3.
 package struct ServiceFilters: Hashable, Sendable {
     package var names: [String] = []
     package var namePrefixes: [String] = []
     package var idPrefixes: [String] = []
-    /// All of them must match; an empty value asks for the key only.
+    /// All labels must match.
+    ///
+    /// An empty value matches on the key only.
     package var labels: [String: String] = [:]
     package var runtimes: [String] = []
-    /// Words of ``ServiceMode/name``; the engine applies them after the managers answered.
+    /// Values of ``ServiceMode/name``.
+    ///
+    /// The engine applies this filter to the managers' response.
     package var modes: [String] = []
 
     package init() {}
 
-    /// What an engine makes of a client's filters: `name` is a prefix, containers are the default.
+    /// Converts a client's filters like an engine: `name` matches a prefix, and the runtime
+    /// defaults to `container`.
     ///
-    /// - Throws: a refusal of an unknown key.
+    /// - Throws: An error for an unknown key.
     package init(engine filters: EngineFilters) throws(EngineError) {
         try filters.check(accepted: ["name", "id", "label", "mode", "runtime"])
         namePrefixes = filters["name"]
@@ -39,7 +46,7 @@ package struct ServiceFilters: Hashable, Sendable {
 }
 
 extension Store {
-    /// The services that a list shows, by name.
+    /// Returns the matching services, sorted by name.
     package func services(keptBy filters: ServiceFilters) -> [Service] {
         services.filter { filters.keeps($0) }
     }

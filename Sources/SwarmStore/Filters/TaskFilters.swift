@@ -1,32 +1,35 @@
 package import Basics
 package import SwarmModel
 
-/// What a list of tasks is narrowed to; kinds of wish are ANDed, the wishes of a kind ORed.
+/// Filters for a task list.
+///
+/// Different filters are ANDed, and the values of a filter are ORed.
 ///
 /// - Source: VAL-3, VAL-80.
 package struct TaskFilters: Hashable, Sendable {
-    /// Whole task names (LIF-50).
+    /// Full task names (LIF-50).
     package var names: [String] = []
     package var namePrefixes: [String] = []
     package var idPrefixes: [String] = []
-    /// Labels of the service when the task was made.
+    /// The service's labels when the task was created.
     package var labels: [String: String] = [:]
     package var services: [ServiceID] = []
     package var nodes: [NodeID] = []
     package var runtimes: [String] = []
     package var desiredStates: [TaskState] = []
-    /// Only tasks that are still what their service wants; none of a service that is gone.
+    /// Matches only tasks that are up to date with their service, which must still exist.
     package var isUpToDate = false
 
     package init() {}
 
-    /// What an engine makes of a client's filters, once names of services and nodes became ids.
+    /// Converts a client's filters like an engine, after service and node names are resolved to
+    /// IDs.
     ///
     /// - Parameters:
-    ///   - filters: as the client sent them; `service` and `node` are not read.
-    ///   - services: the services wished for.
-    ///   - nodes: the nodes wished for.
-    /// - Throws: a refusal of an unknown key or state.
+    ///   - filters: The client's filters. The `service` and `node` keys are not read.
+    ///   - services: The requested services.
+    ///   - nodes: The requested nodes.
+    /// - Throws: An error for an unknown key or state.
     package init(
         engine filters: EngineFilters,
         services: [ServiceID],
@@ -52,7 +55,7 @@ package struct TaskFilters: Hashable, Sendable {
         }
     }
 
-    /// Whether everything but ``isUpToDate`` holds.
+    /// Whether a task matches every filter except ``isUpToDate``.
     package func keeps(_ task: SwarmTask) -> Bool {
         (services.isEmpty || services.contains(task.serviceID))
             && (nodes.isEmpty || task.nodeID.map { nodes.contains($0) } ?? false)
@@ -67,9 +70,9 @@ package struct TaskFilters: Hashable, Sendable {
 }
 
 extension Store {
-    /// The tasks that a list shows.
+    /// Returns the matching tasks.
     ///
-    /// Only the tasks of the services or nodes wished for are looked at, if any are; else all.
+    /// A service or node filter limits the scan to those tasks. Otherwise, all tasks are scanned.
     package func tasks(keptBy filters: TaskFilters) -> [SwarmTask] {
         let kept = candidates(for: filters).filter { filters.keeps($0) }
         guard filters.isUpToDate else { return kept }

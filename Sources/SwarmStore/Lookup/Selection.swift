@@ -1,18 +1,18 @@
 package import Basics
 package import SwarmModel
 
-/// Which objects of a kind are looked for.
+/// A query that selects objects from the store.
 ///
-/// Not every kind answers every question: see ``Store/findTasks(_:)`` and its like. Custom indexes
-/// are not part of the model, as the Engine API cannot set them.
+/// Not every object type supports every query: see ``Store/findTasks(_:)`` and the related methods.
+/// Custom indexes are not modeled, because the Engine API cannot set them.
 ///
 /// - Source: STO-8.
 package indirect enum Selection: Hashable, Sendable {
     case all
     case idPrefix(String)
-    /// The whole name; without regard to case.
+    /// Matches the full name, ignoring case.
     case name(String)
-    /// The name's beginning; without regard to case.
+    /// Matches a name prefix, ignoring case.
     case namePrefix(String)
     case runtime(String)
     case service(ServiceID)
@@ -20,25 +20,25 @@ package indirect enum Selection: Hashable, Sendable {
     case slot(ServiceID, Int)
     case desiredState(TaskState)
     case state(TaskState)
-    /// The role a node has, not the one it is wanted to have (OBJ-31).
+    /// Matches a node's current role, not its desired role (OBJ-31).
     case role(NodeRole)
     case membership(NodeMembership)
     case network(NetworkID)
     case secret(SecretID)
     case config(ConfigID)
-    /// Objects that any of them finds.
+    /// Matches objects that match any of the selections.
     case any([Selection])
 }
 
-/// A kind of object that can be looked up by some of the selections.
+/// An object type that can be looked up with a selection.
 protocol Findable {
-    /// Its identifier as text.
+    /// The ID as a string.
     var idText: String { get }
-    /// What it is indexed by as its name.
+    /// The name under which the object is indexed.
     var indexedName: String { get }
-    /// Whether the kind has an index for a selection that is not common to all kinds.
+    /// Whether the type has an index for a type-specific selection.
     static func hasIndex(for selection: Selection) -> Bool
-    /// Whether it is found by a selection that the kind has an index for.
+    /// Whether the object matches a type-specific selection.
     func isIndexed(by selection: Selection) -> Bool
 }
 
@@ -46,7 +46,7 @@ extension Findable {
     static func hasIndex(for selection: Selection) -> Bool { false }
     func isIndexed(by selection: Selection) -> Bool { false }
 
-    /// - Throws: ``StoreError/invalidSelection`` for a question that the kind cannot answer.
+    /// - Throws: ``StoreError/invalidSelection`` if the type does not support the selection.
     static func check(_ selection: Selection) throws(StoreError) {
         switch selection {
         case .all, .idPrefix, .name, .namePrefix: return
@@ -69,7 +69,7 @@ extension Findable {
 
 extension Node: Findable {
     var idText: String { id.description }
-    /// Nodes are indexed by host name (OBJ-6).
+    /// Nodes are indexed by hostname (OBJ-6).
     var indexedName: String { description.hostname }
 
     static func hasIndex(for selection: Selection) -> Bool {

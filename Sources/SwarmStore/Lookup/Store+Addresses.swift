@@ -1,9 +1,9 @@
 package import Basics
 package import SwarmModel
 
-// Who has an address, and what a container reaches by a name or an address.
+// Looks up the owners of addresses and the targets of a container's requests.
 extension Store {
-    /// Whether a node, a service or a running task has an address.
+    /// Whether an address belongs to a node, a service or a running task.
     ///
     /// - Complexity: O(objects).
     package func hasOwner(ofAddress address: String) -> Bool {
@@ -18,7 +18,7 @@ extension Store {
             }
     }
 
-    /// What a request of a task's container is for: a node's published port, or a name in its networks.
+    /// Resolves a container's request to a node's published port or to a name on its networks.
     package func requestTarget(
         host: String,
         port: UInt32?,

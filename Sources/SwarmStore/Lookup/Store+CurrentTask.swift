@@ -1,11 +1,14 @@
 package import Basics
 package import SwarmModel
 
-// Places as people know them: the tasks of a global job all have slot 0, but each has its node.
+// Slots as users see them. The tasks of a global job all have slot 0, so they are grouped by node.
 extension Store {
-    /// The task that `SERVICE.SLOT` means: one that runs and may stay, else one that is to run, else the last one.
+    /// Returns the task that `SERVICE.SLOT` refers to.
     ///
-    /// The newest one may have been told to go, and an older one to stay (UPD-21).
+    /// Prefers a running task that should keep running, then a task that is starting, then the last
+    /// task.
+    ///
+    /// The newest task is not always current: Swarm may stop it and keep an older task (UPD-21).
     package func currentTask(of service: ServiceID, in place: TaskSlot) -> SwarmTask? {
         let tasks = tasks(of: service, shownIn: place)
         return tasks.last { $0.state == .running && $0.isWanted }
@@ -19,13 +22,13 @@ extension Store {
         return .node(node)
     }
 
-    /// Slots ascending, then nodes.
+    /// Returns the slots in order: numbered slots first, then nodes.
     package func shownPlaces(of service: ServiceID) -> [TaskSlot] {
         guard isGlobalJob(service) else { return places(of: service) }
         return Set(tasks(of: service).compactMap(\.nodeID)).sorted().map { .node($0) }
     }
 
-    /// Oldest first.
+    /// Returns the tasks of a displayed slot, oldest first.
     package func tasks(of service: ServiceID, shownIn place: TaskSlot) -> [SwarmTask] {
         guard case .node(let node) = place, isGlobalJob(service) else {
             return tasks(of: service, in: place)

@@ -1,23 +1,23 @@
 import Basics
 package import SwarmModel
 
-/// Looks objects up as the managers' store does.
+/// Looks up objects like the managers' store.
 ///
-/// Whole names of services, networks, secrets and configs have an index, and so have tasks by
-/// service, node and slot. Everything else is looked through whole.
+/// Services, networks, secrets and configs are indexed by full name. Tasks are indexed by service,
+/// node and slot. All other lookups scan every object.
 extension Store {
-    /// Nodes by id, name, role or membership.
+    /// Finds nodes by ID, name, role or membership.
     ///
-    /// - Throws: ``StoreError/invalidSelection`` for anything else.
+    /// - Throws: ``StoreError/invalidSelection`` for any other selection.
     /// - Source: STO-8.
     package func findNodes(_ selection: Selection) throws(StoreError) -> [Node] {
         try Node.check(selection)
         return nodes.filter { $0.isFound(by: selection) }
     }
 
-    /// Services by id, name, runtime, or a network, secret or config they refer to.
+    /// Finds services by ID, name, runtime, or a network, secret or config that they reference.
     ///
-    /// - Throws: ``StoreError/invalidSelection`` for anything else.
+    /// - Throws: ``StoreError/invalidSelection`` for any other selection.
     /// - Source: STO-8.
     package func findServices(_ selection: Selection) throws(StoreError) -> [Service] {
         try Service.check(selection)
@@ -25,9 +25,9 @@ extension Store {
         return services.filter { $0.isFound(by: selection) }
     }
 
-    /// Networks by id or name.
+    /// Finds networks by ID or name.
     ///
-    /// - Throws: ``StoreError/invalidSelection`` for anything else.
+    /// - Throws: ``StoreError/invalidSelection`` for any other selection.
     /// - Source: STO-8.
     package func findNetworks(_ selection: Selection) throws(StoreError) -> [Network] {
         try Network.check(selection)
@@ -35,9 +35,9 @@ extension Store {
         return networks.filter { $0.isFound(by: selection) }
     }
 
-    /// Secrets by id or name.
+    /// Finds secrets by ID or name.
     ///
-    /// - Throws: ``StoreError/invalidSelection`` for anything else.
+    /// - Throws: ``StoreError/invalidSelection`` for any other selection.
     /// - Source: STO-8.
     package func findSecrets(_ selection: Selection) throws(StoreError) -> [Secret] {
         try Secret.check(selection)
@@ -45,9 +45,9 @@ extension Store {
         return secrets.filter { $0.isFound(by: selection) }
     }
 
-    /// Configs by id or name.
+    /// Finds configs by ID or name.
     ///
-    /// - Throws: ``StoreError/invalidSelection`` for anything else.
+    /// - Throws: ``StoreError/invalidSelection`` for any other selection.
     /// - Source: STO-8.
     package func findConfigs(_ selection: Selection) throws(StoreError) -> [Config] {
         try Config.check(selection)
@@ -55,9 +55,9 @@ extension Store {
         return configs.filter { $0.isFound(by: selection) }
     }
 
-    /// Tasks by id, name, runtime, service, node, slot, a state, or what they refer to; each once.
+    /// Finds distinct tasks by ID, name, runtime, service, node, slot, state or referenced object.
     ///
-    /// - Throws: ``StoreError/invalidSelection`` for anything else.
+    /// - Throws: ``StoreError/invalidSelection`` for any other selection.
     /// - Source: STO-8.
     package func findTasks(_ selection: Selection) throws(StoreError) -> [SwarmTask] {
         try SwarmTask.check(selection)
@@ -68,7 +68,7 @@ extension Store {
         return parts.flatMap { tasks(indexedBy: $0) }.filter { seen.insert($0.id).inserted }
     }
 
-    /// The selections that have an index; `nil` if one of them has none.
+    /// Flattens a selection into indexed parts, or returns `nil` if any part has no index.
     private func indexedParts(of selection: Selection) -> [Selection]? {
         switch selection {
         case .service, .node, .slot: return [selection]

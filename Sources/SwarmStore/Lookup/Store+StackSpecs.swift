@@ -1,7 +1,7 @@
 package import SwarmModel
 
 extension Store {
-    /// Some services as a stack of that name.
+    /// Collects the specs of some services, with their networks and configs, as a named stack.
     package func stackSpecs(of services: [Service], named name: String) -> StackSpecs {
         var stack = StackSpecs(name: name)
         stack.services = services.map(\.spec).sorted { $0.name < $1.name }

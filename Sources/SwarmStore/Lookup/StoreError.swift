@@ -1,4 +1,4 @@
-/// Why the store refuses, in its own words.
+/// A store error, with SwarmKit's message.
 ///
 /// - Source: OBJ-5, STO-8.
 package enum StoreError: Error, Hashable, Sendable, CustomStringConvertible {
@@ -6,7 +6,7 @@ package enum StoreError: Error, Hashable, Sendable, CustomStringConvertible {
     case missing
     case nameConflict
     case outOfSequence
-    /// No index of that kind of object answers the question.
+    /// The object type has no index for the selection.
     case invalidSelection
     case transactionTooLarge
 

@@ -2,9 +2,11 @@ import Basics
 import RaftCore
 import SwarmModel
 
-// Managers that come and go. Each of these is to be followed by `settle`.
+// Changes to the set of managers. Call `settle` after each of these methods.
 extension ManagerGroup {
-    /// Founds the group: the first manager leads at once.
+    /// Creates the group.
+    ///
+    /// The first manager becomes the leader immediately.
     mutating func found(_ node: NodeID, now: Moment) {
         let id = nextRaftID()
         var manager = ManagerPeer(
@@ -18,7 +20,7 @@ extension ManagerGroup {
         append(manager)
     }
 
-    /// Each manager's clock ticks at its own moment of a second.
+    /// Each manager's clock ticks at a different offset within the second.
     private static func phase(of id: RaftID, _ now: Moment) -> Moment {
         let offset = Int64(id.rawValue % 1_000) * 1_000_000
         let second: Int64 = 1_000_000_000
@@ -26,9 +28,11 @@ extension ManagerGroup {
         return now + .nanoseconds(-(since < 0 ? since + second : since))
     }
 
-    /// Lets the leader propose a node's manager as a voter; the manager begins with nothing.
+    /// Makes the leader propose a node as a voter.
     ///
-    /// - Returns: whether it was proposed, or is a voter already.
+    /// The new manager starts with an empty log.
+    ///
+    /// - Returns: Whether the change was proposed or the node is already a voter.
     /// - Source: TOK-6.
     mutating func admit(_ node: NodeID, now: Moment) -> Bool {
         if isVoter(node) { return true }
@@ -50,16 +54,16 @@ extension ManagerGroup {
         return (try? managers[leader].peer?.proposeMembership(.add(id))) != nil
     }
 
-    /// Lets the leader propose to go on without a node's vote.
+    /// Makes the leader propose the removal of a node from the voters.
     ///
-    /// - Returns: whether it was proposed, or is no voter any more.
+    /// - Returns: Whether the change was proposed or the node is no longer a voter.
     mutating func evict(_ node: NodeID) -> Bool {
         guard let manager = manager(node), isMember(manager) else { return true }
         guard let leadership, let leader = position(of: leadership.node) else { return false }
         return (try? managers[leader].peer?.proposeMembership(.remove(manager.raftID))) != nil
     }
 
-    /// Lets the leader hand over to the other voter that could be reached longest (ROL-4).
+    /// Transfers leadership to the other voter that has been reachable the longest (ROL-4).
     mutating func handOver(_ topology: Topology) {
         guard let leadership, let leader = position(of: leadership.node) else { return }
         let others = managers.filter { isMember($0) && $0.raftID != leadership.raftID }
@@ -71,18 +75,20 @@ extension ManagerGroup {
 
     // MARK: Power and keys
 
-    /// The node's machine loses its power, or its engine ends.
+    /// Stops a manager because its machine lost power or its engine exited.
     ///
     /// - Parameters:
-    ///   - node: whose machine it is.
-    ///   - key: what its disk is locked with from now on.
+    ///   - node: The manager's node.
+    ///   - key: The key that locks its disk from now on.
     mutating func stop(_ node: NodeID, diskKey key: String?) {
         guard let position = position(of: node), managers[position].isRunning else { return }
         managers[position].diskKey = key
         managers[position].stop(losingWrites: true)
     }
 
-    /// The node's engine starts again; a locked manager waits for its key.
+    /// Restarts a manager.
+    ///
+    /// A locked manager waits for its unlock key.
     ///
     /// - Source: LCK-3.
     mutating func start(_ node: NodeID, now: Moment) {
@@ -96,9 +102,9 @@ extension ManagerGroup {
         }
     }
 
-    /// Gives a locked manager its key.
+    /// Unlocks a locked manager.
     ///
-    /// - Returns: whether the key fits.
+    /// - Returns: Whether the key is correct.
     mutating func unlock(_ node: NodeID, key: String, now: Moment) -> Bool {
         guard let position = position(of: node), managers[position].diskKey == key else {
             return false
@@ -118,7 +124,7 @@ extension ManagerGroup {
         let manager = managers[position]
         managers[position].lastTick = Self.phase(of: manager.raftID, now)
         restart(position, restartedPeer(manager))
-        // The only member need not wait for anybody.
+        // A single voter can elect itself immediately.
         if membership.voters == [manager.raftID] { managers[position].peer?.campaign() }
     }
 
@@ -132,7 +138,9 @@ extension ManagerGroup {
         managers[position].disk = Peer.Disk()
     }
 
-    /// The node leaves the swarm by force: its vote still counts, and it will not come back.
+    /// Handles a forced leave.
+    ///
+    /// The node never returns, but it still counts toward the quorum size.
     mutating func retire(_ node: NodeID) {
         guard let position = position(of: node) else { return }
         managers[position].stop(losingWrites: false)
@@ -140,10 +148,10 @@ extension ManagerGroup {
         managers[position].hasLeft = true
     }
 
-    /// Makes a group of this manager alone, with all that it has carried out.
+    /// Creates a new group with only this manager and the state that it has applied.
     ///
-    /// The others are out, also those that run: in a real swarm they would go on by themselves if
-    /// they were many enough.
+    /// All other managers are removed, even running ones. In a real swarm, they would continue as a
+    /// separate cluster if they had a quorum.
     ///
     /// - Source: RFT-7.
     mutating func forceNewGroup(_ node: NodeID, now: Moment) {

@@ -2,7 +2,7 @@ import ClusterSession
 import RaftCore
 
 extension ManagerGroup {
-    /// Every voter as a raft member, in the order of joining.
+    /// Returns the Raft status of every voter, in join order.
     func members(_ topology: Topology) -> [RaftMember] {
         managers.filter { isMember($0) }.map { manager in
             RaftMember(

@@ -2,66 +2,73 @@ package import Basics
 import RaftCore
 import SwarmModel
 
-/// The managers as raft peers: who votes, who leads, and what passes between them.
+/// The managers as Raft peers: their membership, their leader and the messages between them.
 ///
-/// What they agree on are tickets; which store belongs to a ticket is the ``World``'s business. All
-/// that happens is worked out by ``settle(_:now:)``, which ends when no peer has anything to say
-/// that arrives in the same moment.
+/// The peers agree only on proposal IDs, which the ``World`` maps to stores. ``settle(_:now:)``
+/// does all of the work, and returns when no more messages arrive at the current moment.
 ///
-/// While the managers are at one and nothing can come between them, their heartbeats change nothing
-/// and are not played: an idle swarm has no deadline here.
+/// While the managers are in sync and their links are reliable, heartbeats have no effect and are
+/// not simulated. An idle swarm therefore has no deadline here.
 ///
 /// - Source: RFT-1 to RFT-8, ROL-3, ROL-4, ROL-8.
 package struct ManagerGroup: Codable, Sendable {
     typealias Peer = RaftPeer<ProposalID, ProposalID>
 
-    /// A manager that leads and has caught up with its own term (RFT-4).
+    /// A leader that has caught up with its own term (RFT-4).
     struct Leadership: Hashable, Codable, Sendable {
         let node: NodeID
         let raftID: RaftID
         let term: UInt64
     }
 
-    /// What the World has to react to.
+    /// An event that the `World` must handle.
     enum Event: Hashable, Sendable {
         case elected
-        /// The one that led does so no more; it may still run.
+        /// The leader lost its leadership.
+        ///
+        /// It may still be running.
         case lost(by: NodeID, isRunning: Bool)
-        /// Who votes is another matter now.
+        /// The set of voters changed.
         case membershipChanged
     }
 
-    /// SwarmKit asks for no pre-votes, so a manager that comes back may cost the leader its lead.
+    /// SwarmKit does not use pre-vote, so a returning manager can depose the leader.
     private var configuration: RaftConfiguration {
         RaftConfiguration(usesPreVote: false, flaws: flaws ?? [])
     }
 
-    /// Faults planted into new peers by the simulator's tests; `nil` in the program.
-    var flaws: RaftFlaw?
-    /// Another one, into their hosts: what rests on a write is done before the write is safe.
-    var actsBeforeSync: Bool?
-    /// Whether writing takes time on some disk; `nil` = never did.
-    var hasSlowDisks: Bool?
-    /// Entries after which a log is cut off; a sole manager keeps hardly any.
+    /// Bugs that the simulator's tests inject into new peers.
     ///
-    /// SwarmKit's 10,000 (RFT-1) are for entries that cost something; these are names.
+    /// Always `nil` in production.
+    var flaws: RaftFlaw?
+    /// An injected bug in the peers' hosts: they act on a write before it is durable.
+    var actsBeforeSync: Bool?
+    /// Whether any manager has a slow disk.
+    ///
+    /// `nil` means that none has.
+    var hasSlowDisks: Bool?
+    /// The number of entries after which a log is compacted.
+    ///
+    /// A single manager keeps far fewer.
+    ///
+    /// SwarmKit uses 10,000 (RFT-1), but its entries carry data. These entries are only IDs.
     private static let snapshotInterval: UInt64 = 1_000
     private static let keptEntries = 500
 
-    /// In the order of joining.
+    /// The managers, in join order.
     var managers: [ManagerPeer] = []
     var courier: RaftTransport
     private(set) var leadership: Leadership?
-    /// The term of the newest leader there was; `nil` before the first one.
+    /// The term of the most recent leader, or `nil` before the first election.
     var newestTerm: UInt64?
-    /// When the swarm lost its last leader; `nil` while there is one.
+    /// When the swarm lost its leader, or `nil` while it has a leader.
     package private(set) var leaderlessSince: Moment?
-    /// The members as of the newest change that anybody knows to be committed.
+    /// The membership as of the latest change that any peer knows to be committed.
     private(set) var membership = RaftMembership()
     private var membershipIndex: UInt64 = 0
     private var random: SeededGenerator
     private var ticketCount: ProposalID = 0
-    /// Whether heartbeats change nothing for now.
+    /// Whether heartbeats currently have no effect and are skipped.
     private var isAsleep = false
 
     init(seed: UInt64) {
@@ -69,30 +76,30 @@ package struct ManagerGroup: Codable, Sendable {
         courier = RaftTransport(random: random.split())
     }
 
-    // MARK: Reading
+    // MARK: Queries
 
     var isEmpty: Bool { managers.isEmpty }
 
-    /// Voters in the order in which they joined; the longest-serving first.
+    /// The voters, in join order.
     package var voters: [NodeID] { managers.filter { isMember($0) }.map(\.node) }
 
-    /// Whether the managers may need time to agree: there is more than one voter, or a slow disk.
+    /// Whether commits can take time, because there are several voters or a slow disk.
     var isShared: Bool { membership.voters.count > 1 || hasSlowDisks == true }
 
     package var quorum: Int { membership.quorum }
 
-    /// Who leads and can commit, or thinks so and could not be told otherwise yet.
+    /// The leader, which may have lost its quorum without having noticed yet.
     package var leader: NodeID? { leadership?.node }
 
-    /// The newest term that a manager knows.
+    /// The highest term that any manager knows.
     package var term: UInt64 {
         managers.map { $0.peer?.term ?? $0.disk.hardState.term }.max() ?? 0
     }
 
-    /// Whether a node is in the raft member list.
+    /// Whether a node is in the Raft member list.
     package func isVoter(_ node: NodeID) -> Bool { manager(node).map { isMember($0) } ?? false }
 
-    /// Whether the node's manager runs; it need not be able to talk to others.
+    /// Whether the node's manager is running, even if it is unreachable.
     package func isUp(_ node: NodeID) -> Bool { manager(node)?.isRunning ?? false }
 
     package func isLocked(_ node: NodeID) -> Bool { manager(node)?.isLocked ?? false }
@@ -105,14 +112,16 @@ package struct ManagerGroup: Codable, Sendable {
 
     func isMember(_ manager: ManagerPeer) -> Bool { membership.isVoter(manager.raftID) }
 
-    /// Whether the leader can talk to a manager; without one, whether the manager runs.
+    /// Whether the leader can reach a manager.
+    ///
+    /// Without a leader, whether the manager is running.
     package func isReachable(_ node: NodeID, _ topology: Topology) -> Bool {
         guard isUp(node) else { return false }
         guard let leader else { return true }
         return node == leader || topology.quality(between: leader, and: node).carriesRaft
     }
 
-    /// Whether the vote of `node` can go without losing the quorum.
+    /// Whether `node` can be removed from the voters without losing the quorum.
     ///
     /// - Source: ROL-3.
     package func canRemove(_ node: NodeID, _ topology: Topology) -> Bool {
@@ -121,18 +130,18 @@ package struct ManagerGroup: Codable, Sendable {
         return reachable >= (voters.count - 1) / 2 + 1
     }
 
-    /// What the leader has carried out.
+    /// The last proposal that the leader applied.
     var agreed: ProposalID? {
         leadership.flatMap { position(of: $0.raftID) }.map { managers[$0].applied }
     }
 
-    /// Whether the leader hands over and takes nothing meanwhile.
+    /// Whether the leader is transferring leadership, during which it accepts no proposals.
     var isHandingOver: Bool {
         leadership.flatMap { position(of: $0.raftID) }
             .map { managers[$0].peer?.transferee != nil } ?? false
     }
 
-    /// When ``timePassed(_:now:)`` has something to do.
+    /// The next moment at which ``timePassed(_:now:)`` has work to do.
     package var nextDeadline: Moment? {
         var earliest = isAsleep ? nil : managers.compactMap(\.nextTick).min()
         for moment in [courier.nextDeadline, nextSync] {
@@ -143,9 +152,9 @@ package struct ManagerGroup: Codable, Sendable {
 
     // MARK: Proposing
 
-    /// Lets the leader propose a new state of the store.
+    /// Makes the leader propose a new state of the store.
     ///
-    /// - Returns: its name; `nil` if the leader takes nothing now.
+    /// - Returns: The proposal's ID, or `nil` if no leader accepts proposals right now.
     mutating func propose(now: Moment) -> ProposalID? {
         followClocks(to: now)
         guard let leadership, let position = position(of: leadership.raftID) else { return nil }
@@ -156,20 +165,22 @@ package struct ManagerGroup: Codable, Sendable {
 
     // MARK: Running
 
-    /// Delivers and ticks what is due.
+    /// Delivers the messages and runs the ticks that are due.
     mutating func timePassed(_ topology: Topology, now: Moment) -> [Event] {
         followClocks(to: now)
         return settle(topology, now: now)
     }
 
-    /// Lets every peer's clock come to the present; call it before anything is asked of a peer.
+    /// Advances every peer's clock to `now`.
+    ///
+    /// Call this before using a peer.
     private mutating func followClocks(to now: Moment) {
         for position in managers.indices {
             managers[position].followClock(to: now, isAsleep: isAsleep)
         }
     }
 
-    /// Carries out what the peers want done, until none wants anything more at this moment.
+    /// Processes the peers' pending work until none is left at this moment.
     mutating func settle(_ topology: Topology, now: Moment) -> [Event] {
         followClocks(to: now)
         var isBusy = true
@@ -205,7 +216,9 @@ package struct ManagerGroup: Codable, Sendable {
         }
     }
 
-    /// Sends and applies; what had to be written first is written by now, unless the disk is slow.
+    /// Sends a peer's messages and applies its entries.
+    ///
+    /// Writes are already durable unless the disk is slow.
     private mutating func takeReady(of position: Int, _ topology: Topology, now: Moment) {
         guard let ready = managers[position].peer?.takeReady() else { return }
         if managers[position].slowDisk != nil {
@@ -236,9 +249,9 @@ package struct ManagerGroup: Codable, Sendable {
         if !courier.send(message, over: quality, now: now) { noteLoss(of: message) }
     }
 
-    // MARK: What came of it
+    // MARK: Results
 
-    /// - Returns: whether the members are others than before.
+    /// - Returns: Whether the membership changed.
     private mutating func noteMembership() -> Bool {
         let before = membership
         for manager in managers {
@@ -249,7 +262,7 @@ package struct ManagerGroup: Codable, Sendable {
             membership = peer.membership
         }
         guard membership != before else { return false }
-        // One that is removed is a worker from then on, and its raft state is gone (ROL-6).
+        // A removed manager becomes a worker and loses its Raft state (ROL-6).
         let membership = membership
         managers.removeAll { membership.isRemoved($0.raftID) }
         return true
@@ -265,11 +278,11 @@ package struct ManagerGroup: Codable, Sendable {
             }
         }
         let leaders = managers.compactMap { manager -> Leadership? in
-            // One that was cut off may lead for a while in a term that is over.
+            // A partitioned leader can keep leading in an outdated term for a while.
             guard let peer = manager.peer, peer.isEstablished, peer.term >= newestTerm ?? 0
             else { return nil }
             let lead = Leadership(node: manager.node, raftID: manager.raftID, term: peer.term)
-            // Who begins to lead has carried out what was there before (RFT-4).
+            // A new leader must first apply all earlier entries (RFT-4).
             return manager.hasSynced || lead == leadership ? lead : nil
         }
         let newest = leaders.max { $0.term < $1.term }
@@ -307,8 +320,8 @@ package struct ManagerGroup: Codable, Sendable {
         }
     }
 
-    /// Whether heartbeats would change nothing: all who run follow one leader, have all it has, and
-    /// no message between them can be late or lost.
+    /// Whether heartbeats would have no effect: all running managers follow one leader, have its
+    /// whole log, and use links that cannot delay or lose messages.
     private func canSleep(_ topology: Topology) -> Bool {
         guard courier.isEmpty, let leadership,
             let leader = managers.first(where: { $0.raftID == leadership.raftID })?.peer,
@@ -330,10 +343,12 @@ package struct ManagerGroup: Codable, Sendable {
 }
 
 extension ManagerGroup {
-    /// Adds a manager to the list; it votes once the others have agreed on it.
+    /// Adds a manager to the list.
+    ///
+    /// It becomes a voter once the membership change is committed.
     mutating func append(_ manager: ManagerPeer) { managers.append(manager) }
 
-    /// A number that no manager ever had (ROL-8).
+    /// Returns a Raft ID that has never been used (ROL-8).
     mutating func nextRaftID() -> RaftID {
         while true {
             let id = RaftID(random.next() >> 1 | 1)
@@ -357,7 +372,7 @@ extension ManagerGroup {
         )
     }
 
-    /// Goes on with one member only (RFT-7).
+    /// Adopts the single-member configuration of a forced new cluster (RFT-7).
     mutating func adoptMembership(ofForced peer: Peer) {
         membership = peer.membership
         membershipIndex = peer.commitIndex

@@ -2,39 +2,43 @@ import Basics
 import RaftCore
 import SwarmModel
 
-/// One manager: a machine with a raft peer on it, or with what such a peer left on its disk.
+/// A manager: a running Raft peer, or the state that a stopped peer left on its disk.
 struct ManagerPeer: Codable, Sendable {
     let node: NodeID
     let raftID: RaftID
-    /// Runs; `nil` while the machine is off, locked, or has left the swarm.
+    /// The running peer, or `nil` if the machine is off, is locked or has left the swarm.
     var peer: ManagerGroup.Peer?
-    /// What has survived its end: everything, unless the disk is slow; empty while it runs.
+    /// The state that survived the last stop, which is complete unless the disk is slow.
+    ///
+    /// Empty while the peer runs.
     var disk = ManagerGroup.Peer.Disk()
-    /// The last change that it has carried out.
+    /// The last proposal that the manager applied.
     var applied: ProposalID
     var appliedIndex: UInt64 = 0
-    /// Changes that its log may still bring; noted when it stops, as its peer is gone then.
+    /// The proposals that its log may still apply, recorded when the peer stops and is discarded.
     var leftOver: [ProposalID] = []
-    /// Until when its clock was followed.
+    /// The time up to which the manager's clock has been advanced.
     var lastTick: Moment
-    /// Since when it can be reached without a break (ROL-4).
+    /// The time since which the manager has been continuously reachable (ROL-4).
     var reachableSince: Moment?
-    /// Since when it knows of no leader; `nil` while it does, or does not run.
+    /// The time since which the manager has known no leader, or `nil` if it has one or is stopped.
     var leaderlessSince: Moment?
-    /// What its disk is locked with; `nil` = nothing (LCK-2).
+    /// The key that locks the disk, or `nil` if it is not locked (LCK-2).
     var diskKey: String?
-    /// Started again, and waits for the key (LCK-3).
+    /// Whether the manager has restarted and is waiting for the unlock key (LCK-3).
     var isLocked = false
-    /// Left the swarm by force: it will not run again, but still counts.
+    /// Whether the manager left by force.
+    ///
+    /// It never runs again, but still counts as a voter.
     var hasLeft = false
-    /// Its disk, if writing takes time there; `nil` = what is written is safe at once.
+    /// The simulated slow disk, or `nil` if writes are durable immediately.
     var slowDisk: SlowDisk?
-    /// How long a second of its own clock lasts, in nanoseconds; `nil` = as long as any.
+    /// The length of a second on the manager's clock in nanoseconds, or `nil` without skew.
     var ownSecond: Int64?
 
     var isRunning: Bool { peer != nil }
 
-    /// The changes that may become what it has carried out, besides the last one that is.
+    /// The proposals that may become the manager's applied state, besides the current proposal.
     var tickets: [ProposalID] {
         guard let peer else { return leftOver }
         let safe = slowDisk.flatMap(\.safeTicket).map { [$0] } ?? []
@@ -44,11 +48,11 @@ struct ManagerPeer: Codable, Sendable {
             .compactMap { peer.entry(at: $0)?.payload }
     }
 
-    /// Lets the seconds that have passed by `now` pass for its peer, too.
+    /// Advances the peer by the whole seconds that have elapsed until `now`.
     ///
     /// - Parameters:
-    ///   - now: the present.
-    ///   - isAsleep: whether nothing happened meanwhile that a clock has to do with.
+    ///   - now: The current time.
+    ///   - isAsleep: Whether the group was idle, so that the ticks can be skipped.
     mutating func followClock(to now: Moment, isAsleep: Bool) {
         let second = ownSecond ?? Self.second
         let seconds = (now - lastTick).nanoseconds / second
@@ -59,15 +63,15 @@ struct ManagerPeer: Codable, Sendable {
 
     private static let second: Int64 = 1_000_000_000
 
-    /// When its clock next makes it do something by itself.
+    /// The time of the next tick that makes the peer act.
     var nextTick: Moment? {
         peer?.ticksUntilWork.map { lastTick + .nanoseconds(Int64($0) * (ownSecond ?? Self.second)) }
     }
 
-    /// Ends its peer; the disk stays.
+    /// Stops the peer and keeps its disk.
     ///
-    /// - Parameter losingWrites: whether the power goes, so that what is still on its way to a slow
-    ///   disk is lost; if only the process ends, it is not.
+    /// - Parameter losingWrites: Whether the machine loses power, which discards the pending writes
+    ///   of a slow disk. They survive if only the process exits.
     mutating func stop(losingWrites: Bool) {
         guard let peer else { return }
         leftOver = tickets
@@ -79,8 +83,10 @@ struct ManagerPeer: Codable, Sendable {
     }
 }
 
-/// Names a state of the store that was, or may be, agreed on: the payload of a raft entry.
+/// Identifies a proposed or committed state of the store.
 ///
-/// An entry does not carry its changes but stands for the store that comes of them, which is kept
-/// once for all managers and shares its structure with the others.
+/// It is the payload of a Raft entry.
+///
+/// An entry refers to the resulting store instead of carrying its changes. That store is kept once
+/// for all managers and shares its structure with the other stores.
 typealias ProposalID = UInt64

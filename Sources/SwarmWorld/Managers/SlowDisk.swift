@@ -1,28 +1,28 @@
 import Basics
 import RaftCore
 
-/// A manager's disk on which writing takes time: what is on its way there, and what waits for it.
+/// A manager's disk with write latency, its pending writes and the work that waits for them.
 ///
-/// Writes are safe in the order in which they were begun. When the power goes, those on their way
-/// are lost, and with them nothing that anybody was told.
+/// Writes become durable in the order in which they started. A power loss discards the pending
+/// writes, none of which has been acknowledged.
 struct SlowDisk: Codable, Sendable {
     typealias Disk = ManagerGroup.Peer.Disk
 
-    /// A write that is under way.
+    /// A pending write.
     struct Write: Codable, Sendable {
-        /// When it is safe.
+        /// When the write becomes durable.
         let end: Moment
-        /// What the disk holds then.
+        /// The disk contents after the write.
         let disk: Disk
-        /// What may be done then.
+        /// The work that waits for the write.
         let work: DiskWork
-        /// Whether it was done before, which is the planted flaw.
+        /// Whether the work was done early, because of the injected bug.
         let isDone: Bool
-        /// What the manager will have carried out then.
+        /// The last applied proposal after the write.
         let ticket: ProposalID
     }
 
-    /// How long a write takes from now on.
+    /// The latency of new writes.
     var delay: Duration
     private(set) var writes: [Write] = []
     private var safe: Disk
@@ -33,20 +33,20 @@ struct SlowDisk: Codable, Sendable {
         safe = disk
     }
 
-    /// What the power's end would leave; `nil` if that is everything.
+    /// The disk contents after a power loss, or `nil` if no write would be lost.
     var survivor: Disk? { writes.isEmpty ? nil : safe }
 
-    /// The last change that a manager which begins with ``survivor`` had carried out.
+    /// The last applied proposal of a manager that restarts from ``survivor``.
     var safeTicket: ProposalID? { writes.isEmpty ? nil : ticket }
 
-    /// Begins a write.
+    /// Starts a write.
     ///
     /// - Parameters:
-    ///   - disk: what the disk holds afterwards.
-    ///   - work: what waits for it.
-    ///   - isDone: whether it does not wait, as by the planted flaw.
-    ///   - applied: what the manager has carried out before.
-    ///   - now: the present.
+    ///   - disk: The disk contents after the write.
+    ///   - work: The work that waits for the write.
+    ///   - isDone: Whether the work does not wait, because of the injected bug.
+    ///   - applied: The last applied proposal before the write.
+    ///   - now: The current time.
     mutating func begin(
         _ disk: Disk,
         then work: DiskWork,
@@ -65,7 +65,7 @@ struct SlowDisk: Codable, Sendable {
         writes.append(write)
     }
 
-    /// Takes the next write out that is safe by now.
+    /// Removes and returns the next write if it is durable by `now`.
     mutating func finish(now: Moment) -> Write? {
         guard let first = writes.first, first.end <= now else { return nil }
         writes.removeFirst()
@@ -74,17 +74,17 @@ struct SlowDisk: Codable, Sendable {
         return first
     }
 
-    /// Forgets what is under way, as the machine has stopped.
+    /// Discards the pending writes because the machine has stopped.
     mutating func forget(keeping disk: Disk) {
         writes = []
         safe = disk
     }
 }
 
-/// What a peer wants done once something is written: the rest of a `Ready`.
+/// The part of a `Ready` that must wait for a write to become durable.
 struct DiskWork: Codable, Sendable {
     let messages: [ManagerGroup.Peer.Message]
-    /// The last change to carry out, and its place in the log.
+    /// The last proposal to apply, and its log index.
     let applied: ProposalID?
     let appliedIndex: UInt64?
 
@@ -96,12 +96,14 @@ struct DiskWork: Codable, Sendable {
 }
 
 extension ManagerPeer {
-    /// Whether everything it has written is safe, and all that rests on it is done.
+    /// Whether all of the manager's writes are durable and their dependent work is done.
     var hasSynced: Bool { slowDisk?.writes.isEmpty ?? true }
 }
 
 extension ManagerGroup {
-    /// Makes writing on a manager's disk take time, or take none again.
+    /// Sets the write latency of a manager's disk.
+    ///
+    /// Zero removes it.
     mutating func slowDown(_ node: NodeID, _ delay: Duration) {
         guard let position = position(of: node) else { return }
         let manager = managers[position]
@@ -115,7 +117,7 @@ extension ManagerGroup {
         hasSlowDisks = managers.contains { $0.slowDisk != nil } ? true : nil
     }
 
-    /// Makes a manager's clock run fast or slow by so many thousandths.
+    /// Makes a manager's clock run fast or slow by `permille` thousandths.
     mutating func skewClock(_ node: NodeID, permille: Int) {
         guard let position = position(of: node) else { return }
         let second: Int64 = 1_000_000_000
@@ -123,12 +125,12 @@ extension ManagerGroup {
             permille == 0 ? nil : second * 1_000 / Int64(1_000 + permille)
     }
 
-    /// When the next write is safe; `nil` while none is under way.
+    /// When the next write becomes durable, or `nil` if no write is pending.
     var nextSync: Moment? {
         hasSlowDisks == true ? managers.compactMap { $0.slowDisk?.writes.first?.end }.min() : nil
     }
 
-    /// Begins to write what a peer wants written; what rests on it waits.
+    /// Starts a peer's write and defers the work that depends on it.
     mutating func write(
         _ ready: Peer.Ready,
         of position: Int,
@@ -151,9 +153,9 @@ extension ManagerGroup {
         if isEarly { carryOut(work, of: position, topology, now: now) }
     }
 
-    /// Does what waited for writes that are safe by now.
+    /// Runs the deferred work of the writes that are durable by `now`.
     ///
-    /// - Returns: whether there were any.
+    /// - Returns: Whether any write finished.
     mutating func finishWrites(_ topology: Topology, now: Moment) -> Bool {
         var hasFinished = false
         for position in managers.indices {

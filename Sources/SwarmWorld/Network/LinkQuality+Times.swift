@@ -1,35 +1,35 @@
 import Basics
 import SwarmModel
 
-// What a link means for calls over it. Everything here goes over TCP, as in SwarmKit: a lost packet
-// is sent again, after a wait that doubles each time, so that loss makes a link slow.
+// The timing of calls over a link. All traffic uses TCP, as in SwarmKit. Lost packets are
+// retransmitted with exponential backoff, so packet loss makes a link slow.
 extension LinkQuality {
-    /// How long a raft message may take, there and back (RFT-2).
+    /// The round-trip timeout of a Raft message (RFT-2).
     static let raftTimeout = Duration.seconds(2)
-    /// How long an agent's call may take, there and back (AGT-1).
+    /// The round-trip timeout of an agent's call (AGT-1).
     static let agentTimeout = Duration.seconds(5)
-    /// The shortest wait before TCP sends a packet again.
+    /// The minimum TCP retransmission timeout.
     private static let shortestResend = Duration.milliseconds(200)
 
-    /// The wait before a packet is sent again for the first time.
+    /// The wait before the first retransmission.
     var resendAfter: Duration { max(Self.shortestResend, (latency + jitter) * 2) }
 
-    /// How long a call takes there and back on average, lost packets included; `nil` = for ever.
+    /// The average round-trip time including retransmissions, or `nil` if it is infinite.
     ///
-    /// A packet that is lost with probability p is late by `resendAfter` x p / (1 - 2p) on average;
-    /// from one half on, the doubled waits outgrow what the luck of the next try makes good.
+    /// With a loss probability p, a packet is delayed by `resendAfter` x p / (1 - 2p) on average.
+    /// For p of one half or more, the backoff makes the average diverge.
     var roundTrip: Duration? {
         guard !isCut, loss < 0.5 else { return nil }
         let wait = Double(resendAfter.nanoseconds) * loss / (1 - 2 * loss)
         return latency * 2 + jitter + .nanoseconds(Int64(wait * 2))
     }
 
-    /// Whether an agent can hold a session over it.
+    /// Whether an agent can maintain a session over the link.
     var carriesSessions: Bool { roundTrip.map { $0 <= Self.agentTimeout } ?? false }
 
-    /// Whether no message between two managers can be lost or late.
+    /// Whether the link never loses a Raft message or delivers it too late.
     var isSteady: Bool { !isCut && loss == 0 && (latency + jitter) * 2 <= Self.raftTimeout }
 
-    /// Whether two managers can talk to each other over it on average.
+    /// Whether the average round trip is within the Raft timeout.
     var carriesRaft: Bool { roundTrip.map { $0 <= Self.raftTimeout } ?? false }
 }

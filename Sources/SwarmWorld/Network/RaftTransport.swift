@@ -2,10 +2,10 @@ import Basics
 import RaftCore
 import SwarmModel
 
-/// Carries the managers' messages over simulated links: late, in another order, twice, or never.
+/// Delivers Raft messages over simulated links, which can delay, reorder, duplicate or drop them.
 ///
-/// A message over a link without latency arrives in the moment in which it is sent, after all that
-/// were sent before it. What is on its way survives a link that is cut meanwhile.
+/// Over a link without latency, a message arrives at the moment it is sent, after all earlier
+/// messages. Messages in flight still arrive if the link is cut in the meantime.
 ///
 /// - Source: RFT-2.
 struct RaftTransport: Codable, Sendable {
@@ -13,7 +13,9 @@ struct RaftTransport: Codable, Sendable {
 
     private var onTheWay = DeadlineQueue<Message>()
     private var random: SeededGenerator
-    /// What arrives at once; empty between inputs, so never part of a snapshot.
+    /// Messages with no latency.
+    ///
+    /// The list is empty between inputs, so it is never saved.
     private var immediate: [Message] = []
     private var delivered = 0
 
@@ -21,18 +23,18 @@ struct RaftTransport: Codable, Sendable {
 
     init(random: SeededGenerator) { self.random = random }
 
-    /// When the next message arrives; `nil` while none is on its way.
+    /// When the next message arrives, or `nil` if no message is in flight.
     var nextDeadline: Moment? { onTheWay.next }
 
     var isEmpty: Bool { onTheWay.isEmpty && immediate.isEmpty }
 
-    /// Takes a message along.
+    /// Sends a message.
     ///
     /// - Parameters:
-    ///   - message: what is sent.
-    ///   - quality: of the link between the two managers.
-    ///   - now: when it is sent.
-    /// - Returns: whether it will arrive; not if the call would take longer than the sender waits.
+    ///   - message: The message.
+    ///   - quality: The quality of the link between the two managers.
+    ///   - now: The time of sending.
+    /// - Returns: Whether the message will arrive. It is dropped if the call would time out.
     mutating func send(_ message: Message, over quality: LinkQuality, now: Moment) -> Bool {
         guard let there = transit(over: quality), let back = transit(over: quality),
             there + back <= LinkQuality.raftTimeout
@@ -50,9 +52,9 @@ struct RaftTransport: Codable, Sendable {
         if moment == now { immediate.append(message) } else { onTheWay.add(message, at: moment) }
     }
 
-    /// How long one message takes one way; `nil` = for ever.
+    /// Returns the one-way transit time of a message, or `nil` if it never arrives.
     ///
-    /// Chance is asked only where something depends on it.
+    /// Random numbers are drawn only when they affect the result.
     private mutating func transit(over quality: LinkQuality) -> Duration? {
         if quality.isCut { return nil }
         var time = quality.latency
@@ -67,10 +69,10 @@ struct RaftTransport: Codable, Sendable {
         return time
     }
 
-    /// A number from 0 to 1.
+    /// Returns a random number from 0 to 1.
     private mutating func share() -> Double { Double(random.next() >> 11) * 0x1p-53 }
 
-    /// Hands over a message that arrives at `now`; `nil` when there is none.
+    /// Returns the next message that has arrived by `now`, if any.
     mutating func takeArrived(now: Moment) -> Message? {
         if let (_, message) = onTheWay.popDue(at: now) { return message }
         guard delivered < immediate.count else {

@@ -2,11 +2,11 @@ package import Basics
 import ClusterSession
 package import SwarmModel
 
-/// Where the machines stand, how healthy links are, and what was done to links on purpose.
+/// The machines' zones, the default link quality and the injected link faults.
 ///
-/// Links are the same in both directions.
+/// Links are symmetric.
 package struct Topology: Codable, Sendable {
-    /// Two ends, the smaller one first.
+    /// The two endpoints of a link, in sorted order.
     struct Pair: Hashable, Comparable, Codable, Sendable {
         let one: LinkEnd
         let other: LinkEnd
@@ -29,12 +29,12 @@ package struct Topology: Codable, Sendable {
 
     // MARK: Machines
 
-    /// The zone of a machine; `nil` if it is not known.
+    /// Returns the zone of a machine, or `nil` if the machine is unknown.
     package func zone(of node: NodeID) -> String? { zones[node] }
 
     mutating func place(_ node: NodeID, in zone: String) { zones[node] = zone }
 
-    /// Forgets a machine and everything that was done to its links.
+    /// Removes a machine and all faults on its links.
     mutating func forget(_ node: NodeID) {
         zones[node] = nil
         isolated.remove(node)
@@ -43,7 +43,7 @@ package struct Topology: Codable, Sendable {
         }
     }
 
-    // MARK: Troubles
+    // MARK: Faults
 
     mutating func alter(_ one: LinkEnd, _ other: LinkEnd, _ quality: LinkQuality) {
         altered[Pair(one, other)] = quality
@@ -61,20 +61,20 @@ package struct Topology: Codable, Sendable {
         isolated = []
     }
 
-    /// Whether every machine can call every other one.
+    /// Whether every machine can reach every other machine.
     var isSound: Bool {
         isHealthy && defaults.withinZone.carriesSessions && defaults.betweenZones.carriesSessions
     }
 
-    /// Whether all links are as healthy ones are.
+    /// Whether no link has a fault.
     package var isHealthy: Bool { altered.isEmpty && isolated.isEmpty }
 
     // MARK: Links
 
-    /// How well messages pass between two machines.
+    /// Returns the quality of the link between two machines.
     ///
-    /// A cut anywhere is a cut; else what was said of the two machines themselves counts before
-    /// what was said of a machine and a zone, and that before what was said of two zones.
+    /// Any matching cut wins. Otherwise, the most specific fault applies: machine to machine, then
+    /// machine to zone, then zone to zone.
     package func quality(between one: NodeID, and other: NodeID) -> LinkQuality {
         if one == other { return .immediate }
         let (zone, otherZone) = (zones[one] ?? "", zones[other] ?? "")
@@ -90,12 +90,12 @@ package struct Topology: Codable, Sendable {
         return known.first(where: \.isCut) ?? known.first ?? healthy
     }
 
-    /// What readers see of it.
+    /// Returns a snapshot of the topology for readers.
     ///
     /// - Parameters:
-    ///   - nodes: the machines, in the order in which they are to be listed.
-    ///   - strayed: those that cannot reach the managers.
-    /// - Returns: zones, links and machines in a fixed order.
+    ///   - nodes: The machines, in display order.
+    ///   - strayed: The machines that cannot reach the managers.
+    /// - Returns: The zones, links and machines in a deterministic order.
     func reading(nodes: [NodeID], strayed: [NodeID]) -> NetworkTopology {
         var members: [String: [NodeID]] = [:]
         for node in nodes { members[zones[node] ?? "", default: []].append(node) }

@@ -5,9 +5,11 @@ import SwarmModel
 import SwarmStore
 
 extension World {
-    /// Where the machines stand and how they are linked, for readers; O(n log n).
+    /// The machines' zones and links, for readers.
     ///
-    /// It is the same as long as ``topologyEdition`` is.
+    /// O(n log n).
+    ///
+    /// The value changes only when ``topologyEdition`` changes.
     package var networkTopology: NetworkTopology {
         let nodes = store.nodes.map(\.id)
         return topology.reading(
@@ -16,7 +18,7 @@ extension World {
         )
     }
 
-    /// Brings a trouble of links about, or ends it.
+    /// Injects or clears a link fault.
     mutating func alterLinks(by fault: Fault) throws(EngineError) {
         switch fault {
         case .powerOff, .powerOn, .slowDisk, .skewClock: return
@@ -47,15 +49,16 @@ extension World {
         else {
             throw EngineError(
                 status: 400,
-                message: "a link's loss and duplication are shares from 0 to 1, and its times are "
-                    + "not negative"
+                message: "invalid link settings: loss and duplication must be from 0 to 1, and "
+                    + "latency and jitter must not be negative"
             )
         }
     }
 
-    /// Lets every agent notice whether it still finds its way to the leader.
+    /// Connects or disconnects each agent, depending on whether it can reach the leader.
     ///
-    /// While none leads, nobody can tell. O(nodes x managers), whenever links or managers change.
+    /// Sessions are left unchanged while there is no leader. This runs whenever links or managers
+    /// change and is O(nodes x managers).
     mutating func refreshSessions() {
         topologyEdition += 1
         guard let leader = managers.leader else { return }
@@ -65,7 +68,7 @@ extension World {
         }
     }
 
-    /// The same for one node.
+    /// Connects or disconnects the agent of one node.
     mutating func refreshSession(of node: NodeID) {
         topologyEdition += 1
         guard let leader = managers.leader else { return }
@@ -80,7 +83,7 @@ extension World {
         }
     }
 
-    /// Whether some manager that the node can call can call the leader.
+    /// Whether the node can reach a manager that can reach the leader.
     private func reachesLeader(_ node: NodeID, _ leader: NodeID) -> Bool {
         managers.voters.contains { manager in
             managers.isUp(manager)
