@@ -9,7 +9,7 @@ import SwarmModel
 /// - Source: TOK-1, LCK-1.
 struct Credentials: Codable, Sendable {
     private var random: SeededGenerator
-    /// A stand-in for the SHA-256 digest of the root certificate, in base 36.
+    /// A random value in place of the root certificate's SHA-256 digest, in base 36.
     private(set) var rootDigest: String
 
     init(seed: UInt64) {

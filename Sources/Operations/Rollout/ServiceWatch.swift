@@ -252,7 +252,7 @@ extension ServiceWatch {
         if let status, status.state.isActive {
             let outlook = text.outlook(of: service, in: snapshot)
             remaining = outlook.remaining
-            // With start-first, a stalled updater can leave old tasks running beside the new ones.
+            // With start-first, a stalled updater can leave both old and new tasks running.
             if places.areFilled, !snapshot.store.hasOutdatedTasks(service),
                 RolloutTracker(service: service, in: snapshot.store, isSampled: true)
                     .standstill(at: snapshot.now) == .lostTask
