@@ -73,7 +73,7 @@ struct ViewOptions: ParsableArguments {
         name: .customLong("at"),
         help: ArgumentHelp(
             """
-            View to open first, such as services/web/logs. In the console, :where shows the \
+            View to open first, such as services/web/logs. In the console, :address shows the \
             address of a view. (default: the configured view, or the dashboard)
             """,
             valueName: "view"

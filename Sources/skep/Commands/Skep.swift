@@ -22,35 +22,44 @@ struct Skep: AsyncParsableCommand {
               skep deploy -c stack.yml shop --wait
             """,
         version: BuildInfo.words,
-        subcommands: [
-            DemoCommand.self, AttachCommand.self, LocalCommand.self, ServeCommand.self,
-            RecordCommand.self,
-            ReplayCommand.self, LearnCommand.self, StackCommand.self, ThemeCommand.self,
-            ConfigCommand.self,
-            StatusCommand.self,
-            WhyCommand.self,
-            ForwardCommand.self,
-            WhatIfCommand.self,
-            EventsCommand.self,
-            TopCommand.self,
-            DrainCommand.self,
-            RebalanceCommand.self,
-            ActivateCommand.self,
-            CleanupCommand.self,
-            PromoteCommand.self,
-            DemoteCommand.self,
-            MaintenanceCommand.self,
-            PullCommand.self,
-            PruneCommand.self,
-            WatchCommand.self,
-            ReachCommand.self,
-            ExecCommand.self,
-            PlanCommand.self,
-            DeployCommand.self,
-            WaitCommand.self,
-            ScaleCommand.self,
-            RolloutCommand.self,
-            ManCommand.self, CompletionsCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Console",
+                subcommands: [
+                    AttachCommand.self, DemoCommand.self, LocalCommand.self, RecordCommand.self,
+                    ReplayCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Deploy",
+                subcommands: [
+                    PlanCommand.self, DeployCommand.self, ScaleCommand.self, WaitCommand.self,
+                    RolloutCommand.self, PullCommand.self, StackCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Inspect",
+                subcommands: [
+                    StatusCommand.self, WhyCommand.self, WhatIfCommand.self, EventsCommand.self,
+                    TopCommand.self, WatchCommand.self, ExecCommand.self, ForwardCommand.self,
+                    ReachCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Maintenance",
+                subcommands: [
+                    DrainCommand.self, ActivateCommand.self, RebalanceCommand.self,
+                    PromoteCommand.self, DemoteCommand.self, MaintenanceCommand.self,
+                    PruneCommand.self, CleanupCommand.self,
+                ]
+            ),
+            CommandGroup(name: "Learning", subcommands: [LearnCommand.self, ServeCommand.self]),
+            CommandGroup(
+                name: "Settings",
+                subcommands: [
+                    ConfigCommand.self, ThemeCommand.self, CompletionsCommand.self, ManCommand.self,
+                ]
+            ),
         ]
     )
 

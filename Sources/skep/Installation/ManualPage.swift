@@ -1,90 +1,50 @@
-import ArgumentParser
-import FoundationEssentials
-
 /// Generates the manual pages from the same definitions as `--help`.
 struct Manual {
-    /// ArgumentParser's JSON help dump.
-    private struct Description: Decodable { let command: Command }
-
-    private struct Command: Decodable {
-        let commandName: String
-        let abstract: String?
-        let discussion: String?
-        let superCommands: [String]?
-        let subcommands: [Command]?
-        let arguments: [Argument]?
-
-        var path: [String] { (superCommands ?? []) + [commandName] }
-    }
-
-    private struct Argument: Decodable {
-        struct Name: Decodable {
-            let kind: String
-            let name: String
-            var text: String { (kind == "long" ? "--" : "-") + name }
-        }
-
-        let kind: String
-        let shouldDisplay: Bool
-        let isOptional: Bool
-        let isRepeating: Bool
-        let names: [Name]?
-        let valueName: String?
-        let defaultValue: String?
-        let abstract: String?
-        let discussion: String?
-    }
+    private typealias Command = CommandReference
+    private typealias Argument = CommandReference.Argument
 
     private let root: Command
 
-    init() throws {
-        let text = Data(Skep._dumpHelp().utf8)
-        root = try JSONDecoder().decode(Description.self, from: text).command
-    }
+    init() throws { root = try CommandReference() }
 
     /// All pages, each with its file name without the section suffix.
     var pages: [(name: String, text: String)] { pages(of: root) }
 
     private func pages(of command: Command) -> [(name: String, text: String)] {
         let own = (name: command.path.joined(separator: "-"), text: text(of: command))
-        let others = (command.subcommands ?? []).filter { $0.commandName != "help" }
-        return [own] + others.flatMap { pages(of: $0) }
+        return [own] + command.children.flatMap { pages(of: $0) }
     }
 
     // MARK: - Page rendering in man(7) format
 
     private func text(of command: Command) -> String {
         let title = command.path.joined(separator: "-")
-        let shown = (command.arguments ?? []).filter(\.shouldDisplay)
         var lines = [
             ".TH \(quoted(title.uppercased())) 1 \(quoted(BuildInfo.date)) "
                 + "\(quoted("skep \(Skep.version)")) \(quoted("skep manual"))",
             ".SH NAME", "\(plain(title)) \\- \(plain(summary(of: command)))",
-            ".SH SYNOPSIS", synopsis(of: command, shown),
+            ".SH SYNOPSIS", synopsis(of: command),
         ]
-        let rows: [String] = (command.discussion ?? "").split(separator: "\n").map { String($0) }
-        let heading = rows.firstIndex(of: "Examples:") ?? rows.count
-        if heading > 0 {
-            lines += [".SH DESCRIPTION"] + paragraphs(rows[..<heading].joined(separator: "\n"))
+        if !command.paragraphs.isEmpty {
+            lines += [".SH DESCRIPTION"] + command.paragraphs.flatMap { [".PP", plain($0)] }
         }
-        let values = shown.filter { $0.kind == "positional" }
-        if !values.isEmpty { lines += [".SH ARGUMENTS"] + values.flatMap { entry(for: $0) } }
-        let options = shown.filter { $0.kind != "positional" }
-        if !options.isEmpty { lines += [".SH OPTIONS"] + options.flatMap { entry(for: $0) } }
-        let subcommands = (command.subcommands ?? []).filter { $0.commandName != "help" }
-        if !subcommands.isEmpty {
-            lines.append(".SH COMMANDS")
+        for (title, subcommands) in command.commandGroups {
+            lines.append(".SH \(title.uppercased())")
             for subcommand in subcommands {
                 let name = subcommand.path.joined(separator: "-")
                 lines += [".TP", "\\fB\(plain(name))\\fR(1)", plain(subcommand.abstract ?? "")]
             }
         }
-        if heading < rows.count {
-            lines += [".SH EXAMPLES", ".nf"]
-            for example in rows[(heading + 1)...] { lines.append(option(example)) }
-            lines.append(".fi")
+        if !command.positionals.isEmpty {
+            lines += [".SH ARGUMENTS"] + command.positionals.flatMap { entry(for: $0) }
         }
-        if command.superCommands == nil { lines += Self.files }
+        for (title, options) in command.optionGroups {
+            lines += [".SH \(title.uppercased())"] + options.flatMap { entry(for: $0) }
+        }
+        if !command.examples.isEmpty {
+            lines += [".SH EXAMPLES", ".nf"] + command.examples.map { option($0) } + [".fi"]
+        }
+        if command.path.count == 1 { lines += Self.files }
         return lines.joined(separator: "\n") + "\n"
     }
 
@@ -94,35 +54,28 @@ struct Manual {
         return words.hasSuffix(".") ? String(words.dropLast()) : words
     }
 
-    private func synopsis(of command: Command, _ shown: [Argument]) -> String {
+    private func synopsis(of command: Command) -> String {
         var words = ["\\fB\(plain(command.path.joined(separator: " ")))\\fR"]
-        if shown.contains(where: { $0.kind != "positional" }) { words.append("[\\fIoptions\\fR]") }
-        for value in shown where value.kind == "positional" {
+        words.append("[\\fIoptions\\fR]")
+        for value in command.positionals {
             let name = "\\fI\(plain(value.valueName ?? ""))\\fR" + (value.isRepeating ? " ..." : "")
             words.append(value.isOptional ? "[\(name)]" : name)
         }
-        if command.subcommands?.isEmpty == false, command.arguments?.isEmpty == false {
-            words.append("[\\fIcommand\\fR]")
-        }
+        if !command.children.isEmpty { words.append("[\\fIcommand\\fR]") }
         return words.joined(separator: " ")
     }
 
     private func entry(for argument: Argument) -> [String] {
         let value = "\\fI\(plain(argument.valueName ?? ""))\\fR"
-        let names = (argument.names ?? []).map { "\\fB\(option($0.text))\\fR" }
+        let names = argument.flags.map { "\\fB\(option($0))\\fR" }
         var head = names.joined(separator: ", ")
         if argument.kind == "positional" { head = value }
         if argument.kind == "option" { head += " \(value)" }
-        let standard = argument.defaultValue.map { " (default: \($0))" } ?? ""
-        var lines = [".TP", head, plain((argument.abstract ?? "") + standard)]
+        var lines = [".TP", head, plain(argument.summary)]
         if let discussion = argument.discussion, !discussion.isEmpty {
             lines += [".IP", plain(discussion)]
         }
         return lines
-    }
-
-    private func paragraphs(_ text: String) -> [String] {
-        text.split(separator: "\n").flatMap { [".PP", plain(String($0))] }
     }
 
     // MARK: - Escaping for roff

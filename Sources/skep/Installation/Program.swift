@@ -12,12 +12,26 @@ enum Program {
         }
         switch DockerPlugin.call(CommandLine.arguments, commands: commands + ["help"]) {
         case nil:
-            await Skep.main(ExecCommand.separated(Array(CommandLine.arguments.dropFirst())))
+            await run(Array(CommandLine.arguments.dropFirst()))
         case .metadata: print(DockerPlugin.metadata)
         case .run(let arguments, let environment):
             for (name, value) in environment { setenv(name, value, 1) }
-            await Skep.main(ExecCommand.separated(arguments))
+            await run(arguments)
         case .refusal(let words): Skep.exit(withError: ValidationError(words))
+        }
+    }
+
+    private static func run(_ arguments: [String]) async {
+        do {
+            var command = try await Skep.asyncParseAsRoot(ExecCommand.separated(arguments))
+            if var command = command as? any AsyncParsableCommand {
+                try await command.run()
+            } else {
+                try command.run()
+            }
+        } catch {
+            guard let page = HelpPage(requestedBy: error) else { Skep.exit(withError: error) }
+            print(page.text)
         }
     }
 }
