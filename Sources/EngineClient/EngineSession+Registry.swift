@@ -48,7 +48,7 @@ extension EngineSession {
                 platforms: Self.platforms(answer["Platforms"]?.elements ?? [])
             )
         } catch {
-            let wantsLogin = credentials == nil && error.message.contains("auth")
+            let wantsLogin = credentials == nil && error.message.contains(/auth(?!ority)/)
             let advice = wantsLogin ? "use --with-registry-auth to send your credentials: " : ""
             throw EngineError(
                 status: error.status,

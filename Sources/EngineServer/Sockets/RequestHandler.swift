@@ -392,6 +392,7 @@ extension EngineError {
     )
     fileprivate static let tooLarge = EngineError(
         status: 413,
-        message: "the request body is too large: the limit is \(RequestHandler.bodyMaximum) bytes"
+        message: "the request body is too large: the limit is \(RequestHandler.bodyMaximum) bytes, "
+            + "or \(RequestHandler.filesMaximum) bytes for file uploads"
     )
 }

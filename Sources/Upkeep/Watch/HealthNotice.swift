@@ -60,7 +60,8 @@ package struct HealthNotice: Hashable, Codable, Sendable {
 extension HealthNotice.Item {
     fileprivate var subject: String {
         guard !name.isEmpty else { return "" }
-        return (kind == ClusterFinding.Kind.node.rawValue ? "node" : "service") + " \(name): "
+        let nodeKinds: [ClusterFinding.Kind] = [.node, .availability, .drain, .maintenance]
+        return (nodeKinds.contains { $0.rawValue == kind } ? "node" : "service") + " \(name): "
     }
 
     fileprivate var json: JSONValue {
