@@ -51,7 +51,7 @@ package enum ConfigTemplate {
         #   production:
         #     theme: production
         #     read-only: true
-        #     nodes:                  # for nodes that skep cannot find; test them with skep reach
+        #     nodes:                  # for nodes that skep cannot find; test them with skep access
         #       worker1: 10.0.0.4     # a host, or a full address: ssh://ann@worker1, tcp://worker1:2376
         #       worker2: { user: ann, jump: bastion }
         #       worker3: { context: worker3 }

@@ -153,8 +153,8 @@ extension Connections {
                 }
         }.map(\.displayName)
         if !hosts.isEmpty {
-            return "\(port) is published in host mode, and no task with it runs on "
-                + "\(node.displayName); on \(hosts.joined(separator: ", ")) one does"
+            return "\(port) is published in host mode, and no task publishes it on "
+                + "\(node.displayName); try \(hosts.joined(separator: ", "))"
         }
         var ports: Set<UInt32> = []
         for config in store.services.flatMap({ $0.endpoint?.ports ?? [] })
@@ -162,8 +162,8 @@ extension Connections {
             ports.insert(config.publishedPort)
         }
         let known = ports.sorted().map { "\($0)" }
-        if known.isEmpty { return "no service publishes \(port), nor any other port" }
-        return "no service publishes \(port); published are \(known.joined(separator: ", "))"
+        if known.isEmpty { return "no service publishes \(port) or any other port" }
+        return "no service publishes \(port); published ports: \(known.joined(separator: ", "))"
     }
 }
 
@@ -250,7 +250,9 @@ extension Connections {
             }
         }
         return .failure(
-            .noRoute("nobody answers at \(address) on a network of \(asker.task.rowName)")
+            .noRoute(
+                "no container has the address \(address) on the networks of \(asker.task.rowName)"
+            )
         )
     }
 }

@@ -17,23 +17,28 @@ struct DNSExplanation<Ground: OverlayState> {
     private var store: Store { ground.store }
 
     func whyNot(_ name: String) -> String {
-        if InternetAddress(name) != nil { return "no container here has this address" }
+        if InternetAddress(name) != nil { return "no container on these networks has this address" }
         let bare = name.hasPrefix("tasks.") ? String(name.dropFirst(6)) : name
         let candidates = store.services.filter { $0.hasName(bare) }
         if let service = candidates.first { return whyNot(service) }
         if let network = store.networks.first(where: { name.hasSuffix("." + $0.name.lowercased()) })
         {
-            return "nobody is called so on \(network.name), or \(asker.task.rowName) is not on it"
+            return """
+                the name does not exist on \(network.name), or \(asker.task.rowName) is not \
+                attached to that network
+                """
         }
         if let task = taskOfSlot(name) {
-            return "a slot is no name: the container is called \(task.name); "
-                + "tasks.\(task.serviceName) stands for all of them"
+            return "slots have no DNS name: use the container name \(task.name), or "
+                + "tasks.\(task.serviceName) for all tasks"
         }
-        if networks.isEmpty { return "\(asker.task.rowName) is on no network with names" }
+        if networks.isEmpty {
+            return "\(asker.task.rowName) is not attached to a network that has DNS"
+        }
         if name.contains(".") {
-            return "simulated: names outside of the swarm are not resolved"
+            return "the simulated cluster does not resolve external names"
         }
-        return "no service, alias or container is called so"
+        return "no service, alias or container has this name"
     }
 
     private func whyNot(_ service: Service) -> String {
@@ -44,13 +49,15 @@ struct DNSExplanation<Ground: OverlayState> {
             if tasks.contains(where: { ground.serves($0.id) }) {
                 return "\(service.name)'s tasks on \(network.name) cannot be reached from here"
             }
-            return "\(service.name) has no running, healthy task on \(network.name): "
-                + "its name goes with the last one"
+            return "\(service.name) has no running, healthy task on \(network.name), so it "
+                + "has no DNS record"
         }
         let names = wanted.compactMap { store.network($0)?.name }
-        if names.isEmpty { return "service \(service.name) is on no network of its own" }
-        return "service \(service.name) is on \(names.joined(separator: ", ")) only, "
-            + "\(asker.task.rowName) is not"
+        if names.isEmpty {
+            return "service \(service.name) is not attached to a user-defined network"
+        }
+        return "service \(service.name) is only on \(names.joined(separator: ", ")), and "
+            + "\(asker.task.rowName) is not attached there"
     }
 
     private func taskOfSlot(_ name: String) -> SwarmTask? {

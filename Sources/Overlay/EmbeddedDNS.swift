@@ -51,7 +51,7 @@ package struct EmbeddedDNS<Ground: OverlayState> {
         guard let node = task.nodeID, ground.hasProcess(id) else {
             throw EngineError(
                 status: 409,
-                message: "task \(task.rowName) has no running container to ask from"
+                message: "task \(task.rowName) has no running container to run the lookup in"
             )
         }
         return Asker(task: task, node: node)

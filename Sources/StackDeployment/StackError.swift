@@ -69,7 +69,7 @@ package enum StackError: Error, Hashable, Sendable {
         case .refused(let action, let error):
             "failed to \(action): Error response from daemon: \(error.message)"
         case .incompleteRemoval(let name): "failed to remove some resources from stack: \(name)"
-        case .stopped(let left, _): "stopped: \(left.count) steps were skipped"
+        case .stopped(let left, _): "stopped with \(left.count) of the steps skipped"
         }
     }
 }

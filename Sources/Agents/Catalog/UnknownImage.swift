@@ -23,7 +23,7 @@ package enum UnknownImage {
             ),
             LogRule(
                 trigger: .every(DurationRange(.seconds(15), .seconds(25)), after: .zero),
-                lines: ["{{time HH:mm:ss}} still at work, tick {{counter}}"]
+                lines: ["{{time HH:mm:ss}} still running, tick {{counter}}"]
             ),
             LogRule(trigger: .stop, lines: ["stopping"]),
         ]

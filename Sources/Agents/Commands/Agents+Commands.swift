@@ -179,7 +179,7 @@ extension Agents {
     }
 
     private static func note(_ name: String) -> [UInt8] {
-        Array("(simulated) \(name) does what the image catalogue says from here on\n".utf8)
+        Array("(simulated) \(name) now behaves as described in the image catalog\n".utf8)
     }
 
     /// Replaces the command with the image's own program.

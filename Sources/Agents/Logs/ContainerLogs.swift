@@ -152,7 +152,7 @@ extension ContainerLogs {
         life.streams = streams(life, task.id.seed, saysGoodbye: saysGoodbye)
         let words = task.spec.value.container.command + task.spec.value.container.args
         if let name = words.first, !Agents.isCommandKnown(task.spec.value.container) {
-            let line = "(simulated) \(name) does what the image catalogue says of \(task.image)"
+            let line = "(simulated) \(name) behaves as the image catalog describes \(task.image)"
             let rule = LogRule(
                 trigger: .start(after: .zero),
                 lines: [LogTemplate(lenient: line)],

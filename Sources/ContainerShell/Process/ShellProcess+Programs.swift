@@ -211,7 +211,7 @@ extension ShellProcess {
             write(output, index)
             finish(index, output.code)
         case .missing(let name):
-            let note = "(this container is simulated: help lists what it has)"
+            let note = "(this container is simulated: run help to list its commands)"
             fail(index, ShellFailure(words: "\(name): not found \(note)", code: 127))
         case .yes(let bytes):
             push(.program(program), index)

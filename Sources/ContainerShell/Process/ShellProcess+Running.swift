@@ -16,7 +16,7 @@ extension ShellProcess {
         guard jobs[index].frames.count < Self.framesMaximum else {
             return fail(
                 index,
-                ShellFailure(words: "nested too deep", code: 2, endsScript: true)
+                ShellFailure(words: "nesting is too deep", code: 2, endsScript: true)
             )
         }
         switch frame {

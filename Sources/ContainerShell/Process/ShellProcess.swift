@@ -206,7 +206,7 @@ package struct ShellProcess: Codable, Sendable {
             effort += 1
             if effort > setting.patience {
                 let text =
-                    "sh: stopped: this simulated shell lets no command run on without a pause\n"
+                    "sh: stopped: the simulated shell does not allow a loop that never waits\n"
                 end(Self.stoppedCode)
                 return .wrote(.error(text, code: Self.stoppedCode))
             }

@@ -26,6 +26,6 @@ package enum OutsideWorld {
     /// Returns a placeholder page for an external host.
     package static func page(_ fetch: ShellFetch) -> ShellOutput? {
         guard address(of: fetch.host) != nil || has(fetch.host) else { return nil }
-        return .out("(simulated) \(fetch.host)\(fetch.path) is outside of the simulated cluster\n")
+        return .out("(simulated) \(fetch.host)\(fetch.path) is outside the simulated cluster\n")
     }
 }

@@ -46,7 +46,7 @@ package enum ShellAnswers {
     ) -> ShellOutput {
         if let failure = report.failure { return failed(fetch, failure) }
         guard let trace = report.traces.first else {
-            return failed(fetch, .refused("nobody answered"))
+            return failed(fetch, .refused("no response"))
         }
         if trace.status >= 400, fetch.failsOnStatus {
             return fetch.tool == "wget"

@@ -75,13 +75,15 @@ enum ShellProgram: String, CaseIterable, Sendable {
     }
 
     static let help = """
-        This container is simulated by skep: no machine code runs in it. Its shell and its small
-        programs are real enough for scripts, and ask the simulated cluster what a program would see:
+        skep simulates this container, so it cannot run binaries. The shell supports pipes, \
+        redirections,
+        variables, $(…), if, for, while, case, functions and trap. These commands query the \
+        simulated cluster:
           nslookup NAME, ping HOST, wget -qO- URL, curl URL    names, addresses and services
-          cat, ls, cp, grep, sed, find, …                       the container's own files
-          env, hostname, ip, ps, id, date                       what the container was given
-          kill 1                                                end the container's process
-        Pipes, redirections, variables, $(…), if, for, while, case, functions and trap work.
+          cat, ls, cp, grep, sed, find, …                       the container's files
+          env, hostname, ip, ps, id, date                       the container's environment
+          kill 1                                                stop the container's main \
+        process
 
         """
 }

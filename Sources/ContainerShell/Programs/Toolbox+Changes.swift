@@ -325,7 +325,7 @@ extension Toolbox {
             try Self.size(text, "dd")
         }
         guard let source = values["if"] else {
-            throw ShellFailure(words: "dd: if=FILE is needed here")
+            throw ShellFailure(words: "dd: the simulated shell requires if=FILE")
         }
         let wanted = count.map { $0.multipliedReportingOverflow(by: size) }
         let limit = wanted.map { $0.overflow ? Int.max : $0.partialValue } ?? .max

@@ -54,7 +54,10 @@ extension Toolbox {
             }
             say(person.name + "\n")
         default:
-            throw ShellFailure(words: "\(program.rawValue): not in this simulated shell", code: 127)
+            throw ShellFailure(
+                words: "\(program.rawValue): not available in the simulated shell",
+                code: 127
+            )
         }
     }
 
@@ -164,7 +167,7 @@ extension Toolbox {
             return
         }
         guard subject.hasPrefix("a") || subject.hasPrefix("l") else {
-            throw ShellFailure(words: "ip: '\(subject)': only addresses, links and routes are here")
+            throw ShellFailure(words: "ip: '\(subject)': only addr, link and route are simulated")
         }
         say(
             "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 state UNKNOWN\n    inet 127.0.0.1/8 scope host lo\n"

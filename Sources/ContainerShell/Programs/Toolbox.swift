@@ -110,7 +110,7 @@ struct Toolbox {
         guard step != 0, numbers.allSatisfy({ $0.magnitude < 1 << 53 }),
             (last - first) / step < 1_000_000
         else {
-            throw ShellFailure(words: "seq: more than a million numbers are too many here")
+            throw ShellFailure(words: "seq: the simulated shell prints at most one million numbers")
         }
         let all = stride(from: first, through: last, by: step).map { "\($0)" }
         let width = options == "-w" ? all.map(\.count).max() ?? 0 : 0
