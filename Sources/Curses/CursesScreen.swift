@@ -131,7 +131,7 @@ package final class CursesScreen: Screen {
         mailbox.put { $0.wantsSuspension = true }
     }
 
-    /// Hands the terminal to `body`, such as an editor or a shell, and takes it back when `body`
+    /// Hands the terminal to `body`, such as an editor or a shell, and restores it when `body`
     /// returns.
     ///
     /// `body` runs on the terminal thread and may block. If the screen is closed, this method

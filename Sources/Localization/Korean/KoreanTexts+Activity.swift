@@ -8,63 +8,63 @@ extension KoreanTexts {
             노드 %@ %@%@
         node %@ availability %@
             노드 %@ 가용성 %@
-        is a manager now
+        is now a manager
             매니저로 승격됨
-        is a worker now
+        is now a worker
             워커로 강등됨
         node %@ %@
             노드 %@ %@
-        node %@ leads the managers
+        node %@ is now the leader
             노드 %@{이} 리더가 됨
         manager %@ is %@
             매니저 %@ %@
-        node %@ has other labels
+        node %@ labels changed
             노드 %@의 레이블이 바뀜
         service %@ created
             서비스 %@ 생성됨
         service %@ removed
             서비스 %@ 제거됨
-        run now
+        are running
             실행 시작
         were rejected
             거부됨
-        are complete
+        completed
             완료
         were orphaned
             orphaned
-        find no node
+        cannot be scheduled
             배치할 노드 없음
         %@: %@ tasks %@
             %@: 태스크 %@개 %@
-        %@ runs%@
+        %@ running%@
             %@ 실행%@
-        %@ runs%@ after %@ s
+        %@ running%@ after %@s
             %@ 실행%@, %@초 만에
         %@ failed%@%@
             %@ 실패%@%@
         %@ rejected%@%@
             %@ 거부됨%@%@
-        %@ complete%@
+        %@ completed%@
             %@ 완료%@
         %@ orphaned%@
             %@ orphaned%@
-        %@ waits for a node%@
+        %@ cannot be scheduled%@
             %@ 배치 대기%@
         step
             이동
-        it has not begun
+        the deployment has not started
             아직 시작하지 않았습니다
-        nothing that has steps is under way
+        no multi-step operation is in progress
             진행 중인 단계별 작업이 없습니다
-        %@: it may have been carried out
+        %@: may have been applied
             %@: 이미 실행되었을 수 있습니다
-        %@: stopped, %@ not carried out
+        %@: stopped, %@ skipped
             %@: 중지됨, %@ 미실행
-        Nothing was said yet.
+        No messages yet.
             아직 메시지가 없습니다.
-        What is shown at the bottom for a while can be read again here.
+        Messages that appear briefly at the bottom of the screen are kept here.
             화면 아래에 잠시 나온 메시지를 여기서 다시 볼 수 있습니다.
-        Begin a swarm of %@
+        Create a swarm of %@
             %@{으로} 스웜 시작
         """#
 }

@@ -2,159 +2,157 @@ extension KoreanTexts {
     static let checks = #"""
         checks
             점검
-        checks of the swarm
+        swarm checks
             스웜 점검
-        all that stands out in the swarm, with reasons and ways out
+        check the swarm for problems, with reasons and fixes
             스웜에서 눈에 띄는 모든 것과 이유, 해결 방법
-        All that stands out in the swarm
+        Check the swarm for problems
             스웜에서 눈에 띄는 모든 것
-        All that stands out in the swarm, from any screen
+        Check the swarm for problems, from any screen
             어느 화면에서나 스웜에서 눈에 띄는 모든 것
-        Nothing stands out in this swarm
+        No problems found
             이 스웜에는 눈에 띄는 것이 없습니다
-        Nothing is wrong; some things are worth a look
+        No errors or warnings, but see the notes below
             잘못된 것은 없고, 살펴볼 만한 것이 있습니다
-        %@ thing
-            %@건
-        %@ to mind, first: %@%@
-            주의할 것 %@, 먼저: %@%@
-        %@ wrong, %@ to mind; first: %@%@
-            잘못된 것 %@, 주의할 것 %@건, 먼저: %@%@
-        Way out
+        %@, starting with %@%@
+            %@, 먼저: %@%@
+        %@, %@, starting with %@%@
+            %@, %@, 먼저: %@%@
+        Fix
             해결
         availability %@ for %@
             %@ 상태로 %@
-        The managers are even in number
+        Even number of managers
             매니저 수가 짝수입니다
-        one more can be lost by one manager fewer just as well: a majority is more than half
+        quorum needs more than half of the managers, so one manager fewer would tolerate the same number of failures
             매니저가 하나 적어도 견딜 수 있는 손실은 같습니다. 과반수는 절반을 넘어야 합니다
-        docker node promote NODE, or docker node demote NODE, makes their number odd
+        make the number odd with docker node promote NODE or docker node demote NODE
             docker node promote NODE 또는 docker node demote NODE로 홀수로 만듭니다
-        All managers stand in one zone
+        All managers are in one zone
             모든 매니저가 한 영역에 있습니다
-        when that zone is lost, nothing can be changed or replaced in the others
+        if that zone fails, you cannot change the cluster and tasks in other zones are not replaced
             그 영역을 잃으면 나머지 영역에서도 변경이나 교체를 할 수 없습니다
-        promote a node of another zone: docker node promote NODE
+        promote a node in another zone: docker node promote NODE
             다른 영역의 노드를 승격합니다: docker node promote NODE
-        Engines that cannot speak to the others over encrypted networks
+        Engines with incompatible network encryption
             암호화된 네트워크로 다른 노드와 통신할 수 없는 엔진
-        engines 29.0.0 to 29.2.0 mark encrypted traffic otherwise than all others: names are found, but no connection comes about between the two kinds
+        engines 29.0.0 to 29.2.0 tag encrypted traffic differently from other versions, so names resolve but connections between the two groups fail
             엔진 29.0.0~29.2.0은 암호화된 트래픽을 다른 버전과 다르게 표시합니다. 이름은 찾지만 두 종류 사이에 연결이 되지 않습니다
-        update these nodes to 29.2.1 or later
+        upgrade these nodes to 29.2.1 or later
             이 노드들을 29.2.1 이상으로 업데이트합니다
-        Nodes that were away for so long that their certificates run out
+        Down nodes with expiring certificates
             오래 떨어져 있어 인증서가 만료되는 노드
-        a node renews its certificate only while it reaches a manager; without a valid one it is not let in again
+        a node can renew its certificate only while connected to a manager, and cannot reconnect after the certificate expires
             노드는 매니저에 연결되어 있을 때만 인증서를 갱신합니다. 유효한 인증서가 없으면 다시 들어올 수 없습니다
-        bring it back now, or remove it and let it join anew: docker node rm NODE
+        bring the node back now, or remove it with docker node rm NODE and join it again
             지금 복구하거나, 제거하고 다시 참여시킵니다: docker node rm NODE
-        away for %@: it has run out
+        down for %@, certificate expired
             %@ 동안 떨어져 있음: 만료되었습니다
-        away for %@, valid for %@ at most
+        down for %@, certificate lifetime %@
             %@ 동안 떨어져 있음, 유효 기간 최대 %@
-        Nodes that are ready and take no tasks for more than a day
+        Ready nodes drained or paused for more than a day
             준비되었지만 하루 넘게 태스크를 받지 않는 노드
-        they were drained or paused, and nothing has changed about them since
+        these nodes accept no new tasks and have not changed since they were drained or paused
             드레인하거나 일시 중지한 뒤로 바뀐 것이 없습니다
-        docker node update --availability active NODE, then rebalance moves tasks there
+        run docker node update --availability active NODE, then rebalance to move tasks there
             docker node update --availability active NODE, 그다음 rebalance로 태스크를 옮깁니다
-        Services without a memory limit on nodes whose memory is given away
+        Services without a memory limit on heavily reserved nodes
             메모리가 거의 예약된 노드에 있는, 메모리 제한 없는 서비스
-        at least 90 % of the node's memory is reserved: what takes more than its share there has other tasks killed
+        at least 90% of the node's memory is reserved, so a task that uses too much can get other tasks killed
             노드 메모리의 90 % 이상이 예약되어 있습니다. 몫보다 많이 쓰면 다른 태스크가 강제 종료됩니다
-        Networks without a free address
+        Networks with no free addresses
             빈 주소가 없는 네트워크
-        no new task gets onto them: updates, scaling and replacements wait as "new"
+        new tasks cannot attach, so updates, scaling and replacement tasks stay in the "new" state
             새 태스크가 들어가지 못합니다. 업데이트, 스케일, 교체가 "new" 상태로 기다립니다
-        a subnet never grows: make a larger network, docker network create -d overlay --subnet 10.20.0.0/20 NAME, and let the services change over
+        subnets cannot be resized; create a larger network with docker network create -d overlay --subnet 10.20.0.0/20 NAME and move the services to it
             서브넷은 커지지 않습니다. 더 큰 네트워크를 만들고 서비스를 옮깁니다: docker network create -d overlay --subnet 10.20.0.0/20 NAME
-        Networks with hardly any free address
+        Networks with few free addresses
             빈 주소가 거의 없는 네트워크
-        at least 90 % are in use, and an update needs some more while old tasks stop
+        at least 90% of the addresses are in use, and an update needs extra addresses while old tasks stop
             90 % 이상 사용 중이며, 업데이트는 기존 태스크가 멈추는 동안 주소가 더 필요합니다
         Restart limits that never take effect
             결코 적용되지 않는 재시작 제한
-        only attempts within the window count, and it is no longer than the delay between two: a task that fails is started again for ever
+        only attempts within the restart window count, and the window is no longer than the restart delay, so a failing task restarts forever
             윈도 안의 시도만 세는데 윈도가 시도 사이의 지연보다 길지 않습니다. 실패하는 태스크가 끝없이 다시 시작됩니다
-        docker service update --restart-window 2m SERVICE, several times the delay
+        set the window to several times the delay: docker service update --restart-window 2m SERVICE
             docker service update --restart-window 2m SERVICE, 지연의 몇 배로
-        window %@ s, delay %@ s
+        window %@s, delay %@s
             윈도 %@초, 지연 %@초
-        Updates that will stand: start-first without room for one task more
+        Updates that will stall: start-first with no room for an extra task
             멈추게 될 업데이트: start-first인데 태스크 하나를 더 둘 자리가 없음
-        a new task is to run before the old one stops, but every node has as many as it may have, or the port is taken there
+        the new task must start before the old task stops, but every node is at its replica limit or already uses the host port
             기존 태스크가 멈추기 전에 새 태스크가 실행되어야 하지만, 노드마다 허용된 수가 찼거나 포트가 사용 중입니다
-        docker service update --update-order stop-first SERVICE, or allow one more on a node
+        run docker service update --update-order stop-first SERVICE, or allow one more replica per node
             docker service update --update-order stop-first SERVICE, 또는 노드당 하나 더 허용합니다
-        port %@ of each node
+        host port %@ on every node
             각 노드의 포트 %@
-        %@ replicas, %@ on a node, %@ fit
+        %@ replicas, max %@ per node, room for %@
             레플리카 %@개, 노드당 %@개, 최대 %@개
-        Images by a tag that moves
+        Images with a mutable tag
             바뀌는 태그를 쓰는 이미지
-        "latest", or no tag, is another image tomorrow: nodes may run different ones, and a rollback does not bring the old one back
+        "latest" (the default tag) can point to a new image at any time, so nodes may run different images and a rollback does not restore the old image
             "latest"나 태그 없는 이미지는 내일 다른 이미지가 됩니다. 노드마다 다를 수 있고, 롤백해도 예전 이미지가 돌아오지 않습니다
-        name a version, or a digest: docker service update --image IMAGE:VERSION SERVICE
+        pin a version or digest: docker service update --image IMAGE:VERSION SERVICE
             버전이나 다이제스트를 지정합니다: docker service update --image IMAGE:VERSION SERVICE
-        Tasks on nodes that are gone
+        Tasks on nodes that no longer exist
             사라진 노드에 있는 태스크
-        the swarm counts them as if they ran, but nobody can tell what became of them
+        Swarm counts these tasks as running, but their actual state is unknown
             스웜은 실행 중인 것으로 세지만 어떻게 되었는지 아무도 알 수 없습니다
-        docker service update --force SERVICE makes new ones in their places
+        replace the tasks with docker service update --force SERVICE
             docker service update --force SERVICE로 그 자리에 새 태스크를 만듭니다
-        Waiting tasks that only a forced update wakes
+        Pending tasks that need a forced update
             강제 업데이트로만 깨어나는 대기 태스크
-        their service was changed since they were made, and the scheduler passes over tasks of an earlier revision, however much room there is by now
+        the service changed after these tasks were created, and the scheduler skips tasks from an older spec version even when nodes have room
             태스크가 만들어진 뒤 서비스가 바뀌었고, 스케줄러는 자리가 있어도 이전 리비전의 태스크를 건너뜁니다
-        the cluster does not answer since %@ UTC
+        the cluster has been unreachable since %@ UTC
             %@ UTC부터 클러스터가 응답하지 않습니다
-        the managers have no quorum: nothing can be changed or replaced
+        the swarm has no quorum and cannot apply changes or replace tasks
             매니저 쿼럼이 없습니다. 변경도 교체도 할 수 없습니다
-        the loss of any one manager stops all changes
+        the swarm loses its quorum if any manager fails
             매니저를 하나라도 잃으면 모든 변경이 멈춥니다
-        skep cannot read the %@ and leaves it alone
+        skep cannot read this %@ and will not change it
             skep이 %@{을} 읽을 수 없어 그대로 둡니다
-        is being drained safely, or that was left half done
+        safe drain is in progress or was interrupted
             안전 드레인 중이거나 도중에 끝났습니다
-        is being rebalanced, or that was left half done
+        rebalance is in progress or was interrupted
             리밸런스 중이거나 도중에 끝났습니다
-        down, and drained before
+        down (drained)
             down, 그 전에 드레인됨
         unreachable as a manager
             매니저로서 연결할 수 없습니다
-        paused: it takes no new tasks
+        paused (accepts no new tasks)
             일시 중지: 새 태스크를 받지 않습니다
-        drained: it takes no tasks
+        drained (runs no tasks)
             드레인: 태스크를 받지 않습니다
-        its %@ stands
+        %@ is stalled
             %@{이} 멈춰 있습니다
-        its update is being rolled back
+        update is being rolled back
             업데이트를 롤백하는 중입니다
-        its rollback is paused
+        rollback is paused
             롤백이 일시 중지되었습니다
-        its last update was rolled back
+        last update was rolled back
             마지막 업데이트가 롤백되었습니다
         %@ running, %@
             %@ 실행 중, %@
-        look at the way to the cluster, and at the engine there
+        check the connection to the cluster, and that its engine is running
             클러스터로 가는 연결과 그쪽 엔진을 확인합니다
-        bring managers back; if they are lost for good, docker swarm init --force-new-cluster on one that is left
+        bring managers back; if they are permanently lost, run docker swarm init --force-new-cluster on a surviving manager
             매니저를 복구합니다. 영영 잃었다면 남은 매니저에서 docker swarm init --force-new-cluster
-        bring the others back, or promote a node: docker node promote NODE
+        bring the other managers back, or promote a node: docker node promote NODE
             나머지를 복구하거나 노드를 승격합니다: docker node promote NODE
-        look at the machine; one that never comes back goes with docker node rm NODE
+        check the machine; if it is permanently lost, remove it with docker node rm NODE
             머신을 확인합니다. 돌아오지 않을 노드는 docker node rm NODE로 제거합니다
-        docker service ps --no-trunc SERVICE has the errors of its tasks
+        see the task errors with docker service ps --no-trunc SERVICE
             docker service ps --no-trunc SERVICE에 태스크의 오류가 있습니다
         run skep rollout undo SERVICE, or deploy a fixed release
             skep rollout undo SERVICE를 실행하거나 수정한 릴리스를 배포하세요
-        has a leftover temporary change by skep (%@)
+        has a leftover temporary change made by skep (%@)
             skep의 임시 변경이 남아 있음 (%@)
         is pinned to %@ by a maintenance run that did not finish
             끝나지 않은 유지보수 때문에 %@에 고정되어 있음
         is rolling back with a temporary update config
             임시 업데이트 설정으로 롤백 중
-        is updating with Swarm's automatic rollback turned off
+        is updating with Swarm's automatic rollback disabled
             Swarm의 자동 롤백이 꺼진 채 업데이트 중
         maintenance is in progress
             유지보수 진행 중
@@ -162,7 +160,7 @@ extension KoreanTexts {
             유지보수가 중단됨
         is paused for a rebalance
             리밸런스를 위해 일시 중지됨
-        its update is PAUSED
+        update is PAUSED
             업데이트가 일시 중지됨
         """#
 }

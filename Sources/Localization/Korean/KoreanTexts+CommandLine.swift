@@ -4,27 +4,29 @@ extension KoreanTexts {
             새로 고침
         quit
             종료
+        pauses
+            멈춤
         pause
             멈춤
-        the cluster has not answered yet
+        the cluster has not responded yet
             클러스터가 아직 응답하지 않았습니다
-        there is no command %@; ^a lists all
+        unknown command %@; press ^a to list all commands
             %@ 명령이 없습니다. 명령 목록은 ^a
-        %@ may be %@
+        %@ is ambiguous: %@
             %@에 맞는 명령이 여럿입니다: %@
         usage: %@
             사용법: %@
-        there is no command
+        the command is empty
             명령이 없습니다
-        there is no table %@
+        unknown table %@
             표 %@{이} 없습니다
         task %@ not found
             태스크 %@{을} 찾을 수 없습니다
         volume %@ not found
             볼륨 %@{을} 찾을 수 없습니다
-        volume %@ is on %@ nodes: say %@@NODE
+        volume %@ exists on %@ nodes; use %@@NODE
             볼륨 %@{이} 노드 %@개에 있습니다. %@@NODE처럼 입력하세요
-        a %@ is missing
+        missing %@ name
             %@{이} 빠졌습니다
         %@ %@ not found
             %@ %@{을} 찾을 수 없습니다
@@ -36,75 +38,75 @@ extension KoreanTexts {
             사용법: stack rm NAME
         remove an object
             객체 제거
-        an image is removed on its node: docker image rm
+        to remove an image, run docker image rm on its node
             이미지는 그 노드에서 제거합니다: docker image rm
-        the pace of a simulated cluster's clock
+        set the simulation speed
             시뮬레이션 클러스터의 시계 속도
         run
             실행
-        a pace is a number from 0.1 to 1000, pause or run
+        invalid speed: expected a number from 0.1 to 1000, pause or run
             속도는 0.1~1000 사이의 수, pause 또는 run입니다
-        other colours; without a name, a list that shows each one at once
+        change the color theme; without a name, open a list with a live preview
             테마 변경, 이름이 없으면 목록에서 바로 보며 선택
-        there is no theme %@: %@
+        no such theme: %@ (available: %@)
             테마 %@{이} 없습니다: %@
-        ask the cluster now
+        reload the cluster state now
             지금 새로 고침
-        draw the whole terminal anew
+        redraw the screen
             터미널 화면 다시 그리기
-        back to the shell for a while; fg returns
+        suspend to the shell; resume with fg
             셸로 잠시 나가기, fg로 복귀
-        what is shown, to a file; save! writes over one
+        save this view to a file; save! overwrites an existing file
             보이는 내용을 파일로 저장, save!는 덮어쓰기
-        %@ takes no !
+        %@ does not support !
             %@에는 !를 붙일 수 없습니다
-        the overview
+        show the cluster overview
             전체 현황
-        list of volumes, or those of a node
+        list all volumes, or a node's volumes
             전체 또는 한 노드의 볼륨 목록
-        all tasks, or those of a service or node
+        list all tasks, or the tasks of a service or node
             전체 또는 한 서비스나 노드의 태스크
-        neither a service nor a node is called %@
+        no such service or node: %@
             %@{이라}는 서비스나 노드가 없습니다
-        its update, slot by slot
+        show a service's update progress by slot
             업데이트를 슬롯별로 보기
-        lines in order of time
+        show logs in time order
             시간순 로그
-        an object in words
+        show an object's details
             객체 상세 정보
-        what was asked for, and what came of it
+        show requested operations and their results
             요청한 작업과 그 결과
-        all keys and commands
+        list all keys and commands
             모든 키와 명령
-        list of %@
+        list %@
             %@ 목록
-        %@ is none of %@
+        unknown kind %@; use one of %@
             %@{은} 없는 종류입니다: %@
         %@ node
             노드 %@개
         %@ match
             일치 %@건
-        the language of the console's own texts
+        set the language of the console
             콘솔 언어
         usage: language en|ko
             사용법: language en|ko
-        plan a stack from compose files, then ask; flags as docker's
+        plan a stack from Compose files, then confirm; accepts Docker's flags
             컴포즈 파일로 스택을 계획하고 확인 후 배포, 플래그는 docker와 같음
-        a docker command on this cluster, also with $(…), pipes and > FILE
+        run a docker command on this cluster; supports $(…), pipes and > FILE
             이 클러스터에 docker 명령 실행, $(…), 파이프, > FILE 사용 가능
-        where the paths of files begin from now on
+        change the working directory for file paths
             이제부터 파일 경로가 시작되는 폴더
-        ^c ends it
+        press ^c to stop
             ^c로 끝내기
-        left and right move the columns into sight
+        press left or right to see more columns
             왼쪽, 오른쪽 키로 가려진 열을 볼 수 있습니다
-        a recording has no docker commands
+        docker commands are not available in a recording
             녹화에서는 docker 명령을 쓸 수 없습니다
-        Type a line: docker service ls
+        Type a command, such as docker service ls
             입력 예: docker service ls
-        the same here: :%@
+        console command: :%@
             콘솔 명령: :%@
-        the same by key: %@ (%@, %@)
+        console key: %@ (%@, %@)
             같은 키: %@ (%@, %@)
         %@ %@ %@
             =
@@ -112,19 +114,19 @@ extension KoreanTexts {
             변경
         Signal
             시그널
-        z on the service shows how its tasks turn.
+        Press z on the service to watch the rollout.
             서비스에서 z를 누르면 태스크가 바뀌는 과정이 보입니다.
-        the view of an address, such as services/web/logs or tasks?failed
+        open a view by address, such as services/web/logs or tasks?failed
             services/web/logs나 tasks?failed 같은 주소의 화면
-        copies this view's address; skep attach --at VIEW opens it
+        copy this view's address, for use with skep attach --at VIEW
             이 화면의 주소를 복사, skep attach --at VIEW로 열기
-        this page has no address: only this console has it
+        this page has no address because it exists only in this console
             이 화면은 이 콘솔에만 있어 주소가 없습니다
-        this view is %@; skep attach --at opens it
+        this view's address is %@; open it with skep attach --at
             이 화면의 주소는 %@입니다. skep attach --at로 엽니다
-        there is no view %@: %@
+        unknown view %@; use one of %@
             %@{이라}는 화면은 없습니다: %@
-        %@ have no view %@
+        %@ have no %@ view
             %@에는 %@ 화면이 없습니다
         no such object: %@
             %@{이라}는 객체가 없습니다

@@ -6,27 +6,27 @@ extension KoreanTexts {
             다음 창
         Previous pane
             이전 창
-        What the event is about
+        Describe the event's object
             이벤트의 대상
         open
             열기
-        The whole log
+        Open the full log
             로그 전체
         Raw JSON of the event
             이벤트의 원본 JSON
-        All events as JSON, one a line
+        All events as JSON, one per line
             모든 이벤트를 한 줄에 하나씩 JSON으로
-        What it belongs to: a task's service, a service's stack
+        Go to the owner: a task's service or a service's stack
             상위 객체: 태스크의 서비스, 서비스의 스택
         owner
             상위
-        nothing has happened yet
+        no events yet
             아직 이벤트가 없습니다
         services × nodes
             서비스 × 노드
-        a row a node
+        one row per node
             행 = 노드
-        a glyph a node
+        one symbol per node
             기호 = 노드
         ◐ starting
             =
@@ -36,11 +36,11 @@ extension KoreanTexts {
             =
         ◌ stopping
             =
-        hue = version
+        color = version
             색 = 버전
-        ● all run
+        ● all running
             ● 모두 실행
-        ◐ some do not
+        ◐ partly running
             ◐ 일부 실행
         - not active
             - active 아님

@@ -4,6 +4,8 @@ extension KoreanTexts {
             마지막으로 알려진 상태:
         help
             도움말
+        dashboard
+            대시보드
         deck
             대시보드
         for %@
@@ -16,13 +18,15 @@ extension KoreanTexts {
             =
         LOCAL
             =
-        survives no loss
+        no fault tolerance
             장애 여유 없음
-        survives %@
-            %@까지 허용
+        tolerates no failures
+            장애 여유 없음
+        tolerates %@
+            %@ 허용
         NO QUORUM
             쿼럼 없음
-        in no swarm yet
+        not in a swarm yet
             아직 스웜에 속하지 않음
         %@ · %@ reachable
             %@ · 연결 %@
@@ -34,7 +38,7 @@ extension KoreanTexts {
             %@/%@ running
         STALE for %@: %@
             %@째 갱신 없음: %@
-        HELD at %@ · %@ unseen · %@ goes on
+        FROZEN at %@ · %@ hidden · %@: resume
             %@에 고정 · 못 본 %@ · %@ 계속
         clock PAUSED at %@
             시계 %@에 멈춤

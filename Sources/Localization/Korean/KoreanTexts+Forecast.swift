@@ -2,19 +2,19 @@ extension KoreanTexts {
     static let forecast = #"""
         why
             이유
-        Why it waits, or is where it is
+        Explain the task's state and placement
             대기하거나 여기 배치된 이유
-        Ask whether to do it
+        Apply the change after confirmation
             실행 확인
-        do it
+        apply
             실행
-        what would come of a command, such as whatif drain node2; nothing is done
+        forecast the result of a command without running it, such as whatif drain node2
             whatif drain node2처럼 명령의 결과만 예측, 실행하지 않음
-        why a task waits, or is where it is; where the next replica would go
+        explain a task's state and placement, or where a service's next replica would run
             태스크가 대기하거나 배치된 이유, 다음 레플리카가 갈 노드
-        empty a node, N tasks of a service at a time, each replacement first; shows one begun
+        drain a node, starting replacements first, N per service at a time; or show progress
             노드 비우기, 서비스마다 N개씩 대체 태스크 먼저, 진행 중이면 보여 줌
-        %@ is no number of tasks
+        invalid number of tasks: %@
             %@{은} 태스크 수가 아닙니다
         READY
             준비
@@ -34,55 +34,55 @@ extension KoreanTexts {
             자체
         FAIL
             실패
-        Forecast: working it out …
+        Expected result: calculating …
             예측: 계산 중 …
+        Expected result
+            예측
         Forecast
             예측
-        Forecast, if it is done now
-            지금 실행할 때의 예측
-        Forecast, if skep begins now
+        Expected result (dry run)
             지금 skep이 시작할 때의 예측
-        Estimate, from what is known of this cluster
+        Expected result (estimate)
             이 클러스터의 알려진 정보로 추정
-        · working it out anew …
+        · refreshing …
             · 다시 계산 중 …
         What if
             가정
-        exact: a copy of this cluster was run ahead; holds if nothing else comes between
+        exact: simulated on a copy of this cluster, assuming no other changes
             정확: 이 클러스터의 사본을 미리 실행했습니다. 다른 일이 없으면 맞습니다
-        an estimate: Swarm's rules over what is known here, with start-up times as observed
+        estimate: based on Swarm's rules, the known state and observed startup times
             추정: 알려진 정보에 스웜의 규칙과 관찰한 시작 시간을 적용했습니다
-        a rehearsal: skep's own steps, one after the other, on a copy of this cluster
+        dry run: skep ran each of its steps on a copy of this cluster
             예행: 이 클러스터의 사본에서 skep의 단계를 차례로 실행했습니다
-        No forecast: no task and no manager moves by this.
+        No forecast: this change does not affect tasks or managers.
             예측 없음: 이동하는 태스크나 매니저가 없습니다.
-        No forecast: the cluster is then as it was at that moment.
+        No forecast: the cluster returns to its state at that time.
             예측 없음: 클러스터가 그 시점의 상태로 돌아갑니다.
-        No forecast: what was written is not understood.
+        No forecast: skep cannot parse the edited spec.
             예측 없음: 입력한 내용을 이해할 수 없습니다.
-        nothing is done by a plan; enter on it shows the forecast
+        a plan makes no changes; press enter on the plan to see the forecast
             계획만으로는 아무것도 실행하지 않습니다. enter를 누르면 예측이 나옵니다
-        edit itself shows a forecast before anything is sent
+        use edit without whatif: it shows a forecast before it sends the change
             edit는 보내기 전에 예측을 보여 줍니다
-        ✗ it stops and asks: %@
+        ✗ stops and needs your decision: %@
             ✗ 멈추고 확인을 요청합니다: %@
-        ▲ no leader any more: nothing can be changed, and nothing is replaced
+        ▲ no leader: the swarm cannot accept changes or replace tasks
             ▲ 리더가 없어 변경도 태스크 교체도 할 수 없습니다
-        ✗ the cluster refuses: %@
+        ✗ rejected by the cluster: %@
             ✗ 클러스터가 거부합니다: %@
-        No task moves.
+        No tasks move.
             이동하는 태스크가 없습니다.
-        … and %@ more, %@ of them running in the end
+        … and %@ more, of which %@ will run
             … 그 밖에 %@개, 그중 %@개 실행
         stops, not replaced
             중지, 교체되지 않음
         completes
             완료
-        ✗ waits:
+        ✗ pending:
             ✗ 대기:
-        on its way: %@
+        in progress: %@
             진행 중: %@
-        ✗ fails again and again:
+        ✗ fails repeatedly:
             ✗ 실패 반복:
         new on %@
             %@에 추가
@@ -94,187 +94,189 @@ extension KoreanTexts {
             → 최소 %@
         · update
             · 업데이트
-        %@, as before
+        %@ (unchanged)
             %@, 이전과 같음
-        ▲ no leader for %@: nothing can be changed
+        ▲ no leader for %@: the swarm cannot accept changes
             ▲ %@ 동안 리더가 없어 변경할 수 없습니다
         %@ of %@, %@
             %2$@ 중 %1$@개 연결, %3$@
-        ▲ looked ahead %@ only: it is much work
+        ▲ Only the first %@ simulated: the change is too large
             ▲ 계산이 많아 %@까지만 예측했습니다
-        ▲ not at rest after %@
+        ▲ Does not converge within %@
             ▲ %@ 뒤에도 안정되지 않음
-        all is begun after %@; a job ends by itself
+        All tasks start in about %@; jobs run until they complete
             %@ 뒤 모두 시작됨. 작업은 끝나면 스스로 종료됩니다
-        all at rest after %@
+        Converges in about %@
             %@ 뒤 모두 안정
         after %@
             %@ 뒤
-        goes on
+        is in progress
             진행 중
         pauses on a failure
             실패로 멈춤
         rolls back
             롤백 중
+        starts a rollback
+            롤백 중
         rolls back and pauses
             롤백 중 멈춤
         is rolled back
             롤백됨
-        asking the scheduler …
+        loading the placement …
             스케줄러에 확인하는 중 …
-        One task on each node
+        One task per node
             노드마다 태스크 하나
-        a global service has a task on each node that passes
+        a global service runs one task on each eligible node
             global 서비스는 조건을 통과한 노드마다 태스크를 하나씩 둡니다
-        The next replica
+        Next replica
             다음 레플리카
-        %@, wanted %@
+        %@, desired %@
             %@, 원하는 상태 %@
-        Nodes, an estimate
+        Nodes (estimate)
             노드 (추정)
         %@: %@ of %@ addresses are in use
             %@: 주소 %3$@개 중 %2$@개 사용 중
-        The job is complete: an update runs it anew
+        The job is complete; any update reruns it
             작업이 완료되었습니다. 업데이트하면 다시 실행합니다
-        %@ waits: %@
+        %@ is pending: %@
             %@ 대기 중: %@
-        %@ would take it: %@
+        The task would run on %@: %@
             %@에 배치할 수 있습니다: %@
         filters: ready, CPU and memory, plugins, constraints, platform, ports, max
             필터: ready, CPU와 메모리, 플러그인, 제약 조건, 플랫폼, 포트, 최대
-        ✓ passes  ✗ refuses first  · not asked any more  → would be chosen
+        ✓ passed  ✗ failed  · not checked  → would be chosen
             ✓ 통과  ✗ 첫 거부  · 확인 안 함  → 선택될 노드
-        ✓ passes  ✗ refuses first  · not asked any more  ● is here
+        ✓ passed  ✗ failed  · not checked  ● current node
             ✓ 통과  ✗ 첫 거부  · 확인 안 함  ● 현재 노드
-        OWN tasks of this service there, ALL active ones, FAIL failures in five minutes;
+        OWN: this service's tasks, ALL: all active tasks, FAIL: failures in 5 minutes
             자체: 이 서비스의 태스크, 전체: 활성 태스크, 실패: 최근 5분의 실패
-        ranked by failures from %@ on, then OWN, then ALL; as things stand now, this task left out
+        ranked by FAIL (if %@ or more), then OWN, then ALL; current counts, excluding this task
             실패(%@회부터), 자체, 전체 순으로 비교, 현재 상태 기준, 이 태스크 제외
-        first the branch with the fewest tasks of the service, then the node in it
+        the spread group with the fewest tasks of the service is chosen first
             이 서비스의 태스크가 가장 적은 그룹을 먼저, 그 안에서 노드를 선택
-        an estimate: worked out here from what the managers list
+        estimate: skep calculated this from the state that the managers report
             추정: 매니저가 알려 준 목록으로 계산했습니다
-        no other node takes it
+        the only eligible node
             배치할 다른 노드가 없습니다
-        branch %@ has the fewest tasks of the service, %@
+        spread group %@ has the fewest tasks of the service (%@)
             그룹 %@에 이 서비스의 태스크가 가장 적음(%@개)
-        the service failed less often there
+        fewer recent failures of the service
             이 서비스의 실패가 더 적음
-        fewest tasks of the service, %@
+        fewest tasks of the service (%@)
             이 서비스의 태스크가 가장 적음(%@개)
-        fewest tasks in all, %@, where the service has as many
+        tied on tasks of the service, but fewest tasks overall (%@)
             전체 태스크가 가장 적음(%@개), 이 서비스의 태스크 수는 같음
-        as good as the others: equals take turns
+        tied with other nodes, which are used in rotation
             다른 노드와 조건이 같아 번갈아 선택
         REASON
             이유
-        whatif looks ahead of changes only, such as whatif drain NODE
+        whatif needs a command that makes a change, such as whatif drain NODE
             whatif는 whatif drain NODE 같은 변경 명령만 예측합니다
-        there is nothing to look ahead of: say how much, or what
+        nothing to forecast: add the missing value to the command
             예측할 내용이 없습니다. 수량이나 대상을 입력하세요
-        only the present is looked ahead of: F8 goes there
+        forecasts are not available in the history: press F8 to return to the present
             현재 시점에서만 예측할 수 있습니다. F8로 돌아갑니다
-        the scheduler knows the present only: F8 goes there
+        placement is not available in the history: press F8 to return to the present
             스케줄러는 현재 시점만 압니다. F8로 돌아갑니다
         the new node
             새 노드
-        ▲ no task changes after %@, though not all is at rest
+        ▲ Stalls after %@ without converging
             ▲ %@ 뒤로 바뀌는 태스크는 없지만 모두 안정되지는 않음
-        ▲ no task changes after %@, but updates do not end: %@
+        ▲ Stalls after %@ with unfinished updates: %@
             ▲ %@ 뒤로 바뀌는 태스크는 없지만 업데이트가 끝나지 않음: %@
-        %@ takes it in %@ s at most: what holds it is stopping
+        %@ becomes eligible within %@s, after a stopping task exits
             늦어도 %2$@초 안에 %1$@에 배치됩니다. 자리를 차지한 태스크가 종료 중입니다
-        It is refused: %@
+        The change is rejected: %@
             거부됩니다: %@
-        It stops half way and asks: %@
+        The operation stops and needs your decision: %@
             도중에 멈추고 묻습니다: %@
-        The managers lose their quorum: nothing can be changed any more
+        The swarm loses its quorum and cannot accept changes
             매니저가 쿼럼을 잃습니다. 더는 아무것도 바꿀 수 없습니다
-        No replica of %@ runs for up to %@
+        %@ will be down for up to %@
             최대 %2$@ 동안 실행 중인 레플리카 없음: %1$@
-        No replica of %@ is left
+        %@ will have no running replicas
             남는 레플리카 없음: %@
-        %@ fails again and again: %@
+        %@ fails repeatedly: %@
             %@: 계속 실패합니다: %@
-        %@ and %@ more fail or wait: %@
+        %@ and %@ more fail or stay pending: %@
             %@ 외 %@개가 실패하거나 대기합니다: %@
-        %@ finds no node: %@
+        %@ cannot be scheduled: %@
             %@: 받아 줄 노드가 없습니다: %@
-        %@ tasks find no node, %@ first: %@
+        %@ tasks cannot be scheduled, including %@: %@
             태스크 %@개를 받아 줄 노드가 없습니다. 첫째 %@: %@
-        The update of %@ does not come through
+        The update of %@ does not complete
             업데이트가 끝까지 가지 못합니다: %@
-        It is not at rest after %@
+        The cluster does not converge within %@
             %@ 뒤에도 안정되지 않습니다
-        It works, but the loss of one more manager stops the cluster
+        The change succeeds, but one more manager failure would break the quorum
             됩니다. 다만 매니저 하나를 더 잃으면 클러스터가 멈춥니다
-        No task moves
+        No tasks move
             이동하는 태스크가 없습니다
-        It works, and no service is short of replicas meanwhile
+        The change succeeds with no drop in running replicas
             됩니다. 그동안 레플리카가 모자란 서비스도 없습니다
-        It works; fewer replicas run for up to %@: %@
-            됩니다. 최대 %@ 동안 레플리카가 줄어듭니다: %@
+        The change succeeds; fewer replicas of %@ run for up to %@
+            됩니다. 최대 %2$@ 동안 레플리카가 줄어듭니다: %1$@
         %@ on %@
             %@(%@)
-        what helps: make a node active (a in the table of nodes), or add one
-            해결: 노드를 활성화(노드 표에서 a)하거나 추가
-        what helps: smaller reservations (E on the service), or one more node
+        to fix: activate a node (u in the node list), or add a node
+            해결 방법: 노드를 활성화하거나(노드 목록에서 u) 노드를 추가하세요
+        to fix: lower the reservations (E on the service), or add a node
             해결: 예약량 줄이기(서비스에서 E), 노드 추가
-        what helps: the plugin on a node, or another driver (E on the service)
+        to fix: install the plugin on a node, or change the driver (E on the service)
             해결: 노드에 플러그인 설치, 다른 드라이버(서비스에서 E)
-        what helps: a label on a node (L there), or other constraints (E)
+        to fix: label a node (L on the node), or change the constraints (E)
             해결: 노드에 레이블(노드에서 L), 다른 제약(E)
-        what helps: an image for that platform, or a node of another one
+        to fix: use an image for the nodes' platform, or add a matching node
             해결: 그 플랫폼용 이미지, 다른 플랫폼의 노드
-        what helps: one more node, fewer replicas (s), or the routing mesh (E)
+        to fix: add a node, scale down (s), or use the routing mesh (E)
             해결: 노드 추가, 레플리카 줄이기(s), 라우팅 메시(E)
-        what helps: one more node, or a higher limit on each (E on the service)
+        to fix: add a node, or raise max replicas per node (E on the service)
             해결: 노드 추가, 노드당 한도 늘리기(서비스에서 E)
         not ready or not active
             준비 안 됨 또는 비활성
-        too little CPU or memory
+        insufficient CPU or memory
             CPU나 메모리 부족
-        a plugin is missing
+        missing plugin
             플러그인 없음
-        a constraint is not met
+        constraints not satisfied
             제약 불충족
-        the wrong platform
+        unsupported platform
             플랫폼이 다름
-        the port is taken
+        host port already in use
             포트 사용 중
-        as many replicas as allowed
+        max replicas reached
             레플리카가 이미 한도
-        The managers have no quorum: nothing is placed until it is back
+        The swarm has no quorum and cannot schedule tasks until it is restored
             매니저에 쿼럼이 없습니다. 돌아올 때까지 아무것도 배치되지 않습니다
-        No node is looked for until its networks have given it addresses
+        The task cannot be scheduled until its network addresses are allocated
             네트워크가 주소를 줄 때까지 노드를 찾지 않습니다
-        no address or port is free for it
+        no address or port is available
             남은 주소나 포트가 없습니다
-        Network %@ has no address left
+        Network %@ has no free addresses
             네트워크 %@에 남은 주소가 없습니다
-        what helps: fewer tasks on it, or a network with a larger subnet
+        to fix: run fewer tasks on the network, or use a larger subnet
             해결: 이 네트워크의 태스크 줄이기, 서브넷이 더 큰 네트워크
-        Every node takes one
+        Every node is eligible
             모든 노드에 하나씩 배치됩니다
-        %@ of %@ nodes take one; %@
+        %@ of %@ nodes are eligible; %@
             노드 %2$@개 중 %1$@개에 배치됩니다. %3$@
-        Its node is not known any more
+        The task's node no longer exists
             노드를 더는 알 수 없습니다
-        It is on %@, which would not take it again: %@
+        The task is on %@, which is no longer eligible: %@
             %@에 있습니다. 지금이라면 받지 않습니다: %@
-        It is on %@: %@
+        The task is on %@: %@
             %@에 있습니다: %@
-        It is on %@; today %@ would be chosen: %@
+        The task is on %@; the scheduler would now choose %@: %@
             %@에 있습니다. 지금이라면 %@: %@
-        No node takes it: %@
+        No suitable node: %@
             받아 줄 노드가 없습니다: %@
-        The update of %@ does not come through: %@
+        The update of %@ does not complete: %@
             업데이트가 끝까지 가지 못합니다: %@: %@
-        ✗ fails for good:
+        ✗ fails permanently:
             ✗ 실패 후 재시작 없음:
-        %@ fails for good: %@
+        %@ fails permanently: %@
             %@: 실패한 뒤 재시작되지 않습니다: %@
-        ✓ passes  ✗ refuses first  · not asked any more
+        ✓ passed  ✗ failed  · not checked
             ✓ 통과  ✗ 첫 거부  · 확인 안 함
         """#
 }

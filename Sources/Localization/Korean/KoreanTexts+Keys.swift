@@ -1,6 +1,6 @@
 extension KoreanTexts {
     static let keys = #"""
-        it is no task of the swarm: the docker command on its node is for that
+        this container is not a swarm task; use docker on its node
             스웜의 태스크가 아닙니다. 그 노드의 docker 명령을 쓰세요
         command
             명령
@@ -8,27 +8,27 @@ extension KoreanTexts {
             명령줄
         Help for this screen
             이 화면의 도움말
-        What can be done here
+        Menu of available actions
             할 수 있는 작업
         back
             뒤로
         Back
             뒤로
-        The view before, and back
+        Switch to the previous view and back
             이전 화면으로, 다시 돌아오기
-        Older view in the history
+        Go back in the view history
             방문 기록의 이전 화면
-        Newer view in the history
+        Go forward in the view history
             방문 기록의 다음 화면
         Refresh now
             지금 새로 고침
         header
             헤더
-        Header on or off
+        Show or hide the header
             헤더 켜기/끄기
         crumbs
             경로
-        Crumbs on or off
+        Show or hide the breadcrumbs
             경로 켜기/끄기
         commands
             명령
@@ -36,7 +36,7 @@ extension KoreanTexts {
             모든 명령
         save
             저장
-        Save what is shown to a file
+        Save this view to a file
             보이는 내용을 파일로 저장
         training
             훈련
@@ -44,13 +44,15 @@ extension KoreanTexts {
             훈련 바: 시계와 장애
         Quit
             종료
-        Its stack
+        Go to the stack
             속한 스택
-        Its node
+        Go to the task's node
+            실행 중인 노드
+        Go to the node
             실행 중인 노드
         Volumes of the node
             노드의 볼륨
-        Its image, and who else names it
+        Go to the image and the services that use it
             이미지와 이 이미지를 쓰는 서비스
         Down
             아래로
@@ -62,11 +64,11 @@ extension KoreanTexts {
             한 페이지 위로
         top
             맨 위
-        To the top
+        Go to the top
             맨 위로
         bottom
             맨 아래
-        To the bottom
+        Go to the bottom
             맨 아래로
         lookup
             조회
@@ -78,21 +80,23 @@ extension KoreanTexts {
             롤아웃
         logs
             로그
-        the cluster does not answer: %@
+        the cluster is unreachable: %@
             클러스터가 응답하지 않습니다: %@
-        there is no swarm yet: :docker swarm init begins one
+        no swarm yet; create one with :docker swarm init
             아직 스웜이 없습니다. :docker swarm init 명령으로 시작합니다
-        the managers have no quorum: changes cannot be made
+        there is no swarm yet; create one with :docker swarm init
+            아직 스웜이 없습니다. :docker swarm init 명령으로 시작합니다
+        cannot make changes: the managers have no quorum
             매니저 쿼럼이 없어 변경할 수 없습니다
-        deck · services
+        dashboard · services
             대시보드 · 서비스
-        deck · nodes
+        dashboard · nodes
             대시보드 · 노드
-        deck · replica map
+        dashboard · replica map
             대시보드 · 레플리카 맵
-        deck · events
+        dashboard · events
             대시보드 · 이벤트
-        deck · logs
+        dashboard · logs
             대시보드 · 로그
         raw JSON
             원본 JSON
@@ -104,7 +108,7 @@ extension KoreanTexts {
             토큰 또는 키
         what if
             가정
-        why here
+        placement
             배치 이유
         safe drain
             안전 드레인
@@ -112,21 +116,21 @@ extension KoreanTexts {
             기록
         none
             없음
-        only a simulated cluster can do that
+        available only in a simulated cluster
             시뮬레이션 클러스터에서만 할 수 있습니다
         skep %@
             =
         Keys on this screen: %@
             이 화면의 키: %@
-        ✗ asks first
+        ✗ asks to confirm
             ✗ 확인 후 실행
-        ▲ asks first
+        ▲ asks to confirm
             ▲ 확인 후 실행
-        Commands after :
+        Commands (press : first)
             : 명령 목록
         everywhere
             모든 화면
-        moving
+        navigation
             이동
         tables
             표
@@ -142,20 +146,20 @@ extension KoreanTexts {
             스택 %@개
         replica map
             레플리카 맵
-        services of %@ stacks name it
+        this image is used by %@ stacks
             스택 %@개의 서비스가 이 이미지를 씁니다
-        it is for one at a time; take the marks away first
+        works on one object at a time; clear the marks first
             한 번에 하나만 할 수 있습니다. 먼저 표시를 지우세요
-        work of several steps
+        multi-step operations
             단계별 작업
-        only the skep that runs this cluster can do that to it
+        available only in the skep process that runs this cluster
             이 클러스터를 실행하는 skep에서만 할 수 있습니다
         deployed stack
             배포된 스택
-        stop at the end
+        stop following
             추적 중지
-        go on
-            계속
+        next
+            다음
         hide
             숨김
         """#

@@ -1,34 +1,34 @@
 extension KoreanTexts {
     static let logs = #"""
-        Follow the end
+        Follow new lines
             최신 로그 따라가기
-        Hold still
+        Freeze or unfreeze the log
             화면 멈춤
         Wrap long lines
             자동 줄 바꿈
         wrap
             줄 바꿈
-        Times: local, UTC, ages, none
+        Timestamps: local, UTC, relative, none
             시각: 현지, UTC, 경과, 없음
         times
             시각
-        Only lines: word, a|b, !word, -r PATTERN, node:NAME, task:N, stderr
+        Filter: word, a|b, !word, -r PATTERN, node:NAME, task:N, stderr
             필터: 단어, a|b, !단어, -r 패턴, node:이름, task:번호, stderr
-        only
+        filter:
             필터
-        Only lines of one node, by turns
+        Filter by the next node
             한 노드의 로그만, 차례로
-        JSON: a member a line, the chosen fields, as it came
+        JSON format: pretty, selected fields, raw
             JSON: 한 줄에 한 항목, 고른 필드, 원본
         JSON
             =
         Search; -r PATTERN for a regular expression
             검색, 정규식은 -r 패턴
-        From %@
+        Show %@
             범위: %@
-        the last %@ of each task
+        the last %@ lines per task
             태스크마다 마지막 %@줄
-        all there is
+        the full log
             전부
         the last minute
             최근 1분
@@ -36,29 +36,29 @@ extension KoreanTexts {
             최근 5분
         the last 15 minutes
             최근 15분
-        the last half hour
+        the last 30 minutes
             최근 30분
         the last hour
             최근 1시간
-        no times
+        no timestamps
             시각 없음
-        local times
+        local time
             현지 시각
-        times in UTC
+        UTC time
             UTC 시각
-        ages
+        relative time
             경과 시간
-        no line is kept by the filter; f changes it
+        no lines match the filter; press f to change it
             맞는 로그가 없습니다. f로 필터를 바꿉니다
-        no lines; 1 asks for all there is
+        no lines; press 1 to load the full log
             로그가 없습니다. 1로 전부 가져옵니다
         no lines yet
             아직 로그가 없습니다
-        %@% looked through
+        %@% scanned
             %@% 검색
         · %@ dropped
             · %@줄 버림
-        · HELD, %@ newer
+        · FROZEN, %@ newer
             · 멈춤, 새 줄 %@
         · following
             · 따라가는 중
@@ -76,19 +76,19 @@ extension KoreanTexts {
             일치
         matches
             일치
-        no line says which node it is from
+        these log lines have no node information
             노드가 표시된 로그가 없습니다
-        there is no log here
+        open a log first
             여기에는 로그가 없습니다
-        still looking
+        still searching
             아직 검색 중
         not found
             찾지 못했습니다
-        · THE PAST: lines until %@
+        · HISTORY: lines until %@
             · 과거: %@까지의 로그
         · %@ of %@ tasks
             · 태스크 %2$@개 중 %1$@개
-        no lines were recorded until now: those that a console showed are
+        no lines recorded yet: a recording has only the lines that were displayed
             지금까지 기록된 로그가 없습니다. 콘솔에 표시된 로그만 기록됩니다
         """#
 }

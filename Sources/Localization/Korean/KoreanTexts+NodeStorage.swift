@@ -4,9 +4,9 @@ extension KoreanTexts {
             %@ 풀
         all nodes have %@
             모든 노드에 %@{이} 있습니다
-        %@ of %@ nodes have it
+        %@ of %@ nodes have the image
             노드 %@/%@개에 있음
-        %@ is not on all nodes: %@
+        could not pull %@ on all nodes: %@
             %@{이} 없는 노드가 있습니다: %@
         not all nodes have pulled %@
             %@{을} 풀하지 못한 노드가 있습니다
@@ -14,23 +14,23 @@ extension KoreanTexts {
             정리
         pruned: %@ freed on %@
             정리 완료: %@ 확보, %@
-        ? neither the engine nor a container there tells how full it is
+        ? free space is unknown: neither the engine nor a container reported it
             ? 엔진도 컨테이너도 디스크의 남은 공간을 알려 주지 않습니다
         Images
             이미지
-        Less than a tenth of the disk is free: %@
+        Less than 10% of disk space is free: %@
             디스크 여유 공간이 10%보다 적음: %@
-        what helps: prune shows what nobody needs, and removes it
+        to fix: use prune to review and remove unused images and containers
             해결 방법: prune으로 쓰지 않는 것을 보고 제거
-        No node has told
+        No node reported its disk usage
             응답한 노드가 없습니다
-        Asking the nodes …
+        Loading disk usage …
             노드에 묻는 중 …
-        %@ of %@ have told: %@ of images
+        %@ of %@ reported: %@ of images
             %@/%@ 응답, 이미지 %@
         FREE
             여유
-        OF
+        TOTAL
             전체
         IMAGES
             이미지
@@ -46,111 +46,109 @@ extension KoreanTexts {
             볼륨
         MOUNTED BY
             마운트한 컨테이너
-        it is down
+        the node is down
             다운 상태입니다
-        not asked: disks NODE asks it
+        not loaded: use disks NODE
             묻지 않음: disks NODE로 확인
         all
             전체
-        nobody
-            없음
-        All nodes have %@: an update need not wait for it
+        unused
+            사용 안 함
+        All nodes have %@, so an update will not wait for a pull
             모든 노드에 %@{이} 있어 업데이트가 풀을 기다리지 않습니다
         %@ of %@ have %@
             %@/%@에 %@ 있음
-        The update begins when all have it.
+        The update starts when all nodes have the image.
             모든 노드가 받으면 업데이트를 시작합니다.
         not pulled
             풀하지 않음
-        begins
+        starting
             시작 중
         %@% of %@
             %@% / %@
-        a task pulls, as the engine is out of reach: %@
+        pulling with a task because the engine is unreachable: %@
             엔진에 연결할 수 없어 스웜 태스크로 풀하는 중: %@
         pulled
             풀 완료
-        there already
+        already present
             이미 있음
-        not needed: %@
-            필요 없음: %@
-        Asking: %@ of %@ have told
+        Loading: %@ of %@ reported
             묻는 중: %@/%@ 응답
-        no node has a volume %@
+        volume %@ not found on any node
             볼륨 %@{이} 있는 노드가 없습니다
-        Nodes that did not tell
+        Nodes that did not respond
             응답하지 않은 노드
-        Nothing is there that nobody needs
+        Nothing to prune
             쓰지 않는 것이 없습니다
         %@ can be freed on %@
             %@{을} 확보할 수 있음, %@
-        Removing: %@ of %@ are done
+        Removing: %@ of %@ done
             제거 중: %@/%@ 완료
         %@ freed on %@
             %@ 확보, %@
         %@ freed
             %@ 확보
-        stays
+        kept
             남김
         container
             컨테이너
         cache
             캐시
-        it tells why the task failed last
+        needed to diagnose the slot's last failure
             태스크가 마지막으로 실패한 이유를 담고 있습니다
-        %@ has it mounted
+        mounted by %@
             %@{이} 마운트하고 있습니다
-        service %@ mounts it
+        mounted by service %@
             서비스 %@{이} 마운트합니다
-        service %@ goes back to it with a rollback
+        needed to roll back service %@
             서비스 %@의 롤백에 필요합니다
-        service %@ runs it
+        used by service %@
             서비스 %@{이} 실행합니다
-        no node takes tasks that could need it
+        no eligible node needs this image
             이 이미지가 필요할 태스크를 받는 노드가 없습니다
         On %@, %@ at a time: %@
             %@에서 한 번에 %@개씩: %@
-        Where an engine is out of reach, a task has the node pull, and runs nothing.
+        If a node's engine is unreachable, a no-op task pulls the image instead.
             엔진에 연결할 수 없는 노드는 아무것도 실행하지 않는 태스크로 풀합니다.
         %@ container
             컨테이너 %@개
         build cache
             빌드 캐시
-        %@ are freed. What runs stays, and what a rollback needs.
+        Frees %@. Keeps everything that running tasks or rollbacks need.
             %@{을} 확보합니다. 실행 중인 것과 롤백에 필요한 것은 남습니다.
-        the data in %@ is lost for good
+        permanently deletes the data in %@
             %@의 데이터가 영구히 삭제됩니다
-        %@ has %@ left, and the image takes about %@
+        %@ has %@ free, but the image needs about %@
             %@의 여유는 %@, 이미지 크기는 약 %@입니다
         Pull
             풀
         Pull first
             먼저 풀
-        images, volumes and free space of all nodes, or of one
+        show the images, volumes and free space of all nodes or one node
             모든 노드나 한 노드의 이미지, 볼륨, 여유 공간
-        have the nodes that may run it pull an image, before an update; shows one begun
+        pull an image on all eligible nodes before an update, or show progress
             업데이트 전에 실행할 노드가 이미지를 미리 풀, 진행 중이면 보여 줌
-        remove what nobody needs from all nodes, after showing it; volumes by name only
+        review and remove unused data on all nodes; volumes are removed only by name
             모든 노드에서 쓰지 않는 것을 보여 준 뒤 제거, 볼륨은 이름을 지정할 때만
         usage: pull IMAGE [SERVICE]
             사용법: pull IMAGE [SERVICE]
-        %@ is no image: invalid reference format
+        invalid reference format: %@
             %@{은} 이미지 이름이 아닙니다: invalid reference format
-        Stop a pull or a prune: nodes that have not begun do not begin
+        Stop the pull or prune on nodes that have not started
             풀이나 정리 중단: 시작하지 않은 노드는 시작하지 않음
-        nothing is under way
+        no pull or prune is in progress
             진행 중인 것이 없습니다
         On the nodes
             노드별
-        Their engines are being asked which of them have it.
+        Loading the nodes' image lists …
             어느 노드에 있는지 엔진에 묻고 있습니다.
         On disk
             디스크에 있는 노드
-        nowhere
+        on no node
             없음
-        disk of %@
+        disk usage of %@
             %@의 디스크
-        disks of the nodes
+        disk usage of all nodes
             노드의 디스크
         pull
             풀

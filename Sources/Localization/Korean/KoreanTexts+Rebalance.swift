@@ -4,67 +4,69 @@ extension KoreanTexts {
             리밸런스
         Rebalance
             리밸런스
-        move the fewest tasks that level the nodes, each replacement first; shows one begun
+        balance the nodes with the fewest moves, starting replacements first; or show progress
             노드가 고르도록 최소한의 태스크만 이동, 대체 태스크 먼저, 진행 중이면 보여 줌
         Cancel the rebalance and restore the current service
             리밸런스 중단: 진행 중인 것 되돌리기
-        There are more: another rebalance goes on.
+        More tasks need to move. Run rebalance again afterward.
             더 있습니다. 다시 리밸런스하면 이어집니다.
-        An earlier rebalance is put back first: %@
+        An interrupted rebalance is cleaned up first: %@
             이전 리밸런스가 남긴 것을 먼저 되돌림: %@
-        %@ stays: %@
+        %@ cannot move: %@
             %@{은} 그대로 둠: %@
-        nothing has to move: all is spread as Swarm would spread it anew
+        skipping %@: %@
+            %@{은} 그대로 둠: %@
+        the tasks are already balanced
             이동할 것이 없습니다: Swarm이 새로 배치해도 이와 같습니다
-        One after the other; each replacement runs before its task stops.
+        Tasks move one at a time. Each replacement starts before the old task stops.
             하나씩 차례로, 대체 태스크가 실행된 뒤 기존 태스크를 중지합니다.
-        Nothing has to move: all is spread as Swarm would spread it anew
+        The tasks are already balanced
             이동할 것 없음: Swarm이 새로 배치해도 이와 같습니다
-        Nothing can move
+        No tasks can move
             이동할 수 있는 것이 없습니다
-        One task has to move, no fewer
+        Balancing requires moving 1 task
             태스크 1개만 이동하면 됩니다
-        %@ tasks have to move, no fewer
+        Balancing requires moving %@ tasks
             최소 %@개의 태스크를 이동해야 합니다
-        not all of its replicas run
+        not all of its replicas are running
             레플리카가 모두 실행 중이지 않습니다
-        a global service has a task on each node
+        a global service runs one task on each node
             글로벌 서비스는 노드마다 태스크가 있습니다
-        a job is not run twice
+        moving a job would run it twice
             잡은 두 번 실행하지 않습니다
         its volume %@ would stay behind
             볼륨 %@{이} 원래 노드에 남습니다
-        it is called at port %@ of the node that it runs on
+        it publishes port %@ in host mode on its current node
             실행 중인 노드의 포트 %@{으로} 호출됩니다
-        it is spread over %@, not over single nodes
+        it is spread by %@ instead of by node
             노드가 아니라 %@ 기준으로 분산됩니다
-        its update is paused
+        update is paused
             업데이트가 일시 중지되었습니다
         it is being updated
             업데이트 중입니다
-        Tasks, one after the other
+        Tasks, in order
             태스크 (차례로 진행)
-        Would have to move, and stay
+        Unbalanced services that cannot move
             이동해야 하지만 그대로 두는 서비스
-        putting back what is under way
+        canceling: restoring the current service
             진행 중인 것을 되돌리는 중
-        %@ of %@ moved; what did not come to run was undone
+        %@ of %@ moved; the failed moves were reverted
             %@/%@개 이동. 실행되지 못한 것은 되돌렸습니다
-        all has moved that had to: %@
+        rebalance complete: %@ moved
             필요한 이동을 모두 마쳤습니다: %@
-        given up: what has moved stays
+        canceled: moved tasks stay on their new nodes
             중단함: 이미 이동한 것은 그대로입니다
         Rebalance: move a task of %@
             리밸런스: %@의 태스크 이동
         Rebalance: restore %@
             리밸런스: %@ 복원
-        a rebalance of %@ was left half done: rebalance puts it back
+        a rebalance of %@ was interrupted: run rebalance to clean up
             %@의 리밸런스가 도중에 끝났습니다. rebalance로 되돌립니다
-        rebalanced, but for %@
+        rebalanced, except for %@
             %@{을} 제외하고 리밸런스했습니다
         rebalanced: %@ moved
             리밸런스 완료: %@ 이동
-        rebalance given up
+        rebalance canceled
             리밸런스를 중단했습니다
         %@ of %@ moved
             %@/%@개 이동

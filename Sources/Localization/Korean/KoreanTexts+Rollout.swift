@@ -1,68 +1,64 @@
 extension KoreanTexts {
     static let rollout = #"""
-        Follow the slots that are worked on
+        Follow the slots in progress
             작업 중인 슬롯 따라가기
         AUTOMATIC ROLLBACK
             자동 롤백
+        in progress
+            진행 중
         under way
             진행 중
         PAUSED
             멈춤
         nothing to do
             할 일 없음
-        not begun
+        not started
             시작 전
-        %@/%@ new
+        %@/%@ updated
             새 버전 %@/%@
-        , %@ at work
+        , %@ in progress
             , 작업 중 %@
-        , %@ without a node
+        , %@ pending
             , 노드 없음 %@
-        only a forced update (r) places it
+        needs a forced update (r)
             강제 업데이트(r)로만 배치됨
-        a job has no rollout: these are its tasks
+        jobs have no rollout; showing the tasks instead
             작업(job)에는 롤아웃이 없어 태스크를 보여 줍니다
-        , batch %@ of %@
+        , batch %@/%@
             , 묶음 %@/%@
-        all are new; Swarm waits for a task that was lost, until the next update
+        all slots are updated, but Swarm waits for a lost task until the next update
             모두 새 버전이지만, 스웜은 잃은 태스크를 다음 업데이트까지 기다립니다
-        complete in %@ s if nothing fails
-            실패가 없으면 %@초 뒤 완료
+        completes in %@s
+            %@초 후 완료
         about %@ left
             약 %@ 남음
         %@ failed
             %@개 실패
-        %@ failed, none counts
+        %@ failed (continues on failure)
             %@개 실패, 집계 안 됨
-        roll back
+        rolls back
             롤백
-        the second
-            두 번째
-        the third
-            세 번째
-        the %@th
-            %@번째
-        %@ failed, back to
+        %@ failed, rollback to
             %@ 실패, 롤백 →
-        (%@ tries)
+        (%@ attempts)
             (%@번 시도)
-        waits for its turn
+        queued
             차례를 기다림
         no node: %@
             노드 없음: %@
-        held for the restart delay
+        in restart delay
             재시작 지연 동안 대기
-        held until the old one is down
+        waiting for old task
             이전 태스크 종료 대기
         assigning
             배정 중
         starting, not healthy yet
             시작 중, 헬스 체크 전
-        in watch
+        monitoring
             관찰 중
-        watched %@ s more
+        monitoring, %@s left
             %@초 더 관찰
-        kept, nothing to replace
+        already up to date
             유지, 교체할 것 없음
         stopped, to be replaced
             중지됨, 교체 예정
@@ -78,55 +74,59 @@ extension KoreanTexts {
             신규
         PROGRESS
             진행
-        asgn
+        ASSIGN
             배정
-        prep
+        PREPARE
             준비
+        MONITOR
+            관찰
         watch
             관찰
-        STANDS
+        STALLED
             정체
         at least
             최소
-        %@%@ failed, the first makes it %@
+        %@%@ failed (%@ on the first failure)
             %@%@개 실패, 첫 번째 실패 시 %@
-        %@%@ failed, %@ allowed, %@ makes it %@
-            %@%@개 실패, %@개까지 허용, %@ 실패 시 %@
-        ▲ %@ of %@ end again and again since: to Swarm that is no failure
+        %@%@ failed (%@ after %@ failures)
+            %@%@개 실패 (%4$@개 실패 시 %3$@)
+        ▲ %@ of %@ keep restarting; Swarm ignores failures after the monitor period
             ▲ 이후 %2$@개 중 %1$@개가 종료를 반복하지만 스웜은 실패로 세지 않습니다
-        one more node
+        add a node
             노드 추가
-        a rollback
+        roll back
             롤백
+        use stop-first
+            stop-first 사용
         stop-first
             stop-first로 변경
-        a higher limit with stop-first
+        raise max replicas and use stop-first
             한도를 높이고 stop-first로 변경
-        a higher limit
+        raise max replicas
             한도 높이기
-        smaller reservations with stop-first
+        lower reservations and use stop-first
             예약을 줄이고 stop-first로 변경
-        smaller reservations
+        lower reservations
             예약 줄이기
-        what helps: %@
+        possible fixes: %@
             해결 방법: %@
-        ends again and again
+        restarting repeatedly
             종료 반복
-        waits until the update goes on
+        waiting for resume
             업데이트 재개 대기
-        as it was
+        unchanged
             이전 그대로
-        no update so far
+        no updates yet
             아직 업데이트 없음
         at least %@ failed in the update, %@ in the rollback
             업데이트에서 최소 %@개, 롤백에서 %@개 실패
-        Swarm waits for a new task on %@, which is down
+        Swarm is waiting for a new task on %@, which is down
             스웜이 다운된 %@의 새 태스크를 기다립니다
-        a forced update
+        force an update
             강제 업데이트
-        Swarm waits for a new task on %@ that it has given up itself
+        Swarm is waiting for a new task on %@ that it has already abandoned
             스웜이 스스로 포기한 %@의 새 태스크를 기다립니다
-        given up before it ran
+        abandoned before it started
             실행되기 전에 포기됨
         %@: update PAUSED
             %@: 업데이트 일시 중지됨
@@ -138,7 +138,7 @@ extension KoreanTexts {
             임시 변경 제거
         Restore the update config of %@
             %@의 업데이트 설정 복원
-        Service %@ gets its own constraints and update config back.
+        Restores the original constraints and update config of service %@.
             서비스 %@의 제약 조건과 업데이트 설정을 원래대로 복원합니다.
         The availability of node %@ returns to %@.
             노드 %@의 가용성을 %@{으로} 되돌립니다.
@@ -146,9 +146,9 @@ extension KoreanTexts {
             %@ 업데이트가 실패했습니다. 롤백 대상: %@
         there are no leftover temporary changes
             남아 있는 임시 변경이 없습니다
-        It has only one release. This reverts its last change of settings:
+        The service has only one release. This reverts its last settings change:
             릴리스가 하나뿐입니다. 마지막 설정 변경을 되돌립니다:
-        It returns to %@:
+        The service returns to %@:
             롤백 대상은 %@입니다:
         New tasks have failed and the failure action is rollback, so skep rolls back to %@.
             새 태스크가 실패했고 실패 동작이 rollback이므로 skep이 롤백합니다. 대상: %@
@@ -172,17 +172,17 @@ extension KoreanTexts {
             언제든지 업데이트를 재개하거나 롤백할 수 있습니다.
         a rollback cannot be paused
             롤백은 일시 중지할 수 없습니다
-        it already has the spec of release %@
+        the service already has the spec of release %@
             이미 릴리스 %@의 스펙입니다
-        it has no earlier good release; to choose release %@ anyway, run skep rollout undo %@ --to %@
+        the service has no earlier good release; to choose release %@ anyway, run skep rollout undo %@ --to %@
             이전 정상 릴리스가 없습니다. 그래도 릴리스 %@{을} 선택하려면 skep rollout undo %@ --to %@ 명령을 실행하세요
-        it has no earlier release to roll back to
+        the service has no earlier release to roll back to
             롤백할 이전 릴리스가 없습니다
-        it has no update in progress
+        the service has no update in progress
             진행 중인 업데이트가 없습니다
-        its history has no release %@, only %@
+        release %@ not found; available releases: %@
             이력에 릴리스 %@{이} 없습니다. 있는 릴리스: %@
-        its update is already paused
+        the update is already paused
             업데이트가 이미 일시 중지되어 있습니다
         release %@ (%@)
             릴리스 %@ (%@)

@@ -1,58 +1,58 @@
 extension KoreanTexts {
     static let safeDrain = #"""
-        Give the safe drain up: put everything back
+        Cancel the safe drain and restore the specs
             안전 드레인 중단: 모두 되돌리기
-        give up
-            중단
-        Try those again that could not move
+        cancel
+            취소
+        Retry the services that could not move
             이동하지 못한 태스크 다시 시도
-        try again
+        retry
             다시 시도
-        Drain although some could not move
+        Drain even though some services could not move
             일부가 이동하지 못해도 드레인
         drain anyway
             그래도 드레인
         Healthy elsewhere
             다른 노드에서 정상
-        Tried again
+        Retrying
             다시 시도
-        none has to move
+        no tasks need to move
             이동할 것 없음
-        stop with the drain, not replaced: %@
+        stopped by the drain and not replaced: %@
             드레인과 함께 중지, 교체되지 않음: %@
-        jobs, whose end is waited for: %@
+        waiting for jobs to finish: %@
             끝나기를 기다리는 작업(job): %@
         pausing the node
             노드 일시 중지 중
-        held: some could not move; r tries again, D drains anyway, x gives up
+        paused: some services cannot move · r: retry · D: drain anyway · x: cancel
             보류: 일부 이동 불가 · r 다시 시도 · D 그래도 드레인 · x 중단
-        draining what is left
+        draining the remaining tasks
             남은 태스크 드레인 중
-        putting everything back
+        restoring the services and the node
             모두 되돌리는 중
-        the node is not ready: what ran there is replaced as after a loss
+        the node is not ready: Swarm replaces its tasks as in a node failure
             노드가 ready가 아닙니다. 실행되던 태스크는 장애 때처럼 교체됩니다
-        the node is drained; what could not move was stopped
+        the node is drained; tasks that could not move were stopped
             노드를 드레인했습니다. 남은 태스크는 중지했습니다
-        it is over
+        the operation has already ended
             끝났습니다
-        it is under way: nothing is held up
+        the drain is in progress and is not blocked
             진행 중이며 보류된 태스크가 없습니다
         the node is drained
             노드를 드레인했습니다
-        given up: specs and node are as they were, what has moved stays
+        canceled: services and node restored; moved tasks stay on their new nodes
             중단됨: 스펙과 노드는 원래대로이고, 이동한 태스크는 그대로입니다
-        the cluster went to another moment: begin it again
+        the cluster moved to another point in time: start the operation again
             클러스터가 다른 시점으로 이동했습니다. 다시 시작하세요
-        a safe drain of %@ was left half done: safe-drain %@ takes it up
+        a safe drain of %@ was interrupted: run safe-drain %@ to resume
             %@의 안전 드레인이 끝나지 않았습니다. 이어서 하려면 safe-drain %@
         cannot move:
             이동 불가:
-        the node is gone
+        the node no longer exists
             노드가 사라졌습니다
-        its networks give its replacement no address
+        no network address is available for its replacement
             네트워크에 대체 태스크가 쓸 주소가 없습니다
-        waits for its own update
+        waiting for its update
             서비스의 업데이트가 끝나기를 기다리는 중
         Safe drain of %@: %@
             %@ 안전 드레인: %@
@@ -60,25 +60,25 @@ extension KoreanTexts {
             %@ 이동
         restore %@
             %@ 되돌리기
-        node %@ was lost before it was empty
+        node %@ went down before the drain finished
             노드 %@{을} 다 비우기 전에 잃었습니다
-        node %@ is drained; not moved before: %@
+        node %@ is drained; could not safely move %@
             노드 %@{을} 드레인했습니다. 먼저 이동하지 못한 태스크: %@
-        node %@ is drained, safely
+        node %@ was drained safely
             노드 %@{을} 안전하게 드레인했습니다
-        safe drain of %@ given up
+        safe drain of %@ canceled
             %@ 안전 드레인을 중단했습니다
         safe drain of %@: %@
             %@ 안전 드레인: %@
         %@ of %@ moved, %@ healthy
             %2$@개 중 %1$@개 이동, %3$@개 정상
-        Moved away
+        Moved
             이동 완료
-        a new task of it was lost with its node
+        its replacement was lost with its node
             새 태스크가 노드와 함께 유실되었습니다
-        Each replacement starts before its task stops, %@ at a time per service.
+        Each replacement starts before the old task stops, %@ at a time per service.
             대체 태스크를 먼저 시작한 뒤 기존 태스크를 중지합니다. 서비스마다 한 번에 %@개입니다.
-        For all other services, each replacement starts before its task stops.
+        For all other services, each replacement starts before the old task stops.
             나머지 서비스는 대체 태스크를 먼저 시작한 뒤 기존 태스크를 중지합니다.
         Safe drain starts replacements first, except for %@.
             안전 드레인은 대체 태스크를 먼저 시작합니다. 예외: %@
@@ -86,13 +86,13 @@ extension KoreanTexts {
             skep이 노드를 일시 중지하고 각 서비스의 스펙을 임시로 변경합니다.
         %@: each task stops before its replacement starts, because %@
             %@: 각 태스크를 중지한 뒤 대체 태스크를 시작합니다. 이유: %@
-        %@: will be down until its replacement starts, because %@
+        %@ will be down until its replacement starts, because %@
             %@: 대체 태스크가 시작될 때까지 중단됩니다. 이유: %@
         it writes to %@
             %@에 데이터를 씁니다
-        its label %@ forbids an overlap
+        its label %@ forbids overlapping tasks
             레이블 %@{이} 동시 실행을 금지합니다
-        moving its tasks to other nodes
+        moving tasks to other nodes
             태스크를 다른 노드로 이동 중
         skep pauses the node, adds a temporary constraint to each service, and replaces %@ of its tasks at a time. Each replacement starts first, except for services that write data.
             skep이 노드를 일시 중지하고 각 서비스에 임시 제약 조건을 추가한 뒤 태스크를 한 번에 %@개씩 교체합니다. 데이터를 쓰는 서비스를 제외하면 대체 태스크를 먼저 시작합니다.

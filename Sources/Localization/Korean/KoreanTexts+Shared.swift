@@ -5,7 +5,9 @@ extension KoreanTexts {
             따라가기
         hold
             멈춤
-        Logs of the slot's task before
+        Show the logs of the slot's previous task
+            같은 슬롯의 이전 태스크 로그
+        Logs of the slot's previous task
             같은 슬롯의 이전 태스크 로그
         request
             요청
@@ -27,6 +29,8 @@ extension KoreanTexts {
             제거
         scale
             스케일
+        Change the image
+            이미지
         Image
             이미지
         restart
@@ -45,7 +49,7 @@ extension KoreanTexts {
             장애
         heal
             복구
-        an update is under way: it starts over with the new spec
+        an update is in progress and will restart with the new spec
             업데이트가 진행 중이라 새 스펙으로 처음부터 다시 시작합니다
         Resume the update of service %@
             서비스 %@의 업데이트 재개
@@ -67,30 +71,40 @@ extension KoreanTexts {
             레플리카
         Deploy stack %@
             스택 %@ 배포
+        START
+            시작
         start
             시작
         update
             업데이트
-        %@ is no number of requests
+        invalid number of requests: %@
             %@{은} 요청 수가 아닙니다
         manager
             매니저
         worker
             워커
-        %@ is neither KEY=VALUE nor KEY-
+        invalid argument %@: expected KEY=VALUE or KEY-
             %@{은} KEY=VALUE도 KEY-도 아닙니다
         ALL
             전체
+        Query
+            질문
         Question
             질문
         Command
             명령
+        Accuracy
+            정확도
+        Response
+            답
         Answer
             답
         … and %@
             … 외 %@
         %@ running
             %@개 실행
+        Rejected
+            거부됨
         Refused
             거부됨
         Service
@@ -117,11 +131,11 @@ extension KoreanTexts {
             아니요
         Internal
             내부용
-        Tasks (%@ alive)
+        Tasks (%@ active)
             태스크 (실행 %@)
         … and %@ more
             … 외 %@개
-        Host name
+        Hostname
             호스트 이름
         Status
             상태
@@ -175,7 +189,7 @@ extension KoreanTexts {
             꺼짐
         %@ lost
             손실 %@
-        its containers run on, unseen
+        its containers keep running, unmanaged
             컨테이너는 계속 실행되지만 상태를 알 수 없습니다
         failed
             실패
@@ -193,21 +207,21 @@ extension KoreanTexts {
             리더
         type
             확인하려면
-        only %@
+        filter: %@
             필터 %@
         ● running
             =
         ✗ down
             =
-        the service is gone
+        the service no longer exists
             서비스가 사라졌습니다
         preparing
             준비 중
-        this cluster cannot be looked ahead of
+        this cluster does not support forecasts
             이 클러스터에서는 예측할 수 없습니다
-        say which manager: unlock NODE KEY
+        specify the manager to unlock: unlock NODE KEY
             매니저를 지정하세요: unlock NODE KEY
-        a live cluster's time is everybody's
+        the clock of a live cluster cannot be changed
             실제 클러스터의 시간은 바꿀 수 없습니다
         join
             참가
@@ -217,19 +231,21 @@ extension KoreanTexts {
             =
         close
             닫기
-        it is taken back already
+        the deployment has already been reverted
+            이미 되돌렸습니다
+        the deployment is already undone
             이미 되돌렸습니다
         stack %@
             스택 %@
         paused
             멈춤
-        left out: %@
+        ignored: %@
             제외: %@
         and
             및
         now
             지금
-        no service
+        no services
             서비스 없음
         on %@
             (%@)
@@ -241,6 +257,8 @@ extension KoreanTexts {
             이미지 %@개
         %@ object
             객체 %@개
+        %@ failure
+            장애 %@개
         %@ loss
             장애 %@개
         %@ change
@@ -253,13 +271,15 @@ extension KoreanTexts {
             컨피그 %@개
         %@ secret
             시크릿 %@개
+        timer
+            시계
         clock
             시계
         branch
             분기
-        a console for clusters that work as Docker Swarm does
-            도커 스웜처럼 동작하는 클러스터용 콘솔
-        There is no cluster of yours on this machine yet. Begin with:
+        a console for Docker Swarm and simulated clusters
+            Docker Swarm과 시뮬레이션 클러스터를 위한 콘솔
+        You have no cluster on this machine yet. Choose how to start:
             이 머신에는 아직 클러스터가 없습니다. 시작할 방법을 선택하세요.
         The demo
             데모
@@ -269,31 +289,35 @@ extension KoreanTexts {
             도커 엔진
         Real replicas
             실제 레플리카
-        services run as processes; later: skep local
-            프로세스로 실행, 다음부터는 skep local
-        five nodes, four stacks, an update on its way
+        services run as local processes (skep local)
+            서비스를 로컬 프로세스로 실행 (skep local)
+        five nodes, four stacks, an update in progress
             노드 5개, 스택 4개, 진행 중인 업데이트
-        simulated nodes; deploy what you like
+        simulated nodes for your own services
             시뮬레이션 노드에 원하는 것을 배포
-        watch and steer a real Docker Swarm
+        monitor and manage a real Docker Swarm
             실제 도커 스웜을 모니터링하고 관리
-        nothing is created
+        exit without creating a cluster
             아무것도 만들지 않음
         Type a number of nodes from 1 to 1000.
             노드 수를 1부터 1000까지 입력하세요.
         up down enter q
             =
-        up/down choose · enter begin · q quit
+        up/down select · enter start · q quit
             up/down 선택 · enter 시작 · q 종료
         other clusters cannot be opened here
             여기서는 다른 클러스터를 열 수 없습니다
-        this tab's cluster is recorded in %@
+        recording this tab's cluster to %@
             이 탭의 클러스터를 %@에 녹화합니다
-        this tab's cluster is not recorded: %@
+        cannot record this tab's cluster: %@
             이 탭의 클러스터는 녹화하지 않습니다: %@
-        recorded no longer: %@
+        recording stopped: %@
             녹화 중단: %@
-        Object
+        Metadata
             개체
+        %@ error
+            오류 %@건
+        %@ warning
+            경고 %@건
         """#
 }

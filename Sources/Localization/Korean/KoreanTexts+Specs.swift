@@ -1,20 +1,18 @@
 extension KoreanTexts {
     static let specs = #"""
-        Shell in its container
+        Open a shell in the container
             컨테이너에서 셸 실행
-        its container does not run
+        the task's container is not running
             컨테이너가 실행 중이 아닙니다
-        Edit the whole spec
+        Edit the full spec
             스펙 전체 편집
-        Change the spec of %@ %@
+        Update the spec of %@ %@
             %@ %@의 스펙 변경
-        Send
-            보내기
-        Nothing was changed.
+        No changes were made.
             바뀐 것이 없습니다.
-        what was written is no JSON: %@
+        the edited spec is not valid JSON: %@
             작성한 내용이 JSON이 아닙니다: %@
-        Tasks are replaced if their part of it changed.
+        Tasks are replaced if the task template changed.
             태스크에 관한 설정이 바뀌면 태스크를 교체합니다.
         The text is too long to be compared line by line.
             텍스트가 너무 길어 줄 단위로 비교할 수 없습니다.
@@ -24,15 +22,15 @@ extension KoreanTexts {
             레이블에는 키가 필요합니다: 키=값
         unclosed quote: put the whole label in quotes
             따옴표가 닫히지 않았습니다: 레이블 전체를 따옴표로 묶으세요
-        No label is different.
+        The labels are unchanged.
             바뀐 레이블이 없습니다.
-        the whole spec in $EDITOR; the difference is shown before it is sent
+        edit the full spec in $EDITOR and review the diff before it is applied
             $EDITOR로 스펙 전체 편집, 보내기 전에 변경 내용 표시
         usage: edit service NAME, edit node NAME
             사용법: edit service NAME, edit node NAME
-        a command in a task's container; a shell if none is named
+        run a command in a task's container (default: a shell)
             태스크의 컨테이너에서 명령 실행, 명령이 없으면 셸
-        %@ is for services
+        %@ applies only to services
             %@{은} 서비스에만 쓸 수 있습니다
         all at once
             한꺼번에
@@ -44,31 +42,31 @@ extension KoreanTexts {
             관찰 %@
         on failure %@
             실패 시 %@
-        up to %@ % may fail
+        up to %@% may fail
             실패 %@% 허용
         at most %@ attempts
             최대 %@번
-        in %@
+        within %@
             %@ 동안
-        nothing was changed
+        no changes were made
             바뀐 것이 없습니다
         Unlock the engine
             엔진 잠금 해제
-        it has ended; a key goes back
+        the command has exited; press any key to return
             끝났습니다. 아무 키나 누르면 돌아갑니다
         Labels of service %@
             서비스 %@의 레이블
-        They are the service's own, not its containers': no task is replaced.
+        Service labels do not apply to containers, so no tasks are replaced.
             컨테이너가 아닌 서비스의 레이블이므로 태스크를 교체하지 않습니다.
-        it is no part of stack %@ any more
+        the service will no longer belong to stack %@
             더 이상 스택 %@에 속하지 않습니다
         add labels to a node or a service, or remove one with KEY-
             노드나 서비스에 레이블 추가, 제거는 KEY-
-        no node or service %@ found
+        no such node or service: %@
             노드나 서비스 %@{을} 찾을 수 없습니다
-        say which: label node %@, or label service %@
+        ambiguous name: use label node %@ or label service %@
             어느 쪽인지 지정하세요: label node %@ 또는 label service %@
-        which never adds up: the window is no longer than the delay
+        a limit that is never reached because the window is no longer than the delay
             window가 delay보다 길지 않아 횟수가 쌓이지 않음
         """#
 }

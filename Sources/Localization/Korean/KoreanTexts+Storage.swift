@@ -1,8 +1,8 @@
 extension KoreanTexts {
     static let storage = #"""
-        Remove with all its parts
+        Remove the stack and its resources
             구성 요소까지 모두 제거
-        Services that use it
+        Show the services that use it
             사용하는 서비스
         used by
             사용처
@@ -10,15 +10,15 @@ extension KoreanTexts {
             %@의 컨테이너 강제 종료
         Kill
             강제 종료
-        its state is %@: there is no running container
+        the task has no running container (state: %@)
             상태가 %@{이라} 실행 중인 컨테이너가 없습니다
-        The container on %@ ends at once, without a chance to finish.
+        The container on %@ is killed immediately, without a graceful shutdown.
             %@의 컨테이너가 정리할 시간 없이 즉시 종료됩니다.
-        restart condition is none: the slot stays empty
+        the restart condition is none, so the task will not be replaced
             재시작 조건이 none이라 슬롯이 빈 채로 남습니다
-        Another task takes its place after the restart delay of %@.
+        A replacement task starts after the restart delay of %@.
             재시작 지연 %@ 뒤에 새 태스크가 대체합니다.
-        it is the only replica: the service is down until then
+        this is the only replica, so the service is down until it is replaced
             유일한 레플리카라 그때까지 서비스가 중단됩니다
         Remove %@ %@
             %@ %@ 제거
@@ -32,35 +32,35 @@ extension KoreanTexts {
             %@ %@에 시그널 보내기
         Rotate %@ %@
             %@ %@ 교체
-        it is in use by %@
+        in use by %@
             %@에서 사용 중입니다
-        it is the routing mesh: published ports need it
+        this is the ingress network, which published ports need for the routing mesh
             공개된 포트에 필요한 라우팅 메시입니다
-        the data in it is lost for good
+        the volume's data is permanently deleted
             저장된 데이터가 영구히 삭제됩니다
-        No service refers to it.
+        No service uses it.
             사용하는 서비스가 없습니다.
         Remove stack %@
             스택 %@ 제거
-        With them go %@.
+        This also removes %@.
             함께 제거: %@.
-        Volumes stay.
+        Volumes are kept.
             볼륨은 남습니다.
-        there is no way back but to deploy it again
+        this cannot be undone, except by deploying the stack again
             다시 배포해야만 되돌릴 수 있습니다
         Rotate %@ %@ to %@
             %@ %@{을} %@{으로} 교체
-        %@ is made of what is in %@ now.
+        %@ is created from the current content of %@.
             %@{은} 지금 %@에 있는 내용으로 만듭니다.
-        %@ takes it at the same place; its tasks are replaced
+        %@ mounts it at the same path, and its tasks are replaced.
             %@{이} 같은 경로에서 사용하며, 태스크가 교체됩니다
         No service uses %@.
             %@{을} 쓰는 서비스가 없습니다.
-        %@ stays, to go back to: rm %@ %@.
+        %@ is kept for rollbacks. To remove it, run :rm %@ %@.
             %@{은} 되돌릴 수 있게 남겨 둡니다. 제거 명령: rm %@ %@.
-        there is a %@ %@ already
+        %@ %@ already exists
             %@ %@{이} 이미 있습니다
-        a config or secret from a file, or an overlay network
+        create a config or secret from a file, or an overlay network
             파일로 컨피그나 시크릿 생성, 또는 오버레이 네트워크 생성
         usage: create config NAME FILE, create secret NAME FILE, create network NAME
             사용법: create config NAME FILE, create secret NAME FILE, create network NAME
@@ -68,20 +68,18 @@ extension KoreanTexts {
             %@ %@ 생성
         Create
             생성
-        It holds what is in %@ now, and never changes.
+        The current content of %@ is stored and cannot be changed later.
             지금 %@에 있는 내용을 담으며, 이후 바뀌지 않습니다.
-        It is sealed on disk and never shown again.
+        The secret is encrypted on disk and is never shown again.
             디스크에 암호화되며 다시 볼 수 없습니다.
         Create network %@
             네트워크 %@ 생성
-        An overlay network with a subnet of the cluster's pool.
+        Creates an overlay network with a subnet from the cluster's address pool.
             클러스터의 주소 풀에서 서브넷을 받는 오버레이 네트워크입니다.
-        none; latest is meant
+        none (defaults to latest)
             없음 (latest 사용)
         not pinned
             고정되지 않음
-        Named by
-            쓰는 서비스
         no stack
             스택 없음
         """#

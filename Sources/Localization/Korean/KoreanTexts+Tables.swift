@@ -48,7 +48,7 @@ extension KoreanTexts {
             메시지
         filter
             필터
-        Filter: text in any column but ages; -r regex; -l label=value; -f fuzzy; ! inverts
+        Filter by text (ages are ignored); -r regex; -l label=value; -f fuzzy; ! inverts
             필터: 시간 열을 뺀 모든 열의 텍스트, -r 정규식, -l 레이블=값, -f 퍼지, !는 반대로
         name
             이름
@@ -58,27 +58,27 @@ extension KoreanTexts {
             상태
         stack
             스택
-        Choose the column to the left
+        Select the column to the left
             왼쪽 열 선택
-        Choose the column to the right
+        Select the column to the right
             오른쪽 열 선택
-        Sort by the chosen column; again: turn; again: natural order
+        Sort by the selected column: ascending, descending, default
             선택한 열로 정렬, 다시 누르면 역순, 또 누르면 원래 순서
         mark
             표시
-        Mark, for one action on many
+        Mark or unmark the row for a bulk action
             여러 개를 한 번에 작업하도록 표시
         Mark from the last mark to here
             마지막 표시부터 여기까지 표시
-        No marks
+        Clear all marks
             표시 지우기
         wide
             넓게
-        All columns, or the usual ones
+        Show all columns or the default columns
             모든 열 또는 기본 열
         faulty
             문제
-        Only rows in trouble
+        Show only rows with problems
             문제 있는 행만
         Sort by %@
             %@ 순으로 정렬
@@ -86,11 +86,11 @@ extension KoreanTexts {
             서비스
         freeze
             화면 고정
-        Hold the picture still while the cluster goes on; again: go on
+        Freeze or unfreeze the display
             클러스터가 움직여도 화면 고정, 다시 누르면 해제
         copy
             복사
-        Copy the names, marked ones if any, or the text (OSC 52)
+        Copy the marked or selected names, or the text (OSC 52)
             이름(표시한 항목) 또는 텍스트 복사 (OSC 52)
         Copy the name
             이름 복사
@@ -98,27 +98,27 @@ extension KoreanTexts {
             태스크
         between
             두 쪽:
-        what was said at the bottom, newest first
+        show recent console messages, newest first
             화면 아래에 나온 메시지, 최신순
-        which columns this table has: names, +name -name, or none for the usual ones
+        choose the table's columns: names, +name or -name; no arguments restores the defaults
             이 표의 열: 이름, +이름 -이름, 생략하면 기본 열
-        this table's rows to a file, as filtered and sorted; export! writes over one
+        write the filtered and sorted rows to a file; export! overwrites an existing file
             이 표의 행을 필터와 정렬 그대로 파일로 저장, export!는 덮어쓰기
         usage: export csv|json [FILE]
             사용법: export csv|json [FILE]
-        to the terminal's clipboard (OSC 52)
+        copy to the terminal's clipboard (OSC 52)
             터미널의 클립보드로 (OSC 52)
         usage: copy [name|id|row|screen]
             사용법: copy [name|id|row|screen]
-        the members of JSON lines that this log shows; a.b looks into an object
+        choose the fields to show from JSON log lines; use a.b for nested fields
             이 로그에 표시할 JSON 항목, a.b는 객체 안의 항목
-        hold the picture still while the cluster goes on; again: go on
+        freeze or unfreeze the display
             클러스터가 움직여도 화면 고정, 다시 실행하면 해제
-        settings of the swarm, and its join tokens
+        show the swarm's settings and join tokens
             스웜의 설정과 참가 토큰
-        what has happened, newest first
+        show cluster events, newest first
             이벤트, 최신순
-        short names of commands, the console's and yours
+        list built-in and custom command aliases
             명령의 별칭, 기본 별칭과 내 별칭
         by
             입력:
@@ -136,7 +136,7 @@ extension KoreanTexts {
             상태
         %@ marked
             %@개 표시
-        only in trouble
+        problems only
             문제 있는 것만
         %@ finished hidden
             끝난 %@개 숨김
@@ -146,17 +146,17 @@ extension KoreanTexts {
             %@ ↓
         there is nothing to copy here
             여기에는 복사할 것이 없습니다
-        %@ bytes are too many to copy; save writes a file
+        too large to copy (%@ bytes); use :save to write a file
             %@바이트는 너무 커서 복사할 수 없습니다. save로 파일에 저장합니다
         copied, if the terminal allows it: %@
             복사함(터미널이 허용할 때): %@
-        there is no table here to export; :save writes what is shown
+        this screen has no table to export; use :save to write its text to a file
             내보낼 표가 없습니다. 보이는 내용은 :save로 저장합니다
-        there is no table here
+        this screen has no table
             여기에는 표가 없습니다
-        %@ is no column here: %@
+        no such column: %@ (available: %@)
             %@{은} 없는 열입니다: %@
-        one column must stay
+        the table needs at least one column
             열이 하나는 남아야 합니다
         of %@
             · %@
@@ -240,53 +240,53 @@ extension KoreanTexts {
             다이제스트
         the filter is not in effect: %@
             필터가 적용되지 않았습니다: %@
-        Columns to the left
+        Scroll the columns left
             왼쪽 열 보기
-        Columns to the right; the first one stays
+        Scroll the columns right; the first column stays fixed
             오른쪽 열 보기, 첫 열은 고정
         %@ mark
             표시 %@개
-        %@ went with the rows
+        %@ cleared because the rows are no longer listed
             행이 사라져 %@{이} 해제되었습니다
         Copy the text
             텍스트 복사
         not in effect: %@
             적용되지 않음: %@
-        a label has a name before its =
+        a label name is required before =
             레이블은 = 앞에 이름이 있어야 합니다
-        no volumes on the engine's own node; of the others' no engine tells
+        no volumes on this engine's node; an engine does not list other nodes' volumes
             엔진의 노드에 볼륨이 없습니다. 다른 노드의 볼륨은 알 수 없습니다
-        nothing matches, and ages are not looked at; esc takes the filter away
+        no matches (ages are not searched); press esc to clear the filter
             일치하는 항목이 없습니다(시간 열 제외). esc로 필터를 지웁니다
-        nothing matches; esc takes the filter away
+        no matches; press esc to clear the filter
             일치하는 항목이 없습니다. esc로 필터를 지웁니다
-        nothing alive is in trouble; %@ shows finished tasks
+        no active tasks have problems; %@ shows finished tasks
             실행 중인 것에는 문제가 없습니다. %@{으로} 끝난 태스크를 봅니다
-        nothing is in trouble; %@ shows all rows, %@ looks over the whole swarm
+        no problems found; %@ shows all rows, %@ checks the whole swarm
             문제가 없습니다. %@{으로} 모든 행을 보고, %@{으로} 스웜 전체를 점검합니다
-        all have finished; %@ shows them
+        all tasks have finished; %@ shows them
             모두 끝났습니다. %@{으로} 봅니다
-        no services; :deploy FILE NAME makes a stack
+        no services; deploy a stack with :deploy FILE NAME
             서비스가 없습니다. :deploy FILE NAME으로 스택을 배포합니다
-        no service refers to it
+        no service uses this object
             사용하는 서비스가 없습니다
-        no tasks; services make them: :deploy FILE NAME
+        no tasks; deploy a stack with :deploy FILE NAME
             태스크가 없습니다. :deploy FILE NAME으로 서비스를 배포합니다
         no tasks
             태스크가 없습니다
-        no stacks; :deploy FILE NAME makes one
+        no stacks; deploy one with :deploy FILE NAME
             스택이 없습니다. :deploy FILE NAME으로 배포합니다
-        no networks; :create network NAME makes one
+        no networks; create one with :create network NAME
             네트워크가 없습니다. :create network NAME으로 만듭니다
-        no configs; :create config NAME FILE makes one
+        no configs; create one with :create config NAME FILE
             컨피그가 없습니다. :create config NAME FILE로 만듭니다
-        no secrets; :create secret NAME FILE makes one
+        no secrets; create one with :create secret NAME FILE
             시크릿이 없습니다. :create secret NAME FILE로 만듭니다
-        no volumes; a service that mounts one makes it
+        no volumes; a volume is created when a service mounts it
             볼륨이 없습니다. 볼륨을 마운트하는 서비스가 만듭니다
-        no images; services name them: :deploy FILE NAME
+        no service uses an image; deploy a stack with :deploy FILE NAME
             이미지가 없습니다. :deploy FILE NAME으로 서비스를 배포합니다
-        nothing is known of it yet
+        no data from the cluster yet
             아직 정보가 없습니다
         no nodes
             노드가 없습니다
@@ -294,9 +294,9 @@ extension KoreanTexts {
             재생
         typed
             입력
-        none at this moment of the recording
+        none at this point in the recording
             녹화의 이 시점에는 없습니다
-        not copied: the configuration says clipboard: false
+        not copied because the configuration sets clipboard: false
             복사하지 않았습니다. 설정이 clipboard: false입니다
         """#
 }

@@ -10,21 +10,21 @@ extension KoreanTexts {
             태스크 %@개
         the pattern is too long
             정규식이 너무 깁니다
-        there is a ) too many
+        unmatched )
             )가 하나 많습니다
-        a count in { } is at most 100
+        a repeat count in { } must be at most 100
             { } 안의 횟수는 100까지입니다
-        a ) is missing
+        missing closing )
             )가 없습니다
-        a ] is missing
+        missing closing ]
             ]가 없습니다
-        nothing stands before %@
+        nothing to repeat before %@
             %@ 앞에 아무것도 없습니다
-        it ends with a single \
+        the pattern ends with an unescaped \
             \ 하나로 끝납니다
-        only ASCII characters can stand in [ ]
+        only ASCII characters are supported in [ ]
             [ ] 안에는 ASCII 문자만 올 수 있습니다
-        %@-%@ is not a range
+        invalid range %@-%@
             %@-%@{은} 범위가 아닙니다
         """#
 }

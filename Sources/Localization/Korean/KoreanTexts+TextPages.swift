@@ -2,17 +2,19 @@ extension KoreanTexts {
     static let textPages = #"""
         Nodes
             노드
-        it belongs to no stack
+        the service does not belong to a stack
+            속한 스택이 없습니다
+        not part of a stack
             속한 스택이 없습니다
         search
             검색
         Next match
             다음 일치
-        Match before
+        Previous match
             이전 일치
-        To the left
+        Scroll left
             왼쪽으로
-        To the right
+        Scroll right
             오른쪽으로
         Labels
             레이블
@@ -20,9 +22,9 @@ extension KoreanTexts {
             원본 JSON
         raw
             원본
-        Services of the stack
+        Show the stack's services
             스택의 서비스
-        the %@ is gone
+        the %@ no longer exists
             %@{이} 사라졌습니다
         operations
             작업 기록
@@ -30,14 +32,12 @@ extension KoreanTexts {
             존
         output
             출력
-        it has no node yet
+        the task is not assigned to a node yet
             아직 노드가 정해지지 않았습니다
         Search
             검색
-        Described in words
+        Show the description
             설명으로 보기
-        words
-            설명
         Deploy this plan
             이 계획 배포
         deploy
@@ -48,7 +48,7 @@ extension KoreanTexts {
             서비스
         Tasks
             태스크
-        it is gone
+        the object no longer exists
             사라졌습니다
         Node
             노드
@@ -72,7 +72,7 @@ extension KoreanTexts {
             네트워크
         Created
             생성
-        It is gone.
+        The object no longer exists.
             사라졌습니다.
         Updated
             갱신
@@ -86,13 +86,13 @@ extension KoreanTexts {
             데이터
         Secret
             시크릿
-        not told
+        not reported
             알 수 없음
         never shown
             표시하지 않음
         Volume
             볼륨
-        Parts
+        Resources
             구성
         %@ line
             %@줄
@@ -104,9 +104,9 @@ extension KoreanTexts {
             불러오는 중 …
         json of %@
             %@의 json
-        join token of managers
+        manager join token
             매니저 참가 토큰
-        join token of workers
+        worker join token
             워커 참가 토큰
         unlock key
             잠금 해제 키
@@ -118,37 +118,39 @@ extension KoreanTexts {
             %@ 안전 드레인
         what if: %@
             가정: %@
-        plan of stack %@
+        plan for stack %@
             스택 %@의 계획
         why %@
             이유 · %@
-        the cluster does not tell it
+        the cluster did not return this data
             클러스터가 알려 주지 않습니다
-        no event is chosen
+        no event is selected
             선택한 이벤트가 없습니다
-        a node belongs to nothing else
+        a node has no parent object
             노드에는 상위 객체가 없습니다
-        a service is on no one node
+        a service is not tied to a single node
             서비스는 한 노드에 속하지 않습니다
-        the engine tells of now only: F8 goes back there
+        JSON is available only for the current state; press F8 to return to it
             엔진은 현재 상태만 알려 줍니다. F8로 돌아갑니다
         theme %@: %@
             테마 %@: %@
         theme %@
             테마 %@
-        End the plugin, with all that it has started
+        Stop the plugin and its child processes
             플러그인과 플러그인이 시작한 것을 모두 종료
         stop
             중지
-        it has ended
+        the deployment has finished
             이미 끝났습니다
-        Stop what is under way after the step that is being carried out
+        the plugin is not running
+            이미 끝났습니다
+        Stop the operation after the current step
             진행 중인 작업을 지금 단계까지만 하고 중지
         saving %@ lines …
             %@줄 저장 중 …
-        Plan it with new configs and secrets in the place of changed ones
+        Plan with new versions of the changed configs and secrets
             바뀐 컨피그와 시크릿을 새로 만들어 대체하도록 계획
-        Take back what was made before the deployment failed
+        Revert the changes made before the deployment failed
             배포가 실패하기 전에 만든 것 되돌리기
         Repository
             저장소
@@ -158,7 +160,7 @@ extension KoreanTexts {
             다이제스트
         %@ of %@ running
             %2$@ 중 %1$@ 실행
-        Plan it again, from the files as they are now
+        Plan again from the current files
             현재 파일로 다시 계획
         plan again
             다시 계획

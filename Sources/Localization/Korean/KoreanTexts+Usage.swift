@@ -1,19 +1,21 @@
 extension KoreanTexts {
     static let usage = #"""
-        CPU, memory, network and disk in use, or without them
+        Show or hide CPU, memory, network and disk usage
             CPU, 메모리, 네트워크, 디스크 사용량 열 보이기 또는 숨기기
-        who uses most, live
+        show live resource usage, highest first
             가장 많이 쓰는 것, 실시간으로
         usage: top [tasks|services|stacks|nodes] [cpu|mem|net|io]
             사용법: top [tasks|services|stacks|nodes] [cpu|mem|net|io]
-        nothing is measured of these
+        this screen has no resource usage to show
             여기 있는 것은 사용량을 재지 않습니다
-        %@ tells nothing of what is used there: %@
+        cannot load resource usage from %@: %@
             %@의 사용량을 알 수 없습니다: %@
-        %@ nodes tell nothing of what is used there; %@: %@
+        cannot load resource usage from %@ nodes; %@: %@
             노드 %@개의 사용량을 알 수 없습니다. %@: %@
-        there is no service, node, stack or task %@
+        no such service, node, stack or task: %@
             %@{이라}는 서비스, 노드, 스택, 태스크가 없습니다
+        no data
+            응답 없음
         no answer
             응답 없음
         CPU%
@@ -24,9 +26,9 @@ extension KoreanTexts {
             네트워크
         I/O
             디스크
-        In use
+        Resource usage
             사용량
-        Not known
+        Unavailable
             알 수 없음
         Disk
             디스크
@@ -34,17 +36,15 @@ extension KoreanTexts {
             받음 %@, 보냄 %@
         %@ read, %@ written
             읽음 %@, 씀 %@
-        nothing
-            없음
-        Most of a task
+        Peak per task
             태스크 최대
-        cpu %@, memory %@, seen in %@
+        cpu %@, memory %@, observed over %@
             cpu %@, 메모리 %@, %@ 동안 관찰
-        Limits that fit
+        Suggested limits
             알맞은 제한
-        after a minute of looking
+        available after one minute of observation
             1분 동안 지켜본 뒤에 나옵니다
-        simulated: no machine code runs here
+        simulated values; no real containers are running
             시뮬레이션: 여기서는 기계어가 실행되지 않습니다
         """#
 }

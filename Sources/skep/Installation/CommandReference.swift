@@ -68,7 +68,7 @@ struct CommandReference: Decodable {
         children.first { $0.commandName == name || $0.aliases?.contains(name) == true }
     }
 
-    /// The subcommands by group. Only the root command has more than one group.
+    /// The subcommands by group, of which only the root command has several.
     var commandGroups: [(title: String, commands: [CommandReference])] {
         guard path.count == 1 else { return children.isEmpty ? [] : [("Commands", children)] }
         return Skep.configuration.groupedSubcommands.map { group in
