@@ -4,15 +4,17 @@ import Operations
 package import SwarmModel
 package import SwarmStore
 
-/// The deployments of a stack that the swarm remembers.
+/// A stack's deployment history, which is stored in the swarm.
 package struct StackHistory: Sendable {
-    /// How many are kept; older ones go when a new one comes.
+    /// The number of records to keep.
+    ///
+    /// Older records are removed when a new one is added.
     package static let length = 10
     /// Long enough for a manager to restart or for an election.
     private static let retryLimit = 60
 
     package let stack: String
-    /// The oldest first.
+    /// The records, oldest first.
     package let records: [StackRecord]
 
     package init(of stack: String, in store: Store) {
@@ -37,7 +39,7 @@ package struct StackHistory: Sendable {
             }
             let worstFirst: [ReleaseOutcome] = [.failed, .incomplete, .inProgress, .succeeded]
             record.outcome = worstFirst.first(where: outcomes.contains) ?? .unknown
-            // Services that an old deployment did not change say nothing about it.
+            // Services that an old deployment did not change are no evidence of its outcome.
             if record.outcome == .succeeded, outcomes.contains(.unknown),
                 record.number != records.last?.number
             {
@@ -70,9 +72,10 @@ package struct StackHistory: Sendable {
         }
     }
 
-    /// What somebody has changed in a service since the last deployment, by field.
+    /// Returns the fields of a service that have changed since the last deployment.
     ///
-    /// `nil` where no deployment tells: it may have been Swarm itself that took the last one back.
+    /// Returns `nil` if no record has the service, or if Swarm itself may have rolled back the last
+    /// deployment.
     func changes(of service: Service, networks: @escaping (NetworkID) -> String) -> Set<String>? {
         let rollbacks: [UpdateStatus.State] = [
             .rollbackStarted, .rollbackPaused, .rollbackCompleted,

@@ -1,132 +1,92 @@
-import ArgumentParser
-import FoundationEssentials
-
-/// The manual pages, made of the definitions that `--help` shows.
+/// Generates the manual pages from the same definitions as `--help`.
 struct Manual {
-    /// As the argument parser describes itself.
-    private struct Description: Decodable { let command: Command }
-
-    private struct Command: Decodable {
-        let commandName: String
-        let abstract: String?
-        let discussion: String?
-        let superCommands: [String]?
-        let subcommands: [Command]?
-        let arguments: [Argument]?
-
-        var path: [String] { (superCommands ?? []) + [commandName] }
-    }
-
-    private struct Argument: Decodable {
-        struct Name: Decodable {
-            let kind: String
-            let name: String
-            var text: String { (kind == "long" ? "--" : "-") + name }
-        }
-
-        let kind: String
-        let shouldDisplay: Bool
-        let isOptional: Bool
-        let isRepeating: Bool
-        let names: [Name]?
-        let valueName: String?
-        let defaultValue: String?
-        let abstract: String?
-        let discussion: String?
-    }
+    private typealias Command = CommandReference
+    private typealias Argument = CommandReference.Argument
 
     private let root: Command
 
-    init() throws {
-        let text = Data(Skep._dumpHelp().utf8)
-        root = try JSONDecoder().decode(Description.self, from: text).command
-    }
+    init() throws { root = try CommandReference() }
 
-    /// Every page by the name of its file without the section.
+    /// All pages, each with its file name without the section suffix.
     var pages: [(name: String, text: String)] { pages(of: root) }
 
     private func pages(of command: Command) -> [(name: String, text: String)] {
         let own = (name: command.path.joined(separator: "-"), text: text(of: command))
-        let others = (command.subcommands ?? []).filter { $0.commandName != "help" }
-        return [own] + others.flatMap { pages(of: $0) }
+        return [own] + command.children.flatMap { pages(of: $0) }
     }
 
-    // MARK: - One page, in the language of man(7)
+    // MARK: - Page rendering in man(7) format
 
     private func text(of command: Command) -> String {
         let title = command.path.joined(separator: "-")
-        let shown = (command.arguments ?? []).filter(\.shouldDisplay)
         var lines = [
             ".TH \(quoted(title.uppercased())) 1 \(quoted(BuildInfo.date)) "
                 + "\(quoted("skep \(Skep.version)")) \(quoted("skep manual"))",
             ".SH NAME", "\(plain(title)) \\- \(plain(summary(of: command)))",
-            ".SH SYNOPSIS", synopsis(of: command, shown),
+            ".SH SYNOPSIS", synopsis(of: command),
         ]
-        if let discussion = command.discussion, !discussion.isEmpty {
-            lines += [".SH DESCRIPTION"] + paragraphs(discussion)
+        if !command.paragraphs.isEmpty {
+            lines += [".SH DESCRIPTION"] + command.paragraphs.flatMap { [".PP", plain($0)] }
         }
-        let values = shown.filter { $0.kind == "positional" }
-        if !values.isEmpty { lines += [".SH ARGUMENTS"] + values.flatMap { entry(for: $0) } }
-        let options = shown.filter { $0.kind != "positional" }
-        if !options.isEmpty { lines += [".SH OPTIONS"] + options.flatMap { entry(for: $0) } }
-        let subcommands = (command.subcommands ?? []).filter { $0.commandName != "help" }
-        if !subcommands.isEmpty {
-            lines.append(".SH COMMANDS")
+        for (title, subcommands) in command.commandGroups {
+            lines.append(".SH \(title.uppercased())")
             for subcommand in subcommands {
                 let name = subcommand.path.joined(separator: "-")
                 lines += [".TP", "\\fB\(plain(name))\\fR(1)", plain(subcommand.abstract ?? "")]
             }
         }
-        if command.superCommands == nil { lines += Self.files }
+        if !command.positionals.isEmpty {
+            lines += [".SH ARGUMENTS"] + command.positionals.flatMap { entry(for: $0) }
+        }
+        for (title, options) in command.optionGroups {
+            lines += [".SH \(title.uppercased())"] + options.flatMap { entry(for: $0) }
+        }
+        if !command.examples.isEmpty {
+            lines += [".SH EXAMPLES", ".nf"] + command.examples.map { option($0) } + [".fi"]
+        }
+        if command.path.count == 1 { lines += Self.files }
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// The abstract as man pages have it: without its full stop.
+    /// Returns the abstract without its trailing period, as is usual in man pages.
     private func summary(of command: Command) -> String {
         let words = command.abstract ?? ""
         return words.hasSuffix(".") ? String(words.dropLast()) : words
     }
 
-    private func synopsis(of command: Command, _ shown: [Argument]) -> String {
+    private func synopsis(of command: Command) -> String {
         var words = ["\\fB\(plain(command.path.joined(separator: " ")))\\fR"]
-        if shown.contains(where: { $0.kind != "positional" }) { words.append("[\\fIoptions\\fR]") }
-        for value in shown where value.kind == "positional" {
+        words.append("[\\fIoptions\\fR]")
+        for value in command.positionals {
             let name = "\\fI\(plain(value.valueName ?? ""))\\fR" + (value.isRepeating ? " ..." : "")
             words.append(value.isOptional ? "[\(name)]" : name)
         }
-        if command.subcommands?.isEmpty == false, command.arguments?.isEmpty == false {
-            words.append("[\\fIcommand\\fR]")
-        }
+        if !command.children.isEmpty { words.append("[\\fIcommand\\fR]") }
         return words.joined(separator: " ")
     }
 
     private func entry(for argument: Argument) -> [String] {
         let value = "\\fI\(plain(argument.valueName ?? ""))\\fR"
-        let names = (argument.names ?? []).map { "\\fB\(option($0.text))\\fR" }
+        let names = argument.flags.map { "\\fB\(option($0))\\fR" }
         var head = names.joined(separator: ", ")
         if argument.kind == "positional" { head = value }
         if argument.kind == "option" { head += " \(value)" }
-        let standard = argument.defaultValue.map { " (default: \($0))" } ?? ""
-        var lines = [".TP", head, plain((argument.abstract ?? "") + standard)]
+        var lines = [".TP", head, plain(argument.summary)]
         if let discussion = argument.discussion, !discussion.isEmpty {
             lines += [".IP", plain(discussion)]
         }
         return lines
     }
 
-    private func paragraphs(_ text: String) -> [String] {
-        text.split(separator: "\n").flatMap { [".PP", plain(String($0))] }
-    }
-
-    // MARK: - Text that roff takes as it is
+    // MARK: - Escaping for roff
 
     private func plain(_ text: String) -> String {
         let safe = text.replacing("\\", with: "\\e").replacing("\n", with: " ")
-        // What begins a line so would be a request.
+        // roff treats a line that starts with these characters as a request.
         return safe.hasPrefix(".") || safe.hasPrefix("'") ? "\\&" + safe : safe
     }
 
-    /// Hyphens that can be copied into a shell.
+    /// Escapes hyphens, so that the rendered text can be pasted into a shell.
     private func option(_ text: String) -> String { plain(text).replacing("-", with: "\\-") }
 
     private func quoted(_ text: String) -> String { "\"\(plain(text))\"" }
@@ -135,13 +95,13 @@ struct Manual {
         .SH FILES
         .TP
         .I ~/.config/skep/config.yml
-        What skep does for you; \\fBskep config template\\fR prints one.
+        The configuration file. Run \\fBskep config template\\fR to print a template.
         .TP
         .I ~/.config/skep/themes
-        Themes of your own.
+        Custom themes.
         .TP
         .I ~/.local/state/skep
-        The cluster that is kept, and how its tables are arranged.
+        The state directory, which holds the saved cluster and table layouts.
         .SH SEE ALSO
         .BR docker (1)
         """.split(separator: "\n").map(String.init)
