@@ -5,7 +5,7 @@ import Testing
 
 @testable import Orchestration
 
-/// Rules of the reconcilers, the restart supervisor and the enforcer that need few words each.
+/// Short tests for the rules of the reconcilers, the restart supervisor and the enforcer.
 struct CoreRuleTests {
     private func runningSwarm(
         nodes: Int = 2,
@@ -21,7 +21,7 @@ struct CoreRuleTests {
     }
 
     @Test(arguments: [true, false])
-    func `REP-5 all wanted tasks on a node that is left are restarted, no others`(isDrain: Bool)
+    func `REP-5 restarts only the desired tasks of a drained or down node`(isDrain: Bool)
         throws
     {
         var (swarm, id) = runningSwarm()
@@ -38,7 +38,7 @@ struct CoreRuleTests {
         #expect(replacements.map(\.slot) == [onNode[1].slot])
     }
 
-    @Test func `REP-12 a slot of which no task counts is dead`() throws {
+    @Test func `REP-12 treats a slot without a countable task as dead`() throws {
         var (swarm, id) = runningSwarm(replicas: 2)
         let task = try #require(swarm.tasks(id, slot: 1).first)
         swarm.store.raiseDesired(of: task.id, to: .shutdown)
@@ -52,7 +52,9 @@ struct CoreRuleTests {
         #expect(survey.dead[0].tasks.map(\.id) == [task.id])
     }
 
-    @Test func `RST-8 the old task's shutdown and the new task are one transaction`() throws {
+    @Test func `RST-8 shuts down the old task and creates its replacement in one transaction`()
+        throws
+    {
         var (swarm, id) = runningSwarm()
         let old = try #require(swarm.tasks(id, slot: 3).first)
         swarm.fail(old)
@@ -64,7 +66,7 @@ struct CoreRuleTests {
         #expect(stopped.meta.updatedAt == new.meta.createdAt)
     }
 
-    @Test func `LIF-32 no number of attempts is too high`() throws {
+    @Test func `LIF-32 accepts the largest possible max attempts`() throws {
         let policy = RestartPolicy(delay: .zero, maxAttempts: .max)
         var (swarm, id) = runningSwarm(replicas: 1, restart: policy)
         for _ in 1...8 {
@@ -74,7 +76,7 @@ struct CoreRuleTests {
         #expect(swarm.tasks(id).count == 9, "the history limit of 5 does not hold")
     }
 
-    @Test func `OBJ-22 OBJ-23 slots count from one, a job's from zero, global tasks by node`()
+    @Test func `OBJ-22 OBJ-23 numbers slots from 1, job slots from 0, and global tasks by node`()
         throws
     {
         var swarm = TestSwarm(nodes: 2)
@@ -94,7 +96,7 @@ struct CoreRuleTests {
         #expect(global.map(\.slot) == [0, 0])
         let globalJob = slots(.globalJob, "once")
         #expect(globalJob.map(\.slot) == [0, 0] && Set(globalJob.compactMap(\.nodeID)).count == 2)
-        // The tasks of one place are one slot, whatever became of them.
+        // Tasks with the same slot number or node belong to one slot, regardless of their state.
         let first = try #require(global.first)
         swarm.report(.failed, of: first)
         let survey = SlotSurvey(
@@ -106,9 +108,9 @@ struct CoreRuleTests {
         #expect(survey.updatable.count == 2 && survey.dead.isEmpty)
     }
 
-    // MARK: - The enforcer
+    // MARK: - Constraint enforcer
 
-    /// Two tasks on node1 that all the filters would refuse by now.
+    /// Returns a swarm with two tasks on node1 that every scheduler filter would now reject.
     private func crowdedSwarm() -> (TestSwarm, [SwarmTask]) {
         var swarm = TestSwarm(nodes: 2)
         swarm.agents.areIdle = true
@@ -142,7 +144,7 @@ struct CoreRuleTests {
     }
 
     @Test(arguments: NodeChange.harmless)
-    func `ENF-6 only constraints and resources are looked at again`(change: NodeChange) {
+    func `ENF-6 rechecks only constraints and resources`(change: NodeChange) {
         var (swarm, tasks) = crowdedSwarm()
         swarm.settle()
         swarm.change("node1", change.body)
@@ -151,7 +153,7 @@ struct CoreRuleTests {
         #expect(tasks.map { swarm.store.task($0.id)?.state } == [.running, .running])
     }
 
-    @Test func `ENF-7 constraints that a service gets are the updater's matter`() {
+    @Test func `ENF-7 leaves new service constraints to the updater`() {
         var swarm = TestSwarm(nodes: 2)
         swarm.change("node1") { $0.spec.labels["disk"] = "ssd" }
         let id = swarm.create(spec(replicas: 2))
@@ -171,14 +173,14 @@ struct CoreRuleTests {
 
     // MARK: - Jobs
 
-    @Test func `JOB-6 a task of an older run that fails is not run again`() throws {
+    @Test func `JOB-6 does not restart a failed task of an earlier iteration`() throws {
         var swarm = TestSwarm()
         var definition = spec("job", restart: RestartPolicy(condition: .onFailure, delay: .zero))
         definition.mode = .replicatedJob(maxConcurrent: 1, totalCompletions: 1)
         let id = swarm.create(definition)
         swarm.advance(by: .seconds(2))
         let old = try #require(swarm.tasks(id).first)
-        // The update and the failure are seen in one turn.
+        // The orchestrator sees the update and the failure in the same pass.
         swarm.report(.failed, of: old, settling: false)
         swarm.update(id) { $0.labels["run"] = "again" }
         let current = swarm.tasks(id).filter { $0.jobIteration == 1 }
@@ -186,7 +188,7 @@ struct CoreRuleTests {
         #expect(current.map(\.desiredState) == [.complete])
     }
 
-    @Test func `JOB-9 what completed on a node that is left since stays complete`() throws {
+    @Test func `JOB-9 keeps a task complete after its node is drained or goes down`() throws {
         var swarm = TestSwarm(nodes: 2)
         swarm.agents.behaviours["once"] = .ends(.complete, after: .seconds(1))
         var definition = spec("job", image: "once")
@@ -207,7 +209,7 @@ struct CoreRuleTests {
 }
 
 extension TestSwarm {
-    /// Has the orchestrator look at a service of which nothing but a status has changed.
+    /// Makes the orchestrator reconcile a service by changing only its status.
     fileprivate mutating func look(at id: ServiceID) {
         store.beginTransaction()
         var service = service(id)

@@ -19,7 +19,7 @@ struct DelayedStartsTests {
         starts.takeEnded(at: seconds(second)).map(\.task)
     }
 
-    @Test mutating func `RST-20 a task is held for the delay`() {
+    @Test mutating func `RST-20 holds a task for the restart delay`() {
         starts.hold(task, for: .seconds(5), after: nil, now: .zero)
         #expect(starts.nextDeadline == seconds(5))
         #expect(ended(at: 4.999) == [])
@@ -29,7 +29,7 @@ struct DelayedStartsTests {
         #expect(starts.nextDeadline == nil)
     }
 
-    @Test mutating func `RST-20 and then until its predecessor has stopped`() {
+    @Test mutating func `RST-20 holds a task past the delay until its predecessor has stopped`() {
         starts.hold(task, for: .seconds(5), after: old, now: .zero)
         #expect(ended(at: 8) == [])
         starts.noteStop(of: old)
@@ -44,14 +44,15 @@ struct DelayedStartsTests {
         #expect(ended(at: 5) == [task])
     }
 
-    @Test mutating func `RST-20 the predecessor is waited for a minute from the beginning`() {
+    @Test mutating func `RST-20 waits at most one minute from the start for the predecessor`() {
         starts.hold(task, for: .seconds(5), after: old, now: .zero)
         #expect(starts.nextDeadline == seconds(60))
         #expect(ended(at: 59.9) == [])
         #expect(ended(at: 60) == [task])
     }
 
-    @Test mutating func `RST-20 after a delay of more than a minute nobody is waited for`() {
+    @Test
+    mutating func `RST-20 does not wait for the predecessor after a delay of over one minute`() {
         starts.hold(task, for: .seconds(90), after: old, now: .zero)
         #expect(ended(at: 60) == [])
         #expect(ended(at: 90) == [task])
@@ -74,28 +75,28 @@ struct DelayedStartsTests {
         #expect(ended(at: 100) == [])
     }
 
-    @Test mutating func `RST-2 a task that dies in its hold is marked for a restart`() {
+    @Test mutating func `RST-2 marks a task for restart if it fails during its hold`() {
         starts.hold(task, for: .seconds(5), after: nil, now: .zero)
         starts.restartAfterwards(task)
         let ended = starts.takeEnded(at: seconds(5))
         #expect(ended.map(\.restartsAfterwards) == [true])
     }
 
-    @Test mutating func `RST-2 the mark survives a second hold`() {
+    @Test mutating func `RST-2 keeps the restart mark when a second hold replaces the first`() {
         starts.hold(task, for: .seconds(5), after: nil, now: .zero)
         starts.restartAfterwards(task)
         starts.hold(task, for: .zero, after: nil, now: seconds(1))
         #expect(starts.takeEnded(at: seconds(1)).map(\.restartsAfterwards) == [true])
     }
 
-    @Test mutating func `holds that end together end in the order in which they began`() {
+    @Test mutating func `releases simultaneously ending holds in the order they began`() {
         var random = SeededGenerator(seed: 2)
         let tasks = (0..<20).map { _ in TaskID(using: &random) }
         for task in tasks { starts.hold(task, for: .seconds(5), after: nil, now: .zero) }
         #expect(ended(at: 5) == tasks)
     }
 
-    @Test mutating func `two tasks may wait for the same predecessor`() {
+    @Test mutating func `two tasks can wait for the same predecessor`() {
         var random = SeededGenerator(seed: 3)
         let other = TaskID(using: &random)
         starts.hold(task, for: .zero, after: old, now: .zero)

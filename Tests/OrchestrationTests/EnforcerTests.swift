@@ -24,7 +24,7 @@ struct EnforcerTests {
     private func state(_ task: SwarmTask) -> TaskState? { swarm.store.task(task.id)?.state }
 
     @Test
-    mutating func `ENF-1 ENF-3 ENF-5 a node that loses its role loses the tasks that need it`() {
+    mutating func `ENF-1 ENF-3 ENF-5 rejects tasks that require a role the node no longer has`() {
         let service = service {
             $0.mode = .replicated(replicas: 1)
             $0.task.placement.constraints = ["node.role == manager"]
@@ -44,7 +44,7 @@ struct EnforcerTests {
         )
     }
 
-    @Test mutating func `ENF-3 the service's constraints count, not those of the task`() {
+    @Test mutating func `ENF-3 enforces the service's constraints instead of the task's`() {
         var service = service { $0.task.placement.constraints = ["node.hostname == node1"] }
         let task = swarm.addTask(of: service, on: "node1")
         service.spec.task.placement.constraints = ["node.hostname == node2"]
@@ -57,14 +57,14 @@ struct EnforcerTests {
     }
 
     @Test(arguments: [NodeAvailability.pause, .drain])
-    mutating func `ENF-1 only active nodes are looked at`(availability: NodeAvailability) {
+    mutating func `ENF-1 checks only active nodes`(availability: NodeAvailability) {
         let service = service { $0.task.placement.constraints = ["node.hostname == node2"] }
         let task = swarm.addTask(of: service, on: "node1", desired: .running)
         touch { $0.spec.availability = availability }
         #expect(state(task) == .running)
     }
 
-    @Test mutating func `ENF-2 finished tasks, and those on their way out, are left alone`() {
+    @Test mutating func `ENF-2 ignores finished tasks and tasks that are shutting down`() {
         let service = service { $0.task.placement.constraints = ["node.hostname == node2"] }
         let complete = swarm.addTask(of: service, slot: 1, on: "node1", state: .complete)
         let leaving = swarm.addTask(of: service, slot: 2, on: "node1", desired: .shutdown)
@@ -73,7 +73,7 @@ struct EnforcerTests {
         #expect(state(leaving) == .running)
     }
 
-    @Test mutating func `ENF-4 what no longer fits into memory or processors is rejected`() {
+    @Test mutating func `ENF-4 rejects tasks that no longer fit the node's memory or CPUs`() {
         let service = service {
             $0.mode = .replicated(replicas: 3)
             $0.task.resources.reservations.memoryBytes = 3 << 30
@@ -86,7 +86,9 @@ struct EnforcerTests {
         #expect(tasks.map(state).count { $0 == .rejected } == 1)
     }
 
-    @Test mutating func `ENF-3 of several services on a node only the one it does not suit goes`() {
+    @Test
+    mutating func `ENF-3 rejects only the tasks of the service whose constraints no longer match`()
+    {
         let services = ["s1", "s2", "s3"].map { name in
             service {
                 $0.name = name
@@ -106,7 +108,7 @@ struct EnforcerTests {
         #expect(Set(gone.map(\.id)) == Set(tasks[2...3].map(\.id)))
     }
 
-    @Test mutating func `ENF-4 finished tasks do not use the budget`() {
+    @Test mutating func `ENF-4 finished tasks do not count against node resources`() {
         let service = service {
             $0.mode = .replicated(replicas: 2)
             $0.task.resources.reservations.nanoCPUs = 3_000_000_000
@@ -122,8 +124,9 @@ struct EnforcerTests {
         [.discrete(kind: "gpu", value: 0)],
         [],
     ])
-    mutating func `ENF-4 a generic resource that is gone rejects its user`(left: [GenericResource])
-    {
+    mutating func `ENF-4 rejects a task whose generic resource no longer exists`(
+        left: [GenericResource]
+    ) {
         let service = service { $0.mode = .replicated(replicas: 1) }
         swarm.change("node1") {
             $0.description.resources.generic = [
@@ -141,7 +144,7 @@ struct EnforcerTests {
         #expect(state(task) == .rejected)
     }
 
-    @Test mutating func `ENF-1 a new leader looks at all nodes`() {
+    @Test mutating func `ENF-1 a new leader checks all nodes`() {
         let service = service { $0.task.placement.constraints = ["node.hostname == node2"] }
         let task = swarm.addTask(of: service, on: "node1", state: .running)
         swarm.store.put(service)
@@ -149,7 +152,7 @@ struct EnforcerTests {
         #expect(state(task) == .rejected)
     }
 
-    @Test mutating func `ENF-5 n: the policy replaces what was rejected`() throws {
+    @Test mutating func `ENF-5 n: the restart policy replaces a rejected task`() throws {
         swarm.agents.areIdle = false
         swarm.change("node1") { $0.spec.labels["zone"] = "a" }
         var definition = spec(replicas: 1)

@@ -3,7 +3,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Global services; the recording (m).
+/// Tests global services against recording (m).
 struct GlobalTests {
     private func globalSpec(
         _ name: String = "all",
@@ -42,7 +42,7 @@ struct GlobalTests {
 
     // MARK: - Services
 
-    @Test func `GLB-1 each node gets one task, made for that node`() {
+    @Test func `GLB-1 creates one task for each node, preassigned to that node`() {
         var swarm = TestSwarm()
         swarm.agents.areIdle = true
         let id = swarm.create(globalSpec())
@@ -60,7 +60,7 @@ struct GlobalTests {
         (.disconnected, .active, true),
         (.ready, .pause, false),
     ])
-    func `GLB-1 GLB-2 GLB-3 which nodes get a task`(
+    func `GLB-1 GLB-2 GLB-3 creates a task only if the node's state and availability allow it`(
         state: NodeStatus.State,
         availability: NodeAvailability,
         expected: Bool
@@ -75,7 +75,7 @@ struct GlobalTests {
         #expect(swarm.tasks(id).count == (expected ? 1 : 0))
     }
 
-    @Test func `GLB-2 a constraint that is added stops tasks elsewhere and replaces none`() {
+    @Test func `GLB-2 a new constraint stops tasks on other nodes without replacing any`() {
         var (swarm, id) = runningSwarm()
         swarm.change("node1") { $0.spec.labels["disk"] = "ssd" }
         swarm.change("node2") { $0.spec.labels["disk"] = "ssd" }
@@ -88,7 +88,7 @@ struct GlobalTests {
         #expect(swarm.status(id) == nil)
     }
 
-    @Test func `GLB-2 a rolling update goes from node to node`() {
+    @Test func `GLB-2 a rolling update proceeds node by node`() {
         var (swarm, id) = runningSwarm(update: UpdateConfig(parallelism: 2))
         swarm.setImage("v2", of: id)
         #expect(swarm.moments(of: .new).count == 2)
@@ -98,7 +98,7 @@ struct GlobalTests {
         #expect(swarm.status(id)?.state == .completed)
     }
 
-    @Test func `GLB-2b tasks on nodes outside the set are shut down`() {
+    @Test func `GLB-2b shuts down tasks on ineligible nodes`() {
         var swarm = TestSwarm(nodes: 2)
         swarm.agents.areIdle = true
         let service = Service(id: ServiceID(using: &swarm.random), spec: globalSpec())
@@ -110,7 +110,7 @@ struct GlobalTests {
         #expect(onNode("node2", swarm, service.id).map(\.desiredState) == [.running])
     }
 
-    @Test func `GLB-10 a removed service's tasks are to be removed`() {
+    @Test func `GLB-10 marks the tasks of a removed service for removal`() {
         var (swarm, id) = runningSwarm()
         swarm.remove(id)
         #expect(Set(swarm.tasks(id).map(\.desiredState)) == [.remove])
@@ -121,7 +121,7 @@ struct GlobalTests {
         #expect(swarm.store.taskCount == 0)
     }
 
-    @Test func `GLB-12 an update waits for a node whose task cannot run, without end`() {
+    @Test func `GLB-12 an update waits indefinitely for a node whose task cannot run`() {
         var (swarm, id) = runningSwarm()
         swarm.change("node3") { $0.status.state = .unknown }
         swarm.setImage("v2", of: id)
@@ -134,7 +134,9 @@ struct GlobalTests {
 
     // MARK: - Nodes
 
-    @Test func `GLB-4 m: a drain stops the task, activation makes a new one at once`() throws {
+    @Test func `GLB-4 m: a drain stops the task, and reactivation immediately creates a new task`()
+        throws
+    {
         var (swarm, id) = runningSwarm()
         swarm.set(.drain, on: "node2")
         #expect(onNode("node2", swarm, id).map(\.desiredState) == [.shutdown])
@@ -148,8 +150,7 @@ struct GlobalTests {
         #expect(swarm.running(id).count == 5)
     }
 
-    @Test func `GLB-4 m: a node that is down keeps its old report, and gets a new task on return`()
-    {
+    @Test func `GLB-4 m: a down node keeps its last task status and gets a new task on return`() {
         var (swarm, id) = runningSwarm()
         swarm.lose("node2")
         #expect(onNode("node2", swarm, id).map(\.state) == [.running])
@@ -162,21 +163,21 @@ struct GlobalTests {
         #expect(swarm.running(id).count == 5)
     }
 
-    @Test func `GLB-4 m: a node that joins gets its task at once`() {
+    @Test func `GLB-4 m: a new node gets its task immediately`() {
         var (swarm, id) = runningSwarm()
         swarm.addNode("late")
         swarm.settle()
         #expect(onNode("late", swarm, id).map(\.desiredState) == [.running])
     }
 
-    @Test func `GLB-4 m: a label that makes a node match brings a task`() {
+    @Test func `GLB-4 m: creates a task when a new label makes the node match`() {
         var (swarm, id) = runningSwarm(constraints: ["node.labels.disk == ssd"])
         #expect(swarm.tasks(id).isEmpty)
         swarm.change("node4") { $0.spec.labels["disk"] = "ssd" }
         #expect(swarm.tasks(id).map(\.nodeID) == [swarm.node("node4").id])
     }
 
-    @Test func `GLB-2 m: a paused node keeps its task, and an update passes it by`() {
+    @Test func `GLB-2 m: a paused node keeps its task and is skipped by updates`() {
         var (swarm, id) = runningSwarm()
         swarm.set(.pause, on: "node1")
         swarm.setImage("v2", of: id)
@@ -189,7 +190,7 @@ struct GlobalTests {
         #expect(swarm.status(id)?.state == .completed)
     }
 
-    @Test func `GLB-4 of two clean tasks on a node one goes`() {
+    @Test func `GLB-4 shuts down one of two up-to-date tasks on the same node`() {
         var (swarm, id) = runningSwarm(nodes: 2)
         swarm.addTask(of: swarm.service(id), slot: 0, on: "node1")
         swarm.settle()
@@ -198,7 +199,7 @@ struct GlobalTests {
         #expect(onNode("node2", swarm, id).count { $0.desiredState == .running } == 1)
     }
 
-    @Test func `GLB-5 ENF-5 m: a label that goes rejects the task, and nothing follows`() throws {
+    @Test func `GLB-5 ENF-5 m: removing a label rejects the task without replacing it`() throws {
         var (swarm, id) = runningSwarm(constraints: ["node.labels.disk == ssd"])
         swarm.change("node4") { $0.spec.labels["disk"] = "ssd" }
         swarm.advance(by: .seconds(10))
@@ -212,7 +213,7 @@ struct GlobalTests {
         #expect(swarm.tasks(id).count == 1)
     }
 
-    @Test func `GLB-7 a removed node's tasks are deleted, the finished ones too`() throws {
+    @Test func `GLB-7 deletes all tasks of a removed node, including finished tasks`() throws {
         var (swarm, id) = runningSwarm()
         try failOn("node3", &swarm, id)
         #expect(onNode("node3", swarm, id).count == 2)
@@ -224,7 +225,7 @@ struct GlobalTests {
 
     // MARK: - Tasks
 
-    @Test func `GLB-6 a task that ends comes back on the same node`() throws {
+    @Test func `GLB-6 restarts an exited task on the same node`() throws {
         var (swarm, id) = runningSwarm()
         let start = swarm.now
         try failOn("node3", &swarm, id)
@@ -234,14 +235,14 @@ struct GlobalTests {
         #expect(swarm.moments(ofDesired: .running) == [start + .seconds(5)])
     }
 
-    @Test func `GLB-6 on a paused node it does not come back`() throws {
+    @Test func `GLB-6 does not restart a task on a paused node`() throws {
         var (swarm, id) = runningSwarm()
         swarm.set(.pause, on: "node3")
         try failOn("node3", &swarm, id)
         #expect(onNode("node3", swarm, id).map(\.desiredState) == [.shutdown])
     }
 
-    @Test func `GLB-6 with condition none it comes back with another spec only`() throws {
+    @Test func `GLB-6 with condition none, only a spec change replaces a failed task`() throws {
         var (swarm, id) = runningSwarm(restart: RestartPolicy(condition: .none))
         try failOn("node3", &swarm, id)
         swarm.update(id) { $0.labels["a"] = "b" }
@@ -252,7 +253,9 @@ struct GlobalTests {
         #expect(swarm.running(id).map(\.image) == Array(repeating: "v2", count: 5))
     }
 
-    @Test func `GLB-8 a task deleted by hand stays away until the next look`() throws {
+    @Test func `GLB-8 does not recreate a manually deleted task until the next reconciliation`()
+        throws
+    {
         var (swarm, id) = runningSwarm()
         let task = try #require(onNode("node3", swarm, id).first)
         swarm.store.remove(task.id)
@@ -275,7 +278,7 @@ struct GlobalTests {
         #expect(swarm.running(id).count == 5)
     }
 
-    @Test func `GLB-4 events of one node touch only what matches there`() {
+    @Test func `GLB-4 a node event affects only the services that match the node`() {
         var swarm = TestSwarm(nodes: 2)
         let one = swarm.create(globalSpec("one", constraints: ["node.hostname == node1"]))
         let other = swarm.create(globalSpec("other"))

@@ -27,7 +27,8 @@ struct JobTests {
         return (tasks.count { $0.state == .complete }, tasks.count { $0.isLive })
     }
 
-    @Test func `JOB-1 JOB-3 JOB-4 so many at once, numbered from zero, wanted complete`() {
+    @Test func `JOB-1 JOB-3 JOB-4 starts max-concurrent tasks from slot 0, desired state complete`()
+    {
         var swarm = swarm()
         let id = swarm.create(jobSpec(3, 10))
         #expect(swarm.tasks(id).map(\.slot) == [0, 1, 2])
@@ -35,7 +36,8 @@ struct JobTests {
         #expect(Set(swarm.tasks(id).map(\.jobIteration)) == [0])
     }
 
-    @Test func `JOB-3 it is topped up until all are complete, and never beyond`() {
+    @Test
+    func `JOB-3 creates tasks until all completions are reached, within the concurrency limit`() {
         var swarm = swarm()
         let id = swarm.create(jobSpec(3, 10))
         for _ in 0..<100 {
@@ -47,13 +49,13 @@ struct JobTests {
         #expect(swarm.tasks(id).map(\.slot) == Array(0..<10))
     }
 
-    @Test func `JOB-3 fewer are left than may run at once`() {
+    @Test func `JOB-3 creates no more tasks than the remaining completions`() {
         var swarm = swarm()
         let id = swarm.create(jobSpec(8, 3))
         #expect(swarm.tasks(id).count == 3)
     }
 
-    @Test func `JOB-5 JOB-7 a failed task is restarted and keeps its place`() {
+    @Test func `JOB-5 JOB-7 restarts a failed task in the same slot`() {
         var swarm = swarm()
         let id = swarm.create(
             jobSpec(
@@ -72,7 +74,7 @@ struct JobTests {
     }
 
     @Test(arguments: [(RestartPolicy.Condition.none, UInt64(0), 1), (.onFailure, 3, 4)])
-    func `JOB-8 when the policy refuses, the job stops there`(
+    func `JOB-8 the job stops when the restart policy denies a restart`(
         condition: RestartPolicy.Condition,
         attempts: UInt64,
         tasks: Int
@@ -87,7 +89,7 @@ struct JobTests {
         #expect(swarm.tasks(id).count == tasks + 1)
     }
 
-    @Test func `JOB-6 OBJ-15 an update runs it again, and stops what still runs`() {
+    @Test func `JOB-6 OBJ-15 an update reruns the job and stops its running tasks`() {
         var swarm = swarm()
         let id = swarm.create(jobSpec(2, 4))
         swarm.advance(by: .milliseconds(2_000))
@@ -104,7 +106,7 @@ struct JobTests {
         )
     }
 
-    @Test func `JOB-4 a slot whose task was given up is used again at the next look`() throws {
+    @Test func `JOB-4 reuses the slot of an abandoned task at the next reconciliation`() throws {
         var swarm = swarm()
         swarm.agents.behaviours["once"] = .good
         let id = swarm.create(jobSpec(2, 3, restart: RestartPolicy(condition: .none)))
@@ -116,7 +118,7 @@ struct JobTests {
         #expect(swarm.tasks(id).count { $0.desiredState == .complete && $0.isLive } == 2)
     }
 
-    @Test func `JOB-4 a task that was deleted leaves its slot`() throws {
+    @Test func `JOB-4 deleting a task frees its slot`() throws {
         var swarm = swarm()
         swarm.agents.behaviours["once"] = .good
         let id = swarm.create(jobSpec(2, 2))
@@ -127,14 +129,14 @@ struct JobTests {
         #expect(swarm.tasks(id).map(\.slot) == [0, 1])
     }
 
-    @Test func `JOB-11 no concurrency, no tasks`() {
+    @Test func `JOB-11 creates no tasks when max concurrent is 0`() {
         var swarm = swarm()
         let id = swarm.create(jobSpec(0, 5))
         swarm.advance(by: .seconds(10))
         #expect(swarm.tasks(id).isEmpty)
     }
 
-    @Test func `JOB-12 a removed job's tasks go`() {
+    @Test func `JOB-12 deletes the tasks of a removed job`() {
         var swarm = swarm()
         let id = swarm.create(jobSpec(2, 4))
         swarm.advance(by: .seconds(2))
@@ -158,7 +160,7 @@ struct JobTests {
         return definition
     }
 
-    @Test func `JOB-9 one for each node that is ready, active and matches`() {
+    @Test func `JOB-9 creates one task for each ready, active and matching node`() {
         var swarm = swarm(nodes: 5)
         swarm.set(.drain, on: "node1")
         swarm.set(.pause, on: "node2")
@@ -170,7 +172,7 @@ struct JobTests {
         #expect(swarm.tasks(id).map(\.state) == [.complete])
     }
 
-    @Test func `JOB-2 a node that is added later gets none until something else happens`() {
+    @Test func `JOB-2 a node added later gets no task until the next reconciliation`() {
         var swarm = swarm()
         let id = swarm.create(globalJob())
         swarm.advance(by: .seconds(10))
@@ -181,7 +183,7 @@ struct JobTests {
         #expect(swarm.tasks(id).count == 4)
     }
 
-    @Test func `JOB-9 tasks on nodes that must be left are shut down at the next look`() throws {
+    @Test func `JOB-9 shuts down tasks on drained nodes at the next reconciliation`() throws {
         var swarm = swarm()
         swarm.agents.behaviours["once"] = .good
         let id = swarm.create(globalJob())
@@ -196,7 +198,7 @@ struct JobTests {
         #expect(swarm.tasks(id).count { $0.nodeID == swarm.node("node2").id } == 2)
     }
 
-    @Test func `JOB-6 of an older iteration everything goes`() {
+    @Test func `JOB-6 removes all tasks of an earlier iteration`() {
         var swarm = swarm()
         let id = swarm.create(globalJob())
         swarm.advance(by: .seconds(10))
@@ -211,7 +213,7 @@ struct JobTests {
         #expect(Set(swarm.tasks(id).map(\.state)) == [.complete])
     }
 
-    @Test func `JOB-10 each node has its own attempts`() {
+    @Test func `JOB-10 counts restart attempts per node`() {
         var swarm = swarm()
         let policy = RestartPolicy(condition: .onFailure, delay: .zero, maxAttempts: 2)
         let id = swarm.create(globalJob(image: "fails", restart: policy))

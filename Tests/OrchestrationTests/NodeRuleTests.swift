@@ -3,7 +3,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Drain, pause, down and removal of nodes; timelines (e), (f), (g).
+/// Tests drained, paused, down and removed nodes against timelines (e), (f) and (g).
 struct NodeRuleTests {
     private func runningSwarm(
         _ restart: RestartPolicy? = nil,
@@ -16,7 +16,7 @@ struct NodeRuleTests {
         return (swarm, id)
     }
 
-    @Test func `NOD-1 e: a drain replaces at once and starts when the old one has stopped`() {
+    @Test func `NOD-1 e: a drain creates replacements that start after the old tasks stop`() {
         var (swarm, id) = runningSwarm()
         let start = swarm.now
         let node = swarm.node("node2").id
@@ -34,7 +34,7 @@ struct NodeRuleTests {
         #expect(!swarm.running(id).contains { $0.nodeID == node })
     }
 
-    @Test func `NOD-5 e: reactivation moves nothing, force spreads again`() {
+    @Test func `NOD-5 e: reactivation moves no tasks, and a forced update rebalances them`() {
         var (swarm, id) = runningSwarm()
         swarm.set(.drain, on: "node2")
         swarm.advance(by: .seconds(10))
@@ -52,8 +52,8 @@ struct NodeRuleTests {
         )
     }
 
-    @Test func `NOD-2 g: a lost node's tasks are replaced after the delay and still read running`()
-    {
+    @Test
+    func `NOD-2 g: replaces a down node's tasks after the delay while they still show running`() {
         var (swarm, id) = runningSwarm()
         let start = swarm.now
         let node = swarm.node("node3").id
@@ -80,7 +80,7 @@ struct NodeRuleTests {
         #expect(swarm.moments(of: .orphaned).count == 2)
     }
 
-    @Test func `NOD-3 a node removed without notice is the same`() {
+    @Test func `NOD-3 replaces tasks after the delay if a ready node is removed`() {
         var (swarm, id) = runningSwarm()
         let start = swarm.now
         swarm.removeNode("node4")
@@ -89,7 +89,7 @@ struct NodeRuleTests {
         #expect(swarm.running(id).count == 10)
     }
 
-    @Test func `NOD-4 a paused node keeps its tasks, and failures go elsewhere`() throws {
+    @Test func `NOD-4 a paused node keeps its tasks, and replacements go to other nodes`() throws {
         var (swarm, id) = runningSwarm()
         let node = swarm.node("node1").id
         swarm.set(.pause, on: "node1")
@@ -101,7 +101,7 @@ struct NodeRuleTests {
         #expect(swarm.running(id).count { $0.nodeID == node } == 1)
     }
 
-    @Test func `NOD-6 with condition none a drain loses the tasks for good`() {
+    @Test func `NOD-6 with condition none, drained tasks are never replaced`() {
         var (swarm, id) = runningSwarm(RestartPolicy(condition: .none))
         swarm.set(.drain, on: "node1")
         swarm.advance(by: .seconds(20))
@@ -112,7 +112,7 @@ struct NodeRuleTests {
         #expect(swarm.running(id).count == 8)
     }
 
-    @Test func `NOD-6 with on-failure a drain replaces, and uses an attempt up`() throws {
+    @Test func `NOD-6 with on-failure, a drain replaces the task and uses one attempt`() throws {
         var (swarm, id) = runningSwarm(
             RestartPolicy(condition: .onFailure, maxAttempts: 1),
             replicas: 1
@@ -126,7 +126,7 @@ struct NodeRuleTests {
         #expect(swarm.wanted(id).isEmpty)
     }
 
-    @Test func `f: a container that is killed comes back five seconds later`() throws {
+    @Test func `f: replaces a killed container after five seconds`() throws {
         var (swarm, id) = runningSwarm()
         let start = swarm.now
         let old = try #require(swarm.running(id).first)

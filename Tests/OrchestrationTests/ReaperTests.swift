@@ -28,20 +28,26 @@ struct ReaperTests {
     }
 
     @Test(arguments: [(5, 5), (2, 2), (1, 1), (0, 1), (-1, 8)])
-    func `LIF-30 LIF-31 q: rows a slot after seven updates`(limit: Int, rows: Int) {
+    func `LIF-30 LIF-31 q: the retention limit caps a slot's tasks after seven updates`(
+        limit: Int,
+        rows: Int
+    ) {
         let (swarm, id) = updatedSwarm(limit: limit, updates: 7)
         #expect(swarm.tasks(id, slot: 1).count == rows)
         #expect(swarm.tasks(id, slot: 2).count == rows)
         #expect(swarm.running(id).map(\.image) == ["v8", "v8"])
     }
 
-    @Test func `LIF-33 the oldest go first`() {
+    @Test func `LIF-33 deletes the oldest tasks first`() {
         let (swarm, id) = updatedSwarm(limit: 3, updates: 5)
         #expect(swarm.tasks(id, slot: 1).map(\.image) == ["v4", "v5", "v6"])
     }
 
     @Test(arguments: [(-1, 2), (9, 2), (1, 2)])
-    func `LIF-32 max attempts sets the limit, up or down`(limit: Int, attempts: UInt64) {
+    func `LIF-32 max attempts overrides a higher or lower retention limit`(
+        limit: Int,
+        attempts: UInt64
+    ) {
         let (swarm, id) = updatedSwarm(
             limit: limit,
             updates: 6,
@@ -50,7 +56,7 @@ struct ReaperTests {
         #expect(swarm.tasks(id, slot: 1).count == Int(attempts) + 1)
     }
 
-    @Test func `LIF-34 q: a lower limit takes effect with the next task of the slot`() {
+    @Test func `LIF-34 q: a lower limit takes effect with the slot's next task`() {
         var (swarm, id) = updatedSwarm(limit: 5, updates: 6)
         setLimit(2, &swarm)
         swarm.advance(by: .seconds(60))
@@ -60,7 +66,7 @@ struct ReaperTests {
         #expect(swarm.tasks(id, slot: 1).count == 2)
     }
 
-    @Test func `LIF-34 a slot with two live tasks stays in the queue until one has stopped`() {
+    @Test func `LIF-34 a slot with two live tasks stays queued until one task stops`() {
         var (swarm, id) = updatedSwarm(limit: 1, updates: 0)
         swarm.agents.stopping = .seconds(20)
         swarm.setImage("v2", of: id)
@@ -71,7 +77,10 @@ struct ReaperTests {
     }
 
     @Test(arguments: TaskState.allCases, [TaskState.ready, .running, .complete, .shutdown])
-    func `LIF-33 which tasks are history`(observed: TaskState, desired: TaskState) {
+    func `LIF-33 classifies tasks as history by observed and desired state`(
+        observed: TaskState,
+        desired: TaskState
+    ) {
         var swarm = TestSwarm()
         swarm.agents.areIdle = true
         setLimit(1, &swarm)
@@ -89,7 +98,7 @@ struct ReaperTests {
         #expect((swarm.store.task(task.id) == nil) == isHistory)
     }
 
-    @Test func `LIF-35 each node is a place of a global service`() {
+    @Test func `LIF-35 limits the history of a global service per node`() {
         var swarm = TestSwarm(nodes: 2)
         setLimit(2, &swarm)
         var definition = spec()
@@ -117,7 +126,9 @@ struct ReaperTests {
     }
 
     @Test(arguments: TaskState.allCases)
-    func `LIF-36 LIF-38 what is to be removed goes unless it is on a node`(observed: TaskState) {
+    func `LIF-36 LIF-38 deletes a task marked for removal unless it is live on a node`(
+        observed: TaskState
+    ) {
         for leads in [true, false] {
             var swarm = TestSwarm()
             swarm.agents.areIdle = true
@@ -134,7 +145,7 @@ struct ReaperTests {
         }
     }
 
-    @Test func `LIF-37 deletions wait a quarter of a second`() throws {
+    @Test func `LIF-37 batches deletions for 250 ms`() throws {
         var swarm = TestSwarm()
         let id = swarm.create(spec(replicas: 3))
         swarm.advance(by: .seconds(5))
@@ -147,7 +158,7 @@ struct ReaperTests {
         #expect(swarm.tasks(id).count == 2)
     }
 
-    @Test func `LIF-37 more than a thousand are deleted at once`() {
+    @Test func `LIF-37 deletes immediately when more than 1,000 tasks are queued`() {
         var swarm = TestSwarm()
         swarm.agents.areIdle = true
         let id = swarm.create(spec(replicas: 1_000))
@@ -158,7 +169,7 @@ struct ReaperTests {
         #expect(swarm.store.taskCount == 0)
     }
 
-    @Test func `LIF-39 a place of a service that is gone is forgotten`() throws {
+    @Test func `LIF-39 skips a queued slot whose service no longer exists`() throws {
         var swarm = TestSwarm()
         setLimit(1, &swarm)
         swarm.agents.areIdle = true
@@ -171,7 +182,7 @@ struct ReaperTests {
         #expect(swarm.tasks(id).count == 2)
     }
 
-    @Test func `never-assigned tasks that an update replaced are deleted with their service`() {
+    @Test func `deletes replaced tasks that were never assigned along with their service`() {
         var swarm = TestSwarm()
         for node in swarm.store.nodes { swarm.set(.pause, on: node.displayName) }
         let id = swarm.create(spec(replicas: 2))
@@ -182,7 +193,7 @@ struct ReaperTests {
         #expect(swarm.store.taskCount == 0)
     }
 
-    @Test func `an old leader's batch does not survive it`() {
+    @Test func `discards the pending deletion batch when leadership is lost`() {
         var swarm = TestSwarm()
         let id = swarm.create(spec(replicas: 3))
         swarm.advance(by: .seconds(5))

@@ -6,13 +6,13 @@ import Testing
 @testable import Orchestration
 
 struct ReplicatedTests {
-    @Test func `REP-2 a service gets its tasks, numbered from one`() {
+    @Test func `REP-2 creates a service's tasks with slots numbered from 1`() {
         var swarm = TestSwarm(nodes: 0)
         let id = swarm.create(spec(replicas: 4))
         #expect(swarm.tasks(id).map(\.slot) == [1, 2, 3, 4])
     }
 
-    @Test func `REP-24 OBJ-21 first tasks are to run at once and say what they were made from`()
+    @Test func `REP-24 OBJ-21 initial tasks have desired state running and record their spec`()
         throws
     {
         var swarm = TestSwarm(nodes: 0)
@@ -30,7 +30,7 @@ struct ReplicatedTests {
         #expect(task.serviceName == "web")
     }
 
-    @Test func `REP-2 scaling two, three, one, and a service that was there before`() {
+    @Test func `REP-2 scales up and down, and reconciles a preexisting service`() {
         var swarm = TestSwarm()
         let id = swarm.create(spec(replicas: 2))
         swarm.advance(by: .seconds(5))
@@ -47,7 +47,9 @@ struct ReplicatedTests {
         #expect(swarm.tasks(other.id).count == 2)
     }
 
-    @Test func `REP-2 a removed service's tasks are to be removed, the dead ones too`() throws {
+    @Test func `REP-2 marks all tasks of a removed service for removal, including dead tasks`()
+        throws
+    {
         var swarm = TestSwarm()
         let id = swarm.create(spec(replicas: 2))
         swarm.advance(by: .seconds(5))
@@ -62,7 +64,7 @@ struct ReplicatedTests {
         #expect(swarm.moments(of: .new).count == 3)
     }
 
-    @Test func `REP-3 a task deleted by hand is made anew`() throws {
+    @Test func `REP-3 recreates a manually deleted task`() throws {
         var swarm = TestSwarm()
         let id = swarm.create(spec(replicas: 3))
         swarm.advance(by: .seconds(5))
@@ -73,7 +75,7 @@ struct ReplicatedTests {
         #expect(swarm.tasks(id, slot: 2).first?.id != lost.id)
     }
 
-    @Test func `REP-3 a deleted task that was not wanted any more is not made anew`() throws {
+    @Test func `REP-3 does not recreate a deleted task that was no longer desired`() throws {
         var swarm = TestSwarm()
         let id = swarm.create(spec(replicas: 1, restart: RestartPolicy(condition: .none)))
         swarm.advance(by: .seconds(5))
@@ -84,7 +86,7 @@ struct ReplicatedTests {
         #expect(swarm.tasks(id).isEmpty)
     }
 
-    @Test func `REP-4 a task that lands on a drained node is restarted`() throws {
+    @Test func `REP-4 restarts a task that is assigned to a drained node`() throws {
         var swarm = TestSwarm()
         swarm.agents.areIdle = true
         let id = swarm.create(spec(replicas: 1))
@@ -107,7 +109,7 @@ struct ReplicatedTests {
         #expect(swarm.tasks(id).map(\.desiredState) == [.running, .running, .running])
     }
 
-    @Test func `REP-10 a slot with a wanted task counts by its wanted tasks only`() throws {
+    @Test func `REP-10 considers only the desired tasks of a slot that has any`() throws {
         var swarm = TestSwarm()
         let id = swarm.create(spec(replicas: 1))
         swarm.advance(by: .seconds(5))
@@ -122,7 +124,7 @@ struct ReplicatedTests {
         #expect(survey.dead.isEmpty)
     }
 
-    @Test func `REP-11 a finished task that is not to be restarted fills its slot`() {
+    @Test func `REP-11 a finished task that must not restart still fills its slot`() {
         var swarm = TestSwarm()
         swarm.agents.areIdle = true
         var service = Service(
@@ -150,7 +152,7 @@ struct ReplicatedTests {
         #expect(survey().dead.map(\.tasks.count) == [2])
     }
 
-    @Test func `REP-11 the manager's time decides which task is the newest`() {
+    @Test func `REP-11 uses the manager's timestamp to find the newest task`() {
         var swarm = TestSwarm()
         swarm.agents.areIdle = true
         let service = Service(
@@ -165,7 +167,7 @@ struct ReplicatedTests {
     }
 
     @Test
-    func `REP-20 REP-21 new slots take the lowest free numbers, dead slots go or are history`() {
+    func `REP-20 REP-21 fills the lowest free slots and deletes dead slots that are not reused`() {
         var swarm = TestSwarm(nodes: 0)
         swarm.agents.areIdle = true
         let service = Service(id: ServiceID(using: &swarm.random), spec: spec(replicas: 4))
@@ -182,7 +184,7 @@ struct ReplicatedTests {
         #expect(swarm.store.task(lost.id) == nil)
     }
 
-    @Test func `REP-22 with as many as wanted the dead slots are deleted`() {
+    @Test func `REP-22 deletes dead slots when the replica count is met`() {
         var swarm = TestSwarm(nodes: 1)
         swarm.agents.areIdle = true
         let service = Service(id: ServiceID(using: &swarm.random), spec: spec(replicas: 1))
@@ -193,7 +195,7 @@ struct ReplicatedTests {
         #expect(swarm.tasks(service.id).map(\.slot) == [2])
     }
 
-    @Test func `REP-27 gaps after a scale down are filled again, lowest first`() {
+    @Test func `REP-27 refills the gaps left by a scale-down, lowest slot first`() {
         var swarm = TestSwarm()
         let id = swarm.create(spec(replicas: 10))
         swarm.advance(by: .seconds(5))
@@ -211,7 +213,7 @@ struct ReplicatedTests {
     }
 
     @Test
-    func `REP-28 five, none and five again gives five new tasks, though the old ones still stop`() {
+    func `REP-28 scaling from 5 to 0 to 5 creates new tasks while the old tasks stop`() {
         var swarm = TestSwarm()
         let id = swarm.create(spec(replicas: 5))
         swarm.advance(by: .seconds(5))
@@ -224,7 +226,7 @@ struct ReplicatedTests {
         #expect(swarm.running(id).count == 5)
     }
 
-    @Test func `a service of another mode is left alone`() {
+    @Test func `ignores a service of another mode`() {
         var swarm = TestSwarm(nodes: 0)
         var definition = spec()
         definition.mode = .global
@@ -232,7 +234,7 @@ struct ReplicatedTests {
         #expect(swarm.tasks(id).isEmpty)
     }
 
-    @Test func `what was noted while nobody led is ignored`() {
+    @Test func `ignores changes observed while there was no leader`() {
         var swarm = TestSwarm()
         swarm.orchestrator.loseLeadership()
         let id = swarm.create(spec())
@@ -265,19 +267,19 @@ struct KeepOrderTests {
 
     private func order(_ slots: [Slot]) -> [TaskSlot] { ScaleDownOrder.sort(slots).map(\.place) }
 
-    @Test mutating func `REP-25 REP-26 an unassigned slot goes first`() {
+    @Test mutating func `REP-25 REP-26 removes an unassigned slot first`() {
         let slots = [
             slot(1, on: "node1"), slot(2, on: nil, state: .pending), slot(3, on: "node1"),
         ]
         #expect(order(slots) == [.slot(1), .slot(3), .slot(2)])
     }
 
-    @Test mutating func `REP-25 a slot with two tasks goes before settled ones`() {
+    @Test mutating func `REP-25 removes a slot with two tasks before slots with one`() {
         let slots = [slot(1, on: "node1", "node2"), slot(2, on: "node1"), slot(3, on: "node1")]
         #expect(order(slots) == [.slot(2), .slot(3), .slot(1)])
     }
 
-    @Test mutating func `REP-26 the nodes with most tasks lose first, high numbers first`() {
+    @Test mutating func `REP-26 removes from the fullest nodes first, highest slot first`() {
         let slots = [
             slot(1, on: "node1"), slot(2, on: "node2"), slot(3, on: "node1"), slot(4, on: "node2"),
             slot(5, on: "node1"), slot(6, on: "node2"), slot(7, on: "node4"), slot(8, on: "node4"),
@@ -287,12 +289,12 @@ struct KeepOrderTests {
         #expect(order(slots).suffix(2) == [.slot(5), .slot(6)])
     }
 
-    @Test mutating func `REP-26 on a tie what does not run goes first`() {
+    @Test mutating func `REP-26 on a tie, removes the task that is not running first`() {
         let slots = [slot(1, on: "node1", state: .starting), slot(2, on: "node1")]
         #expect(order(slots) == [.slot(2), .slot(1)])
     }
 
-    @Test mutating func `REP-23 scaling down keeps the first of that order`() {
+    @Test mutating func `REP-23 scaling down keeps the first slots of the sort order`() {
         for (number, node) in ["node1", "node1", "node2"].enumerated() {
             swarm.addTask(of: service, slot: number + 1, on: node)
         }

@@ -41,19 +41,20 @@ struct RestartHistoryTests {
     private static let ends: [TaskState] = [.complete, .shutdown, .failed, .rejected, .orphaned]
 
     @Test(arguments: ends + [.running])
-    mutating func `RST-10 any, and no policy at all, always restart`(state: TaskState) {
+    mutating func `RST-10 always restarts with condition any or without a policy`(state: TaskState)
+    {
         let mode = ServiceMode.replicated(replicas: 1)
         #expect(allows(RestartPolicy(condition: .any), state, mode: mode))
         #expect(allows(nil, state, mode: mode))
     }
 
     @Test(arguments: ends + [.running])
-    mutating func `RST-10 none never restarts`(state: TaskState) {
+    mutating func `RST-10 never restarts with condition none`(state: TaskState) {
         #expect(!allows(RestartPolicy(condition: .none), state, mode: .replicated(replicas: 1)))
     }
 
     @Test(arguments: ends + [.running])
-    mutating func `RST-11 on-failure restarts everything but what completed`(state: TaskState) {
+    mutating func `RST-11 on-failure restarts all tasks except completed tasks`(state: TaskState) {
         let allowed = allows(
             RestartPolicy(condition: .onFailure),
             state,
@@ -62,14 +63,14 @@ struct RestartHistoryTests {
         #expect(allowed == (state != .complete))
     }
 
-    @Test mutating func `JOB-7 any means on-failure for jobs`() {
+    @Test mutating func `JOB-7 treats condition any as on-failure for jobs`() {
         let job = ServiceMode.replicatedJob(maxConcurrent: 1, totalCompletions: 1)
         #expect(!allows(RestartPolicy(condition: .any), .complete, mode: job))
         #expect(allows(RestartPolicy(condition: .any), .failed, mode: job))
         #expect(!allows(nil, .complete, mode: .globalJob))
     }
 
-    @Test mutating func `RST-12 no maximum means no limit`() {
+    @Test mutating func `RST-12 max attempts 0 means unlimited`() {
         let service = service(RestartPolicy(maxAttempts: 0))
         var history = RestartHistory()
         for _ in 0..<50 { history.record(task(of: service), of: service, at: .zero) }
@@ -88,7 +89,7 @@ struct RestartHistoryTests {
         #expect(history.allowsRestart(of: task(of: service, slot: 2), of: service))
     }
 
-    @Test mutating func `RST-13 RST-16 another spec version starts to count anew`() {
+    @Test mutating func `RST-13 RST-16 a new spec version resets the attempt count`() {
         var service = service(RestartPolicy(maxAttempts: 1))
         var history = RestartHistory()
         history.record(task(of: service), of: service, at: .zero)
@@ -110,7 +111,7 @@ struct RestartHistoryTests {
         #expect(history.allowsRestart(of: later, of: service))
     }
 
-    @Test mutating func `RST-15 restarts at or after the task's own time do not count`() {
+    @Test mutating func `RST-15 restarts at or after the task's timestamp do not count`() {
         let service = service(RestartPolicy(maxAttempts: 1, window: .seconds(10)))
         var history = RestartHistory()
         history.record(task(of: service), of: service, at: seconds(5))
@@ -118,7 +119,7 @@ struct RestartHistoryTests {
         #expect(!history.allowsRestart(of: task(of: service, applied: seconds(6)), of: service))
     }
 
-    @Test mutating func `RST-15 the manager's time is used before the agent's`() {
+    @Test mutating func `RST-15 prefers the manager's timestamp to the agent's`() {
         let service = service(RestartPolicy(maxAttempts: 1, window: .seconds(10)))
         var history = RestartHistory()
         history.record(task(of: service), of: service, at: seconds(5))
@@ -128,7 +129,7 @@ struct RestartHistoryTests {
         #expect(history.allowsRestart(of: byManager, of: service))
     }
 
-    @Test mutating func `RST-17 a removed service is forgotten`() {
+    @Test mutating func `RST-17 clears the history of a removed service`() {
         let service = service(RestartPolicy(maxAttempts: 1))
         var history = RestartHistory()
         history.record(task(of: service), of: service, at: .zero)
@@ -136,7 +137,7 @@ struct RestartHistoryTests {
         #expect(history.allowsRestart(of: task(of: service), of: service))
     }
 
-    @Test mutating func `JOB-10 a global job counts each node by itself`() {
+    @Test mutating func `JOB-10 a global job counts attempts per node`() {
         let service = service(RestartPolicy(maxAttempts: 1), mode: .globalJob)
         var one = task(of: service, slot: 0)
         one.nodeID = NodeID(using: &random)

@@ -15,7 +15,8 @@ struct RestartTests {
     }
 
     @Test(arguments: [TaskState.failed, .complete, .rejected])
-    func `RST-3 RST-4 any replaces what ended, whatever the end`(state: TaskState) throws {
+    func `RST-3 RST-4 condition any replaces a task in any terminal state`(state: TaskState) throws
+    {
         var (swarm, id) = runningSwarm(nil)
         let old = try #require(swarm.tasks(id).first)
         swarm.fail(old, as: state)
@@ -25,14 +26,14 @@ struct RestartTests {
         #expect(swarm.taskEvents.first { $0.before == nil }?.after?.nodeID == nil)
     }
 
-    @Test func `RST-3 none shuts the task down and replaces nothing`() throws {
+    @Test func `RST-3 condition none shuts the task down without replacing it`() throws {
         var (swarm, id) = runningSwarm(RestartPolicy(condition: .none))
         swarm.fail(try #require(swarm.tasks(id).first))
         swarm.advance(by: .seconds(60))
         #expect(swarm.tasks(id).map(\.desiredState) == [.shutdown])
     }
 
-    @Test func `REP-13 a task that completed is replaced on-failure only by another spec`() throws {
+    @Test func `REP-13 with on-failure, only a spec change replaces a completed task`() throws {
         var (swarm, id) = runningSwarm(RestartPolicy(condition: .onFailure))
         swarm.fail(try #require(swarm.tasks(id).first), as: .complete)
         swarm.advance(by: .seconds(20))
@@ -45,7 +46,8 @@ struct RestartTests {
         #expect(swarm.running(id).map(\.image) == ["v2"])
     }
 
-    @Test func `REP-11 REP-13 a rollback recreates what its policy left finished`() throws {
+    @Test func `REP-11 REP-13 a rollback recreates a task that the policy did not restart`() throws
+    {
         var (swarm, id) = runningSwarm(RestartPolicy(condition: .none))
         swarm.fail(try #require(swarm.tasks(id).first))
         swarm.setImage("v2", of: id)
@@ -87,7 +89,7 @@ struct RestartTests {
         #expect(swarm.wanted(id).map(\.desiredState) == [.running])
     }
 
-    @Test func `RST-5 the delay is the old task's`() throws {
+    @Test func `RST-5 uses the restart delay of the old task`() throws {
         var (swarm, id) = runningSwarm(RestartPolicy(delay: .seconds(2)))
         let old = try #require(swarm.tasks(id).first)
         swarm.agents.areIdle = true
@@ -112,7 +114,7 @@ struct RestartTests {
         #expect(swarm.tasks(id).count == count)
     }
 
-    @Test func `RST-2 a task that dies in its own hold is replaced when the hold is over`() throws {
+    @Test func `RST-2 a task that fails during its hold is replaced when the hold ends`() throws {
         var (swarm, id) = runningSwarm(nil)
         swarm.agents.behaviours["v1"] = .rejected("no")
         let start = swarm.now
@@ -123,7 +125,7 @@ struct RestartTests {
         #expect(swarm.moments(of: .rejected).count == 5)
     }
 
-    @Test func `RST-2 a held task whose node is drained moves on when its hold is over`() throws {
+    @Test func `RST-2 a held task on a drained node is replaced when the hold ends`() throws {
         var (swarm, id) = runningSwarm(nil)
         let start = swarm.now
         swarm.fail(try #require(swarm.tasks(id).first))
@@ -142,7 +144,7 @@ struct RestartTests {
         #expect(swarm.moments(of: .new) == [start, start + .seconds(5)])
     }
 
-    @Test func `RST-6 a task that runs on a node that left is not waited for`() throws {
+    @Test func `RST-6 does not wait for a task that is running on a down node`() throws {
         var (swarm, id) = runningSwarm(nil)
         let old = try #require(swarm.tasks(id).first)
         let start = swarm.now
@@ -153,7 +155,7 @@ struct RestartTests {
     }
 
     @Test
-    func `RST-7 RST-14 max attempts two makes three tasks in all, and another spec begins anew`()
+    func `RST-7 RST-14 max attempts 2 yields three tasks, and a new spec resets the count`()
         throws
     {
         var swarm = TestSwarm()
@@ -171,7 +173,7 @@ struct RestartTests {
         #expect(swarm.moments(of: .failed).count == 3)
     }
 
-    @Test func `RST-15 restarts that are older than the window are forgiven`() throws {
+    @Test func `RST-15 ignores restarts that are older than the window`() throws {
         let policy = RestartPolicy(delay: .zero, maxAttempts: 1, window: .seconds(30))
         var (swarm, id) = runningSwarm(policy)
         swarm.fail(try #require(swarm.running(id).first))
@@ -204,7 +206,7 @@ struct RestartTests {
         #expect(swarm.store.task(old.id)?.state == .running)
     }
 
-    @Test func `RST-20 a predecessor's node that goes down is not waited for`() throws {
+    @Test func `RST-20 stops waiting for a predecessor whose node goes down`() throws {
         var (swarm, id) = runningSwarm(nil)
         swarm.agents.stopping = .seconds(600)
         let old = try #require(swarm.tasks(id).first)
@@ -218,7 +220,7 @@ struct RestartTests {
         #expect(swarm.moments(ofDesired: .running) == [start])
     }
 
-    @Test func `RST-21 a replacement that was shut down meanwhile stays shut down`() throws {
+    @Test func `RST-21 does not start a replacement that was shut down during its hold`() throws {
         var (swarm, id) = runningSwarm(nil)
         swarm.fail(try #require(swarm.tasks(id).first))
         let replacement = try #require(swarm.wanted(id).first)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Orchestration
 
-/// Random requests and faults over many seeds, with what must always hold.
+/// Checks invariants under random requests and faults, over many seeds.
 struct SimulationTests {
     private struct Saved: Codable {
         let store: Store
@@ -106,7 +106,7 @@ struct SimulationTests {
             }
         }
 
-        /// All is well from now on.
+        /// Ends all faults, so that the swarm can converge.
         mutating func endFaults() {
             for image in ["bad", "crash", "ends", "sick", "stuck"] {
                 swarm.agents.behaviours[image] = .good
@@ -126,7 +126,7 @@ struct SimulationTests {
         }
     }
 
-    /// What must hold of a service with a restart policy that always replaces.
+    /// Checks the invariants of a service whose restart policy always replaces tasks.
     private func checkConvergence(of id: ServiceID, _ swarm: TestSwarm) {
         let service = swarm.service(id)
         let nodes = UInt64(swarm.store.nodeCount)
@@ -155,7 +155,7 @@ struct SimulationTests {
     }
 
     @Test(arguments: UInt64(1)...20)
-    func `whatever happens, desired states only grow and replicas converge when faults stop`(
+    func `desired states only increase, and replicas converge after faults stop`(
         seed: UInt64
     ) {
         var story = Story(seed: seed)
@@ -183,7 +183,7 @@ struct SimulationTests {
     }
 
     @Test(arguments: UInt64(100)...107)
-    func `the same seed tells the same story, saved and restored in between or not`(seed: UInt64)
+    func `the same seed gives the same result with or without save and restore`(seed: UInt64)
         throws
     {
         func tell(isSaving: Bool) throws -> [UInt8] {
@@ -202,7 +202,7 @@ struct SimulationTests {
     }
 
     @Test(arguments: UInt64(1)...12)
-    func `UPD-17 an update without faults never has more than parallelism slots in work`(
+    func `UPD-17 a fault-free update never has more slots in progress than its parallelism`(
         seed: UInt64
     ) {
         var dice = SeededGenerator(seed: seed)
@@ -236,7 +236,7 @@ struct SimulationTests {
     }
 
     @Test(arguments: UInt64(1)...12)
-    func `stop-first never wants two tasks of a slot to run, failures and rollbacks included`(
+    func `stop-first never desires two running tasks in a slot, even in failures and rollbacks`(
         seed: UInt64
     ) {
         var swarm = TestSwarm(nodes: 4, seed: seed)

@@ -3,7 +3,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// What a new leader finds and puts right.
+/// Tests the state that a new leader repairs at startup.
 struct StartupTests {
     private var swarm = TestSwarm(nodes: 3)
 
@@ -25,7 +25,7 @@ struct StartupTests {
         swarm.store.task(task.id)?.desiredState
     }
 
-    @Test mutating func `INI-1 tasks whose service is gone are deleted`() {
+    @Test mutating func `INI-1 deletes tasks whose service no longer exists`() {
         let gone = Service(id: ServiceID(using: &swarm.random), spec: spec())
         swarm.addTask(of: gone, on: "node1")
         swarm.changeLeader()
@@ -33,7 +33,7 @@ struct StartupTests {
     }
 
     @Test(arguments: [TaskState.failed, .rejected, .complete, .orphaned])
-    mutating func `INI-2 a replicated task that is dead is replaced`(state: TaskState) {
+    mutating func `INI-2 replaces a dead replicated task`(state: TaskState) {
         let service = service()
         let dead = swarm.addTask(of: service, on: "node1", state: state)
         swarm.changeLeader()
@@ -46,7 +46,7 @@ struct StartupTests {
     }
 
     @Test
-    mutating func `INI-2 replicated tasks on nodes that are down, drained or gone are replaced`() {
+    mutating func `INI-2 replaces replicated tasks on down, drained or removed nodes`() {
         let service = service(replicas: 4)
         let onDown = swarm.addTask(of: service, slot: 1, on: "node1")
         let onDrained = swarm.addTask(of: service, slot: 2, on: "node2")
@@ -68,7 +68,7 @@ struct StartupTests {
         #expect(swarm.wanted(service.id).map(\.slot) == [1, 2, 3, 4])
     }
 
-    @Test mutating func `INI-2 global tasks on invalid nodes are shut down, dead ones restarted`() {
+    @Test mutating func `INI-2 shuts down global tasks on invalid nodes and restarts dead tasks`() {
         let service = service(mode: .global)
         let dead = swarm.addTask(of: service, slot: 0, on: "node1", state: .failed)
         let drained = swarm.addTask(of: service, slot: 0, on: "node2")
@@ -93,7 +93,7 @@ struct StartupTests {
         )
     }
 
-    @Test mutating func `15.6 of two global tasks on a node one is left`() {
+    @Test mutating func `15.6 keeps one of two global tasks on the same node`() {
         let service = service(mode: .global)
         swarm.addTask(of: service, slot: 0, on: "node1")
         swarm.addTask(of: service, slot: 0, on: "node1")
@@ -101,7 +101,7 @@ struct StartupTests {
         #expect(swarm.wanted(service.id).count { $0.nodeID == swarm.node("node1").id } == 1)
     }
 
-    @Test mutating func `INI-3 a task that was held back is started after the rest of its delay`() {
+    @Test mutating func `INI-3 starts a held task after the remainder of its delay`() {
         let service = service(restart: RestartPolicy(delay: .seconds(10)))
         let task = swarm.addTask(
             of: service,
@@ -119,7 +119,7 @@ struct StartupTests {
         #expect(desired(task) == .running)
     }
 
-    @Test mutating func `INI-3 if the delay is over it is started now`() {
+    @Test mutating func `INI-3 starts a held task immediately if its delay has passed`() {
         let service = service()
         let task = swarm.addTask(
             of: service,
@@ -132,7 +132,7 @@ struct StartupTests {
         #expect(desired(task) == .running)
     }
 
-    @Test mutating func `INI-3 it never waits longer than the delay`() {
+    @Test mutating func `INI-3 never holds a task for longer than the delay`() {
         let service = service()
         let task = swarm.addTask(
             of: service,
@@ -146,7 +146,7 @@ struct StartupTests {
         #expect(desired(task) == .running)
     }
 
-    @Test mutating func `INI-3 a job's task is raised to complete`() {
+    @Test mutating func `INI-3 raises the desired state of a held job task to complete`() {
         var job = service(mode: .replicatedJob(maxConcurrent: 1, totalCompletions: 1))
         job.jobStatus = JobStatus(iteration: 0, lastExecution: .zero)
         swarm.store.put(job)
@@ -157,7 +157,7 @@ struct StartupTests {
     }
 
     @Test(arguments: [(2, true), (3, false)])
-    mutating func `INI-4 the history counts the tasks of the newest spec but the first`(
+    mutating func `INI-4 counts all tasks of the newest spec except the first as restarts`(
         dead: Int,
         isReplaced: Bool
     ) {
@@ -180,7 +180,7 @@ struct StartupTests {
         #expect(swarm.wanted(service.id).isEmpty == !isReplaced)
     }
 
-    @Test mutating func `15.6 only restarts inside the window count at the start`() {
+    @Test mutating func `15.6 only restarts inside the window count at startup`() {
         let policy = RestartPolicy(delay: .zero, maxAttempts: 3, window: .seconds(60))
         let service = service(mode: .global, restart: policy)
         for _ in 0..<3 {
@@ -201,13 +201,13 @@ struct StartupTests {
         #expect(swarm.wanted(service.id).contains { $0.nodeID == swarm.node("node1").id })
     }
 
-    @Test mutating func `REP-1 a service without tasks gets them`() {
+    @Test mutating func `REP-1 creates the tasks of a service that has none`() {
         let service = service(replicas: 3)
         swarm.changeLeader()
         #expect(swarm.tasks(service.id).count == 3)
     }
 
-    @Test mutating func `LIF-22 orphaned tasks of services stay as history`() {
+    @Test mutating func `LIF-22 keeps orphaned service tasks as history`() {
         let service = service()
         let orphan = swarm.addTask(of: service, on: "node1", state: .orphaned, desired: .shutdown)
         swarm.addTask(of: service, on: "node2")

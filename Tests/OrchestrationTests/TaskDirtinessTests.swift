@@ -28,7 +28,8 @@ struct TaskDirtinessTests {
         service.specVersion = (service.specVersion ?? 0) + 1
     }
 
-    @Test mutating func `UPD-1 equal spec versions are clean without a look at the spec`() {
+    @Test mutating func `UPD-1 a task with the same spec version is clean without comparing specs`()
+    {
         let old = task()
         service.spec.task.container.image = "v2"
         #expect(!isDirty(old))
@@ -36,7 +37,7 @@ struct TaskDirtinessTests {
         #expect(isDirty(old))
     }
 
-    @Test mutating func `UPD-1 without spec versions the specs are compared`() {
+    @Test mutating func `UPD-1 compares the specs when there are no spec versions`() {
         service.specVersion = nil
         let old = task()
         #expect(!isDirty(old))
@@ -44,31 +45,32 @@ struct TaskDirtinessTests {
         #expect(isDirty(old))
     }
 
-    @Test mutating func `UPD-2 a change of constraints that the node meets is clean`() {
+    @Test mutating func `UPD-2 a task stays clean if its node meets the changed constraints`() {
         let old = task()
         change { $0.task.placement.constraints = ["node.labels.zone == a"] }
         #expect(!isDirty(old, on: node))
     }
 
-    @Test mutating func `UPD-2 a change of constraints that the node does not meet is dirty`() {
+    @Test mutating func `UPD-2 a task is dirty if its node does not meet the changed constraints`()
+    {
         let old = task()
         change { $0.task.placement.constraints = ["node.labels.zone == b"] }
         #expect(isDirty(old, on: node))
     }
 
-    @Test mutating func `UPD-2 a change of constraints is dirty for a task without a node`() {
+    @Test mutating func `UPD-2 a constraint change makes an unassigned task dirty`() {
         let old = task()
         change { $0.task.placement.constraints = ["node.labels.zone == a"] }
         #expect(isDirty(old, on: nil))
     }
 
-    @Test mutating func `UPD-2 constraints that cannot be read count as met`() {
+    @Test mutating func `UPD-2 unparsable constraints count as met`() {
         let old = task()
         change { $0.task.placement.constraints = ["node.labels.zone = b"] }
         #expect(!isDirty(old, on: node))
     }
 
-    @Test mutating func `UPD-2 other parts of the placement are treated alike`() {
+    @Test mutating func `UPD-2 other placement changes also leave the task clean`() {
         let old = task()
         change { $0.task.placement.maxReplicas = 2 }
         #expect(!isDirty(old, on: node))
@@ -78,7 +80,8 @@ struct TaskDirtinessTests {
         #expect(!isDirty(old, on: node))
     }
 
-    @Test mutating func `UPD-2 constraints and something else are dirty`() {
+    @Test
+    mutating func `UPD-2 a constraint change combined with another change makes a task dirty`() {
         let old = task()
         change {
             $0.task.placement.constraints = ["node.labels.zone == a"]
@@ -99,7 +102,7 @@ struct TaskDirtinessTests {
             { $0.forceUpdate += 1 },
         ] as [@Sendable (inout TaskSpec) -> Void]
     )
-    func `UPD-4 UPD-6 any other difference of the task spec is dirty`(
+    func `UPD-4 UPD-6 any other change to the task spec makes a task dirty`(
         change: @Sendable (inout TaskSpec) -> Void
     ) {
         var copy = self
@@ -108,7 +111,7 @@ struct TaskDirtinessTests {
         #expect(copy.isDirty(old, on: node))
     }
 
-    @Test mutating func `UPD-4 another endpoint spec is dirty for a task that has an endpoint`() {
+    @Test mutating func `UPD-4 a changed endpoint spec makes a task with an endpoint dirty`() {
         var allocated = task()
         allocated.endpoint = Endpoint(spec: EndpointSpec())
         change { $0.endpoint = EndpointSpec(ports: [PortConfig(targetPort: 80)]) }
@@ -117,7 +120,7 @@ struct TaskDirtinessTests {
         #expect(!isDirty(allocated, on: node))
     }
 
-    @Test mutating func `UPD-4 no endpoint spec and an empty one are two things`() {
+    @Test mutating func `UPD-4 a missing endpoint spec differs from an empty endpoint spec`() {
         let unasked = task()
         var allocated = unasked
         allocated.endpoint = Endpoint(spec: nil)
@@ -132,9 +135,9 @@ struct TaskDirtinessTests {
         #expect(isDirty(asked, on: node))
     }
 
-    /// What a real swarm (20.10) did when a service was updated by one block.
+    /// The results of changing one spec block of a service on a real swarm (20.10).
     ///
-    /// `true` = its task was replaced.
+    /// `true` means that the task was replaced.
     static let blocks: [(before: String, after: String, isReplaced: Bool)] = [
         (#""Resources": null"#, #""Resources": {}"#, true),
         (#""Resources": {}"#, #""Resources": {"Limits": {}}"#, true),
@@ -167,7 +170,7 @@ struct TaskDirtinessTests {
         ),
     ]
 
-    /// The same of blocks of the container's spec.
+    /// The corresponding results for blocks of the container spec.
     static let containerBlocks: [(before: String, after: String, isReplaced: Bool)] = [
         (#""DNSConfig": null"#, #""DNSConfig": {}"#, true),
         (#""Privileges": null"#, #""Privileges": {}"#, true),
@@ -199,7 +202,7 @@ struct TaskDirtinessTests {
         #""Mounts": [{"Source": "/s", "Target": "/t", \#(fields)}]"#
     }
 
-    @Test func `UPD-4 blocks of a spec that are empty, zero or missing`() throws {
+    @Test func `UPD-4 compares empty, zero and missing spec blocks as a real swarm does`() throws {
         let container = #""ContainerSpec": {"Image": "x"}"#
         let cases =
             Self.blocks.map { ("{\(container), \($0.0)}", "{\(container), \($0.1)}", $0.2) }
@@ -220,7 +223,7 @@ struct TaskDirtinessTests {
         }
     }
 
-    @Test mutating func `UPD-4 under the first rules only what is in a spec counted`() {
+    @Test mutating func `UPD-4 the first rule set ignores empty spec blocks`() {
         let old = task()
         change { $0.task.emptyBlocks = EmptyBlocks(.resources) }
         #expect(isDirty(old, on: node))
@@ -240,7 +243,7 @@ struct TaskDirtinessTests {
         #expect(!isDirty(old, on: node))
     }
 
-    @Test mutating func `UPD-8 a restored spec version makes its tasks clean`() {
+    @Test mutating func `UPD-8 restoring a spec version makes its tasks clean`() {
         let old = task()
         change { $0.task.container.image = "v2" }
         #expect(isDirty(old))

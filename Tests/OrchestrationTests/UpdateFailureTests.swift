@@ -5,7 +5,7 @@ import Testing
 
 @testable import Orchestration
 
-/// What an update does about failures, and how rollbacks go.
+/// Tests update failure handling and rollbacks.
 struct UpdateFailureTests {
     private func runningSwarm(
         _ update: UpdateConfig,
@@ -25,14 +25,16 @@ struct UpdateFailureTests {
         "update paused due to failure or early termination of task \(task)"
     }
 
-    /// Fails so many of the tasks that the update made and that run; returns them.
+    /// Fails the given number of running updated tasks and returns them.
     private func failNew(_ count: Int, _ swarm: inout TestSwarm, _ id: ServiceID) -> [SwarmTask] {
         let tasks = Array(swarm.running(id).filter { $0.image == "v2" }.prefix(count))
         for task in tasks { swarm.fail(task) }
         return tasks
     }
 
-    @Test func `UPD-33 the third of ten failures triggers at ratio 0.2`() throws {
+    @Test func `UPD-33 the third failure out of ten triggers the failure action at ratio 0.2`()
+        throws
+    {
         var (swarm, id) = runningSwarm(UpdateConfig(parallelism: 3, maxFailureRatio: 0.2))
         swarm.setImage("v2", of: id)
         swarm.advance(by: .seconds(2))
@@ -44,7 +46,7 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.message == paused(third.id))
     }
 
-    @Test func `UPD-33 the ratio is computed in single precision`() {
+    @Test func `UPD-33 computes the failure ratio in single precision`() {
         var service = Service(id: ServiceID("0000000000000000000000000")!, spec: spec())
         service.spec.update = UpdateConfig(maxFailureRatio: 0.1)
         let plan = UpdatePlan(for: service, slotCount: 10)
@@ -55,7 +57,7 @@ struct UpdateFailureTests {
         #expect(!UpdatePlan(for: service, slotCount: 3).isExceeded(by: 1))
     }
 
-    @Test func `UPD-33 ratio one never triggers`() {
+    @Test func `UPD-33 ratio 1 never triggers the failure action`() {
         var (swarm, id) = runningSwarm(
             UpdateConfig(parallelism: 2, maxFailureRatio: 1),
             replicas: 4
@@ -65,7 +67,7 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.state == .completed)
     }
 
-    @Test func `UPD-30 with continue nothing is watched`() {
+    @Test func `UPD-30 failure action continue does not monitor tasks`() {
         var (swarm, id) = runningSwarm(UpdateConfig(parallelism: 0, failureAction: .continue))
         swarm.setImage("bad", of: id)
         swarm.advance(by: .seconds(60))
@@ -74,7 +76,7 @@ struct UpdateFailureTests {
     }
 
     @Test(arguments: [TaskState.failed, .complete, .shutdown])
-    func `UPD-31 an end within the monitor period counts, whatever end it is`(state: TaskState)
+    func `UPD-31 any exit within the monitor period counts as a failure`(state: TaskState)
         throws
     {
         var (swarm, id) = runningSwarm(UpdateConfig(monitor: .seconds(5)), replicas: 4)
@@ -84,7 +86,7 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.state == .paused)
     }
 
-    @Test func `UPD-31 an end after the monitor period does not count`() throws {
+    @Test func `UPD-31 an exit after the monitor period does not count as a failure`() throws {
         var (swarm, id) = runningSwarm(
             UpdateConfig(delay: .seconds(60), monitor: .seconds(5)),
             replicas: 4
@@ -95,14 +97,15 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.state == .updating)
     }
 
-    @Test func `UPD-31 tasks of before the update do not count`() throws {
+    @Test func `UPD-31 failures of tasks that predate the update do not count`() throws {
         var (swarm, id) = runningSwarm(UpdateConfig(), replicas: 4)
         swarm.setImage("v2", of: id)
         swarm.fail(try #require(swarm.running(id).first { $0.image == "v1" }))
         #expect(swarm.status(id)?.state == .updating)
     }
 
-    @Test func `UPD-32 replacements by the restart supervisor do not count`() throws {
+    @Test func `UPD-32 failures of the restart supervisor's replacement tasks do not count`() throws
+    {
         var (swarm, id) = runningSwarm(
             UpdateConfig(parallelism: 1, monitor: .seconds(30), maxFailureRatio: 0.25),
             replicas: 4
@@ -119,7 +122,7 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.state == .paused)
     }
 
-    @Test func `UPD-18 failures wait while the last workers finish`() {
+    @Test func `UPD-18 defers handling failures while the last workers finish`() {
         var (swarm, id) = runningSwarm(UpdateConfig(parallelism: 0), replicas: 3)
         swarm.agents.stopping = .seconds(3)
         swarm.setImage("bad", of: id)
@@ -130,7 +133,7 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.state == .paused)
     }
 
-    @Test func `UPD-34 a pause starts no new slot and lets those in work finish`() {
+    @Test func `UPD-34 a pause starts no new slot and lets slots in progress finish`() {
         var (swarm, id) = runningSwarm(
             UpdateConfig(parallelism: 2, order: .startFirst),
             replicas: 6
@@ -150,7 +153,8 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.state == .paused)
     }
 
-    @Test func `UPD-36 without a previous spec nothing is written and no slot is fed`() {
+    @Test func `UPD-36 a rollback without a previous spec writes nothing and starts no more slots`()
+    {
         var (swarm, id) = runningSwarm(UpdateConfig(failureAction: .rollback), replicas: 4)
         swarm.update(id) { $0.task.container.image = "bad" }
         var service = swarm.service(id)
@@ -163,7 +167,7 @@ struct UpdateFailureTests {
         #expect(swarm.service(id).spec.task.container.image == "bad")
     }
 
-    @Test func `UPD-37 a rollback that would roll back pauses`() throws {
+    @Test func `UPD-37 a failed rollback with failure action rollback pauses`() throws {
         let rollback = UpdateConfig(failureAction: .rollback)
         var (swarm, id) = runningSwarm(UpdateConfig(), rollback: rollback, replicas: 3)
         swarm.setImage("v2", of: id)
@@ -183,7 +187,7 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.completedAt == nil)
     }
 
-    @Test func `UPD-38 a rollback that fails pauses with the words of an update`() throws {
+    @Test func `UPD-38 a failed rollback pauses with the status message of an update`() throws {
         var (swarm, id) = runningSwarm(UpdateConfig(), replicas: 3)
         swarm.setImage("v2", of: id)
         swarm.advance(by: .seconds(60))
@@ -196,7 +200,7 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.message == paused(failed.id))
     }
 
-    @Test func `UPD-39 an update that was overtaken by another writes nothing`() {
+    @Test func `UPD-39 a superseded update does not write its status`() {
         var (swarm, id) = runningSwarm(UpdateConfig(), replicas: 3)
         swarm.setImage("v2", of: id)
         swarm.update(id) { _ in }
@@ -206,7 +210,7 @@ struct UpdateFailureTests {
         #expect(swarm.running(id).map(\.image) == ["v2", "v2", "v2"])
     }
 
-    @Test func `UPD-40 an automatic rollback restores replicas and labels too`() {
+    @Test func `UPD-40 an automatic rollback also restores replicas and labels`() {
         var (swarm, id) = runningSwarm(UpdateConfig(failureAction: .rollback), replicas: 4)
         let before = swarm.service(id)
         swarm.update(id) {
@@ -223,7 +227,7 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.state == .rollbackCompleted)
     }
 
-    @Test func `UPD-8 UPD-35 a rollback does not touch the tasks that were never updated`() {
+    @Test func `UPD-8 UPD-35 a rollback keeps the tasks that were never updated`() {
         var (swarm, id) = runningSwarm(UpdateConfig(failureAction: .rollback), replicas: 10)
         let before = Set(swarm.tasks(id).map(\.id))
         swarm.setImage("bad", of: id)
@@ -231,7 +235,7 @@ struct UpdateFailureTests {
         #expect(before.intersection(swarm.running(id).map(\.id)).count == 9)
     }
 
-    @Test func `UPD-50 completion keeps the start and says when`() {
+    @Test func `UPD-50 completion keeps the start time and sets the completion time`() {
         var (swarm, id) = runningSwarm(UpdateConfig(parallelism: 0), replicas: 2)
         let start = swarm.now
         swarm.setImage("v2", of: id)
@@ -263,7 +267,7 @@ struct UpdateFailureTests {
         #expect(swarm.status(id)?.state == .rollbackCompleted)
     }
 
-    @Test func `UPD-64 the same spec once more resumes a paused update`() {
+    @Test func `UPD-64 resubmitting the same spec resumes a paused update`() {
         var (swarm, id) = runningSwarm(UpdateConfig(), replicas: 3)
         swarm.setImage("bad", of: id)
         swarm.advance(by: .seconds(1))
@@ -276,7 +280,7 @@ struct UpdateFailureTests {
         #expect(swarm.running(id).map(\.image) == ["bad", "bad", "bad"])
     }
 
-    @Test func `UPD-64 it resumes even while a worker of the paused run is still stuck`() throws {
+    @Test func `UPD-64 resumes even while a worker of the paused update is still stuck`() throws {
         var (swarm, id) = runningSwarm(UpdateConfig(parallelism: 2), replicas: 5)
         swarm.agents.behaviours["v2"] = .stuck
         swarm.setImage("v2", of: id)
@@ -293,7 +297,7 @@ struct UpdateFailureTests {
         #expect(swarm.running(id).map(\.image) == Array(repeating: "v2", count: 5))
     }
 
-    @Test func `UPD-65 while paused, scaling resumes and makes tasks of the new spec`() {
+    @Test func `UPD-65 scaling resumes a paused update and creates tasks from the new spec`() {
         var (swarm, id) = runningSwarm(UpdateConfig(), replicas: 3)
         swarm.setImage("bad", of: id)
         swarm.advance(by: .seconds(1))
@@ -303,7 +307,7 @@ struct UpdateFailureTests {
     }
 
     @Test(arguments: [UpdateConfig.FailureAction.pause, .continue])
-    func `TestUpdaterRollback: an automatic rollback, then a rollback that fails`(
+    func `TestUpdaterRollback: an automatic rollback succeeds, and a later rollback fails`(
         action: UpdateConfig.FailureAction
     ) {
         var (swarm, id) = runningSwarm(

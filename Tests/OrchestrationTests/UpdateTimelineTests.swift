@@ -4,9 +4,11 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Updates as a real swarm was seen to make them: timelines (a) to (d4).
+/// Tests updates against timelines (a) to (d4), recorded on a real swarm.
 struct UpdateTimelineTests {
-    /// Six replicas of `v1`, running; the clock of the recording starts when this returns.
+    /// Returns a swarm with six running replicas of `v1`.
+    ///
+    /// The recording's clock starts on return.
     private func runningSwarm(
         update: UpdateConfig? = nil,
         rollback: UpdateConfig? = nil,
@@ -29,7 +31,7 @@ struct UpdateTimelineTests {
         swarm.updates.map(\.status?.state)
     }
 
-    @Test func `a: the default update goes slot by slot and completes five seconds after the last`()
+    @Test func `a: a default update goes slot by slot and completes 5s after the last slot`()
         throws
     {
         var (swarm, id) = runningSwarm()
@@ -58,7 +60,7 @@ struct UpdateTimelineTests {
         #expect(states(swarm) == [.updating, .completed])
     }
 
-    @Test func `UPD-17 a: the order of slots is by chance, and the same for the same seed`() {
+    @Test func `UPD-17 a: the slot order is random, and identical for the same seed`() {
         func order(seed: UInt64) -> [Int] {
             var (swarm, id) = runningSwarm(seed: seed)
             swarm.setImage("v2", of: id)
@@ -71,7 +73,7 @@ struct UpdateTimelineTests {
         #expect(order(seed: 5).sorted() == [1, 2, 3, 4, 5, 6])
     }
 
-    @Test func `a: a manual rollback goes at the same pace`() throws {
+    @Test func `a: a manual rollback proceeds at the same pace as an update`() throws {
         var (swarm, id) = runningSwarm()
         swarm.setImage("v2", of: id)
         swarm.advance(by: .seconds(60))
@@ -87,7 +89,7 @@ struct UpdateTimelineTests {
         #expect(swarm.service(id).previousSpec?.task.container.image == "v2")
     }
 
-    @Test func `UPD-15 a: a change of labels alone clears the status and replaces nothing`() {
+    @Test func `UPD-15 a: a label-only change clears the status and replaces no tasks`() {
         var (swarm, id) = runningSwarm()
         swarm.setImage("v2", of: id)
         swarm.advance(by: .seconds(60))
@@ -98,7 +100,7 @@ struct UpdateTimelineTests {
         #expect(swarm.taskEvents.isEmpty)
     }
 
-    @Test func `b: three at once start first, and each worker goes on by itself`() {
+    @Test func `b: start-first updates three slots at once with independent workers`() {
         var (swarm, id) = runningSwarm(
             update: UpdateConfig(parallelism: 3, monitor: .seconds(10), order: .startFirst)
         )
@@ -116,7 +118,7 @@ struct UpdateTimelineTests {
         #expect(swarm.status(id)?.completedAt == runs.last.map { $0 + .seconds(10) })
     }
 
-    @Test func `b2: each worker rests for the delay, after the last slot too`() {
+    @Test func `b2: each worker waits for the delay, including after the last slot`() {
         var (swarm, id) = runningSwarm(
             update: UpdateConfig(parallelism: 2, delay: .seconds(4)),
             replicas: 5
@@ -130,13 +132,13 @@ struct UpdateTimelineTests {
         #expect(swarm.status(id)?.completedAt == runs.last.map { $0 + .seconds(9) })
     }
 
-    @Test func `b2: parallelism zero takes all slots at once`() {
+    @Test func `b2: parallelism 0 updates all slots at once`() {
         var (swarm, id) = runningSwarm(update: UpdateConfig(parallelism: 0))
         swarm.setImage("v2", of: id)
         #expect(swarm.tasks(id).count { $0.image == "v2" } == 6)
     }
 
-    @Test func `c: a bad image pauses the update, and its slot goes on trying`() throws {
+    @Test func `c: a bad image pauses the update, and its slot keeps retrying`() throws {
         var (swarm, id) = runningSwarm()
         let start = swarm.now
         swarm.setImage("bad", of: id)
@@ -156,7 +158,7 @@ struct UpdateTimelineTests {
         #expect(swarm.status(id)?.state == .paused)
     }
 
-    @Test func `c: with continue every slot is tried and the update completes`() {
+    @Test func `c: with failure action continue, every slot is tried and the update completes`() {
         var (swarm, id) = runningSwarm(update: UpdateConfig(failureAction: .continue))
         let start = swarm.now
         swarm.setImage("bad", of: id)
@@ -168,7 +170,9 @@ struct UpdateTimelineTests {
         #expect(zip(firsts, [1.3, 2.6, 3.9, 5.2, 6.5, 7.8]).allSatisfy { abs($0 - $1) < 0.001 })
     }
 
-    @Test func `c: with rollback the slot gets its old spec back at once`() throws {
+    @Test func `c: with failure action rollback, the slot immediately gets its old spec back`()
+        throws
+    {
         var (swarm, id) = runningSwarm(update: UpdateConfig(failureAction: .rollback))
         let start = swarm.now
         swarm.setImage("bad", of: id)
@@ -196,7 +200,7 @@ struct UpdateTimelineTests {
         #expect(swarm.running(id).count == 6)
     }
 
-    @Test func `c: a paused update goes on after a change of labels and pauses again`() throws {
+    @Test func `c: a label change resumes a paused update, which pauses again`() throws {
         var (swarm, id) = runningSwarm()
         swarm.setImage("bad", of: id)
         swarm.advance(by: .seconds(3))
@@ -218,7 +222,7 @@ struct UpdateTimelineTests {
     @Test(arguments: [
         nil, UpdateConfig(parallelism: 6, failureAction: .continue, order: .startFirst),
     ])
-    func `d: an image that never gets healthy is rolled back and nothing old is touched`(
+    func `d: rolls back an image that never becomes healthy and keeps the old tasks`(
         rollback: UpdateConfig?
     ) throws {
         var (swarm, id) = runningSwarm(
@@ -254,7 +258,7 @@ struct UpdateTimelineTests {
         #expect(completed.moment == started + .seconds(5))
     }
 
-    @Test func `d2: restarts and rollback race, and the surplus goes when the rollback completes`()
+    @Test func `d2: restarts race with the rollback, and surplus tasks stop when it completes`()
         throws
     {
         var (swarm, id) = runningSwarm(
@@ -285,7 +289,7 @@ struct UpdateTimelineTests {
         #expect(swarm.running(id).map(\.image) == Array(repeating: "v1", count: 6))
     }
 
-    @Test func `d4: a good image completes a minute after its last task ran`() {
+    @Test func `d4: a healthy update completes one minute after its last task starts running`() {
         var (swarm, id) = runningSwarm(
             update: UpdateConfig(
                 parallelism: 3,

@@ -3,7 +3,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// From when to when an update watches the tasks it made, and where it puts them.
+/// Tests when an update monitors its new tasks, and on which nodes it places them.
 struct UpdateWatchTests {
     private func runningSwarm(
         _ update: UpdateConfig,
@@ -22,7 +22,7 @@ struct UpdateWatchTests {
     }
 
     @Test(arguments: [(Duration.seconds(3), UpdateStatus.State.paused), (.seconds(7), .completed)])
-    func `UPD-26 a task is watched from when it came up, not from when it was made`(
+    func `UPD-26 monitors a task from when it starts running, not from its creation`(
         age: Duration,
         end: UpdateStatus.State
     ) throws {
@@ -41,7 +41,7 @@ struct UpdateWatchTests {
     }
 
     @Test(arguments: [(8.0, UpdateStatus.State.paused), (12.5, .completed)])
-    func `UPD-31 UPD-51 with a delay the last watch and what it counts last a second longer`(
+    func `UPD-31 UPD-51 with a delay, the final monitor period is the delay plus one second`(
         age: Double,
         end: UpdateStatus.State
     ) throws {
@@ -73,7 +73,7 @@ struct UpdateWatchTests {
         #expect(made[0].nodeID != nil && made[0].slot == 0)
     }
 
-    @Test func `UPD-52 with continue it ends completed, whatever fails`() {
+    @Test func `UPD-52 with failure action continue, the update completes despite failures`() {
         var (swarm, id) = runningSwarm(UpdateConfig(failureAction: .continue), replicas: 3)
         swarm.setImage("bad", of: id)
         swarm.advance(by: .seconds(120))

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Orchestration
 
-/// What an update does, rule by rule.
+/// Tests the updater rule by rule.
 struct UpdaterTests {
     private func runningSwarm(
         _ update: UpdateConfig? = nil,
@@ -26,7 +26,7 @@ struct UpdaterTests {
 
     // MARK: - Supervision
 
-    @Test func `UPD-7 a slot with two clean tasks is dirty, and one of them goes`() {
+    @Test func `UPD-7 a slot with two clean tasks is dirty, and one task is shut down`() {
         var (swarm, id) = runningSwarm()
         swarm.addTask(of: swarm.service(id), slot: 2, on: "node1", state: .starting)
         let kept = swarm.tasks(id, slot: 2).first?.id
@@ -40,7 +40,7 @@ struct UpdaterTests {
         #expect(swarm.status(id)?.state == .completed)
     }
 
-    @Test func `UPD-10 the same spec again leaves the running update alone`() throws {
+    @Test func `UPD-10 resubmitting the same spec does not restart an update in progress`() throws {
         var (swarm, id) = runningSwarm()
         swarm.setImage("v2", of: id)
         let before = try #require(updater(swarm, id))
@@ -52,7 +52,7 @@ struct UpdaterTests {
         #expect(swarm.running(id).map(\.image) == ["v2", "v2", "v2"])
     }
 
-    @Test func `UPD-10 UPD-11 scaling in the middle of an update begins it anew`() {
+    @Test func `UPD-10 UPD-11 scaling during an update restarts the update`() {
         var (swarm, id) = runningSwarm()
         swarm.setImage("v2", of: id)
         swarm.advance(by: .seconds(2))
@@ -66,7 +66,7 @@ struct UpdaterTests {
         #expect(swarm.updates.map(\.status?.state) == [.updating, nil, .updating, .completed])
     }
 
-    @Test func `UPD-12 a replacement in hold is started though its update was replaced`() throws {
+    @Test func `UPD-12 starts a held replacement task even if its update was superseded`() throws {
         var (swarm, id) = runningSwarm(replicas: 1)
         swarm.setImage("v2", of: id)
         let new = try #require(swarm.wanted(id).first)
@@ -76,14 +76,14 @@ struct UpdaterTests {
         #expect(swarm.running(id).map(\.id) == [new.id])
     }
 
-    @Test func `UPD-13 task events alone start no update`() throws {
+    @Test func `UPD-13 task events alone do not start an update`() throws {
         var (swarm, id) = runningSwarm()
         swarm.fail(try #require(swarm.running(id).first))
         swarm.advance(by: .seconds(20))
         #expect(swarm.updates.isEmpty)
     }
 
-    @Test func `the update of a removed service ends without a word`() {
+    @Test func `removing a service silently cancels its update`() {
         var (swarm, id) = runningSwarm()
         swarm.setImage("v2", of: id)
         swarm.remove(id)
@@ -96,7 +96,7 @@ struct UpdaterTests {
     // MARK: - Run
 
     @Test(arguments: [UpdateStatus.State.paused, .rollbackPaused])
-    func `UPD-14 a paused update does nothing when it is looked at`(
+    func `UPD-14 reconciliation does not advance a paused update`(
         state: UpdateStatus.State
     ) {
         var (swarm, id) = runningSwarm()
@@ -115,7 +115,7 @@ struct UpdaterTests {
         (UpdateStatus.State.updating, UpdateStatus.State.completed, "update completed"),
         (.rollbackStarted, .rollbackCompleted, "rollback completed"),
     ])
-    func `UPD-15 with nothing dirty what is under way is complete at once`(
+    func `UPD-15 an update in progress completes immediately if no task is dirty`(
         before: UpdateStatus.State,
         after: UpdateStatus.State,
         message: String
@@ -130,7 +130,8 @@ struct UpdaterTests {
         #expect(swarm.status(id)?.completedAt == swarm.now)
     }
 
-    @Test func `UPD-16 no configuration means one at a time, an empty one all at once`() {
+    @Test func `UPD-16 parallelism is 1 without an update config and unlimited with an empty one`()
+    {
         for (update, count) in [
             (nil, 1), (UpdateConfig(parallelism: 0), 3), (UpdateConfig(parallelism: 2), 2),
         ] {
@@ -141,7 +142,7 @@ struct UpdaterTests {
     }
 
     @Test
-    func `UPD-19 a delay that reaches the monitor lengthens the watch to delay and a second`() {
+    func `UPD-19 a delay as long as the monitor period extends it to the delay plus 1s`() {
         var (swarm, id) = runningSwarm(
             UpdateConfig(delay: .seconds(7), monitor: .seconds(7)),
             replicas: 1
@@ -152,7 +153,7 @@ struct UpdaterTests {
         #expect(swarm.status(id)?.completedAt == ran.map { $0 + .seconds(7 + 8) })
     }
 
-    @Test func `UPD-20 what a run is, update or rollback, is settled at its start`() throws {
+    @Test func `UPD-20 decides at the start whether a run is an update or a rollback`() throws {
         let rollback = UpdateConfig(parallelism: 3)
         var (swarm, id) = runningSwarm(replicas: 3, rollback: rollback)
         swarm.setImage("v2", of: id)
@@ -164,9 +165,9 @@ struct UpdaterTests {
         #expect(plan.parallelism == 3)
     }
 
-    // MARK: - One slot
+    // MARK: - Single slot
 
-    @Test func `UPD-21 a clean task that is held back is promoted when the old one has stopped`()
+    @Test func `UPD-21 starts a held clean task after the old task has stopped`()
         throws
     {
         var (swarm, id) = runningSwarm(replicas: 1)
@@ -181,7 +182,7 @@ struct UpdaterTests {
     }
 
     @Test(arguments: [[TaskState.running, .starting], [.starting, .running]])
-    func `UPD-21 of two clean tasks the one that runs is kept`(states: [TaskState]) throws {
+    func `UPD-21 keeps the running task of two clean tasks`(states: [TaskState]) throws {
         var swarm = TestSwarm()
         swarm.agents.areIdle = true
         let service = Service(id: ServiceID(using: &swarm.random), spec: spec(replicas: 1))
@@ -214,7 +215,8 @@ struct UpdaterTests {
         #expect(swarm.store.task(second.id)?.desiredState == .shutdown)
     }
 
-    @Test func `UPD-22 stop-first makes the new one and stops the old one in one turn`() throws {
+    @Test func `UPD-22 stop-first creates the new task and stops the old task in one pass`() throws
+    {
         var (swarm, id) = runningSwarm(replicas: 1)
         let old = try #require(swarm.running(id).first)
         swarm.setImage("v2", of: id)
@@ -224,7 +226,7 @@ struct UpdaterTests {
         #expect(made?.slot == 1)
     }
 
-    @Test func `UPD-22 an old task that never stops is waited for a minute`() {
+    @Test func `UPD-22 waits one minute for an old task that never stops`() {
         var (swarm, id) = runningSwarm(replicas: 1)
         swarm.agents.stopping = .seconds(3_000)
         let start = swarm.now
@@ -234,7 +236,7 @@ struct UpdaterTests {
         #expect(swarm.status(id)?.state == .completed)
     }
 
-    @Test func `UPD-23 start-first stops the old one when the new one runs`() throws {
+    @Test func `UPD-23 start-first stops the old task after the new task is running`() throws {
         var (swarm, id) = runningSwarm(UpdateConfig(order: .startFirst), replicas: 1)
         let old = try #require(swarm.running(id).first)
         swarm.setImage("v2", of: id)
@@ -246,7 +248,7 @@ struct UpdaterTests {
         #expect(swarm.moments(ofDesired: .shutdown) == swarm.moments(of: .running))
     }
 
-    @Test func `UPD-23 start-first leaves the old one if the new one fails`() throws {
+    @Test func `UPD-23 start-first keeps the old task if the new task fails`() throws {
         var (swarm, id) = runningSwarm(UpdateConfig(order: .startFirst), replicas: 1)
         let old = try #require(swarm.running(id).first)
         swarm.agents.behaviours["v2"] = .rejected("no")
@@ -256,7 +258,8 @@ struct UpdaterTests {
         #expect(swarm.status(id)?.state == .paused)
     }
 
-    @Test func `UPD-24 a slot that was replaced meanwhile is not replaced twice`() throws {
+    @Test func `UPD-24 does not replace a slot that was already replaced during the update`() throws
+    {
         var (swarm, id) = runningSwarm(replicas: 2)
         swarm.setImage("v2", of: id)
         let waiting = try #require(swarm.running(id).first { $0.image == "v1" })
@@ -268,7 +271,7 @@ struct UpdaterTests {
         #expect(swarm.status(id)?.state == .completed)
     }
 
-    @Test func `UPD-25 a task that cannot be scheduled blocks its worker for good`() {
+    @Test func `UPD-25 an unschedulable task blocks its worker indefinitely`() {
         var (swarm, id) = runningSwarm(UpdateConfig(parallelism: 2))
         for node in swarm.store.nodes { swarm.set(.pause, on: node.displayName) }
         swarm.setImage("v2", of: id)
@@ -281,7 +284,7 @@ struct UpdaterTests {
         #expect(swarm.status(id)?.state == .completed)
     }
 
-    @Test func `UPD-25 a new update sets a blocked one free`() {
+    @Test func `UPD-25 a new update supersedes a blocked update`() {
         var (swarm, id) = runningSwarm()
         swarm.setImage("stuck", of: id)
         swarm.advance(by: .seconds(1_000))
@@ -292,7 +295,7 @@ struct UpdaterTests {
         #expect(swarm.running(id).map(\.image) == ["v2", "v2", "v2"])
     }
 
-    @Test func `UPD-25 a task that was deleted by hand blocks nobody`() throws {
+    @Test func `UPD-25 a manually deleted task does not block its worker`() throws {
         var (swarm, id) = runningSwarm()
         swarm.setImage("stuck", of: id)
         swarm.advance(by: .seconds(5))
@@ -305,7 +308,7 @@ struct UpdaterTests {
         #expect(swarm.running(id).map(\.image) == ["stuck", "stuck", "stuck"])
     }
 
-    @Test func `UPD-27 the rest comes after the last slot too`() {
+    @Test func `UPD-27 the delay also applies after the last slot`() {
         var (swarm, id) = runningSwarm(UpdateConfig(delay: .seconds(3)), replicas: 1)
         swarm.setImage("v2", of: id)
         swarm.advance(by: .seconds(60))
@@ -313,7 +316,7 @@ struct UpdaterTests {
         #expect(swarm.status(id)?.completedAt == ran.map { $0 + .seconds(8) })
     }
 
-    @Test func `UPD-29 new tasks are made from the service as it was at the start`() throws {
+    @Test func `UPD-29 creates tasks from the service as it was when the update started`() throws {
         var (swarm, id) = runningSwarm()
         swarm.setImage("v2", of: id)
         let version = swarm.service(id).specVersion
@@ -323,9 +326,9 @@ struct UpdaterTests {
         #expect(Set(swarm.running(id).map(\.specVersion)) == [version])
     }
 
-    // MARK: - From the catalogue
+    // MARK: - Cases from the catalog
 
-    @Test func `TestUpdaterPlacement: constraints that all nodes meet replace nothing`() {
+    @Test func `TestUpdaterPlacement: constraints that all nodes meet replace no tasks`() {
         var (swarm, id) = runningSwarm()
         swarm.update(id) { $0.task.placement.constraints = ["node.role == worker"] }
         swarm.advance(by: .seconds(20))
@@ -333,7 +336,7 @@ struct UpdaterTests {
         #expect(swarm.status(id) == nil)
     }
 
-    @Test func `constraints that a node does not meet replace its tasks`() {
+    @Test func `replaces the tasks on a node that does not meet the new constraints`() {
         var (swarm, id) = runningSwarm(replicas: 5)
         swarm.update(id) { $0.task.placement.constraints = ["node.hostname != node3"] }
         swarm.advance(by: .seconds(30))
@@ -342,7 +345,7 @@ struct UpdaterTests {
         #expect(!swarm.running(id).contains { $0.nodeID == swarm.node("node3").id })
     }
 
-    @Test func `UPD-66 start-first without room hangs`() {
+    @Test func `UPD-66 start-first stalls if the new task cannot be scheduled`() {
         var (swarm, id) = runningSwarm(UpdateConfig(order: .startFirst), replicas: 1)
         swarm.update(id) {
             $0.task.container.image = "v2"
@@ -353,7 +356,7 @@ struct UpdaterTests {
         #expect(swarm.running(id).map(\.image) == ["v1"])
     }
 
-    @Test func `UPD-67 a new leader goes on with the update, and counts failures anew`() throws {
+    @Test func `UPD-67 a new leader continues the update and resets the failure count`() throws {
         var (swarm, id) = runningSwarm(UpdateConfig(maxFailureRatio: 0.4), replicas: 4)
         swarm.setImage("v2", of: id)
         let start = swarm.now

@@ -12,7 +12,7 @@ import Testing
         #expect(group.ids.allSatisfy { group[$0].leader == leader })
     }
 
-    @Test func `RFT-1 a follower waits 10 to 19 ticks, by lot`() {
+    @Test func `RFT-1 a follower's election timeout is a random 10 to 19 ticks`() {
         var waits: Set<Int> = []
         for seed in 0..<200 as Range<UInt64> {
             var peer = Peer(id: 1, voters: [1, 2, 3], random: SeededGenerator(seed: seed))
@@ -26,7 +26,7 @@ import Testing
         #expect(waits == Set(10...19))
     }
 
-    @Test func `RFT-1 a leader is heard each tick`() {
+    @Test func `RFT-1 a leader sends heartbeats on every tick`() {
         var group = PeerGroup(3)
         group.elect(1)
         let before = group.sent.count
@@ -36,7 +36,7 @@ import Testing
         #expect(group.sent.count - before == 20)
     }
 
-    @Test func `a sole voter leads and commits at once, and needs no ticks`() throws {
+    @Test func `a sole voter becomes leader and commits immediately without ticks`() throws {
         var group = PeerGroup(1)
         #expect(group[1].needsTicks)
         group.elect(1)
@@ -50,7 +50,7 @@ import Testing
 
     // MARK: Votes
 
-    @Test func `Election safety: one vote a term, and the same one again if asked again`() {
+    @Test func `Election safety: grants one vote per term and repeats it on request`() {
         var group = PeerGroup(3)
         for candidate in [2, 3, 2] as [RaftID] {
             group.on(1) { peer in
@@ -66,7 +66,7 @@ import Testing
     }
 
     @Test
-    func `Election safety: a vote is on disk before it is given, and a crash does not undo it`() {
+    func `Election safety: a vote is persisted before it is sent and survives a crash`() {
         var group = PeerGroup(3)
         let ask = { (peer: inout Peer, candidate: RaftID) in
             peer.hear(.requestVote, from: candidate, term: 5) {
@@ -83,12 +83,12 @@ import Testing
     }
 
     @Test(arguments: [
-        (3, 2, false),  // shorter, but of a newer term
-        (2, 1, true),  // shorter
-        (4, 0, true),  // longer, but of an older term
-        (3, 1, false),  // the same
+        (3, 2, false),  // Shorter log with a newer term
+        (2, 1, true),  // Shorter log
+        (4, 0, true),  // Longer log with an older term
+        (3, 1, false),  // Identical log
     ])
-    func `Leader completeness: an older log gets no vote`(
+    func `Leader completeness: rejects a candidate whose log is out of date`(
         index: UInt64,
         term: UInt64,
         isRejected: Bool
@@ -104,7 +104,7 @@ import Testing
         #expect(group.disk(1).hardState.vote == (isRejected ? nil : 2))
     }
 
-    @Test func `a candidate that a quorum refuses goes back`() {
+    @Test func `a candidate rejected by a quorum becomes a follower again`() {
         var group = PeerGroup(logs: [[1], [1, 1], [1, 1]], terms: [1, 1, 1])
         group.elect(1)
         #expect(group[1].role == .follower)
@@ -113,7 +113,7 @@ import Testing
         #expect(group.leaders == [2])
     }
 
-    @Test func `a split vote is tried again with other timeouts`() {
+    @Test func `retries a split vote with new timeouts`() {
         var group = PeerGroup(4, configuration: RaftConfiguration(usesPreVote: false))
         for id in [1, 2] as [RaftID] { group.on(id) { $0.campaign() } }
         group.cut(1, 4)
@@ -128,7 +128,7 @@ import Testing
 
     // MARK: Leases and quorums
 
-    @Test func `a peer that was cut off unseats nobody and keeps its term`() {
+    @Test func `a partitioned peer keeps its term and does not depose the leader`() {
         var group = PeerGroup(3)
         group.elect(1)
         let term = group[1].term
@@ -143,7 +143,7 @@ import Testing
         #expect(group[3].leader == 1)
     }
 
-    @Test func `who hears a leader gives no votes, unless the leader itself hands over`() {
+    @Test func `a follower with a live leader ignores vote requests, except for a transfer`() {
         var group = PeerGroup(3)
         group.elect(1)
         let ask = { (peer: inout Peer, isForced: Bool) in
@@ -175,7 +175,7 @@ import Testing
         #expect(group.sent.last?.kind == .vote)
     }
 
-    @Test func `RFT-1 a leader that hears no quorum gives up within two election timeouts`() {
+    @Test func `RFT-1 a leader without a quorum steps down within two election timeouts`() {
         var group = PeerGroup(5)
         group.elect(1)
         group.tick(4)
@@ -187,7 +187,7 @@ import Testing
         #expect(group.leaders.count == 1)
     }
 
-    @Test func `RFT-1 a leader that hears just a quorum goes on`() {
+    @Test func `RFT-1 a leader with a bare quorum stays leader`() {
         var group = PeerGroup(5)
         group.elect(1)
         group.stop(4)
@@ -197,7 +197,7 @@ import Testing
         #expect(group[1].term == 2)
     }
 
-    @Test func `a leader of an older term hears of the newer one and gives up`() {
+    @Test func `a leader steps down when it learns of a newer term`() {
         var group = PeerGroup(3)
         group.elect(1)
         group.isolate(1)
@@ -212,7 +212,7 @@ import Testing
     }
 
     @Test(arguments: 1...7)
-    func `RFT-22 n peers bear the loss of (n - 1) / 2`(count: Int) throws {
+    func `RFT-22 n peers tolerate (n - 1) / 2 failures`(count: Int) throws {
         var group = PeerGroup(count)
         let bearable = (count - 1) / 2
         for id in group.ids.suffix(bearable) { group.stop(id) }
@@ -243,9 +243,9 @@ import Testing
         #expect(group[2].term == 2)
     }
 
-    // MARK: Handing over
+    // MARK: Leadership transfer
 
-    @Test func `ROL-4 leadership is handed over at once`() throws {
+    @Test func `ROL-4 transfers leadership immediately`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         try group.on(1) { peer throws(RaftRefusal) in try peer.transferLeadership(to: 3) }
@@ -255,7 +255,7 @@ import Testing
         #expect(!group.sent.contains { $0.kind == .requestPreVote && $0.from == 3 })
     }
 
-    @Test func `ROL-4 one that is behind catches up first`() throws {
+    @Test func `ROL-4 a lagging transfer target catches up first`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         group.isolate(3)
@@ -287,7 +287,7 @@ import Testing
         #expect(group.applied(2) == ["b"])
     }
 
-    @Test func `only a leader hands over, and only to a voter`() {
+    @Test func `only a leader can transfer leadership, and only to a voter`() {
         var group = PeerGroup(3)
         group.elect(1)
         #expect(throws: RaftRefusal.notMember) {
@@ -300,7 +300,7 @@ import Testing
 }
 
 extension Peer {
-    /// Lets a tick pass without the campaign that it might begin.
+    /// Advances the election timer by one tick without starting a campaign.
     mutating func electionTickOnly() { core.electionElapsed += 1 }
 }
 

@@ -4,7 +4,7 @@ import Testing
 @testable import RaftCore
 
 @Suite struct EntryLogTests {
-    /// A log and what it should hold, changed together.
+    /// A log and its expected contents, which are mutated together.
     private struct Twins {
         var log = EntryLog()
         var terms: [UInt64] = []
@@ -17,7 +17,7 @@ import Testing
         }
     }
 
-    @Test func `a log is what an array of entries would be`() {
+    @Test func `a log behaves like an array of entries`() {
         var random = SeededGenerator(seed: 5)
         var twins = Twins()
         var term: UInt64 = 1
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func `a copy keeps what it was when the log goes on`() {
+    @Test func `a copy is unaffected by later changes to the log`() {
         var log = EntryLog()
         for index in 1...200 as ClosedRange<UInt64> { log.append(.test(index, 1)) }
         let copy = log
@@ -61,7 +61,11 @@ import Testing
     @Test(arguments: [
         (UInt64(10), UInt64(4), UInt64(5)), (10, 3, 3), (10, 0, 0), (4, 4, 4), (99, 9, 10),
     ])
-    func `the last place that may agree`(index: UInt64, term: UInt64, found: UInt64) {
+    func `finds the last position that can match a given index and term`(
+        index: UInt64,
+        term: UInt64,
+        found: UInt64
+    ) {
         var log = EntryLog()
         for (offset, term) in [1, 1, 1, 4, 4, 5, 5, 6, 6, 6].enumerated() {
             log.append(.test(UInt64(offset) + 1, UInt64(term)))

@@ -4,7 +4,7 @@ import Testing
 @testable import RaftCore
 
 @Suite struct MembershipTests {
-    @Test func `TOK-6 a peer that is added catches up and votes`() throws {
+    @Test func `TOK-6 an added peer catches up and votes`() throws {
         var group = PeerGroup(1)
         group.elect(1)
         try group.propose("a", 1)
@@ -20,7 +20,7 @@ import Testing
         #expect(group.applied(1) == ["a", "b"])
     }
 
-    @Test func `a change takes effect when it is committed, one at a time`() throws {
+    @Test func `membership changes take effect on commit, one at a time`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         try group.change(.add(4), 1)
@@ -37,7 +37,7 @@ import Testing
         #expect(group[4].membership.removed == [2])
     }
 
-    @Test func `ROL-8 an id that was removed is never taken again`() throws {
+    @Test func `ROL-8 a removed ID is never reused`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         try group.change(.remove(3), 1)
@@ -51,7 +51,7 @@ import Testing
         #expect(throws: RaftRefusal.lastVoter) { try group.change(.remove(1), 1) }
     }
 
-    @Test func `ROL-1 a peer that is removed hears of it and stands for election no more`() throws {
+    @Test func `ROL-1 a removed peer learns of its removal and stops campaigning`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         try group.change(.remove(3), 1)
@@ -64,7 +64,7 @@ import Testing
         #expect(!group.sent.suffix(20).contains { $0.to == 3 })
     }
 
-    @Test func `a leader that removes itself leads until that is committed`() throws {
+    @Test func `a leader that removes itself leads until the removal is committed`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         try group.propose("a", 1)
@@ -79,7 +79,7 @@ import Testing
         #expect(group.leaders != [1])
     }
 
-    @Test func `of two, the one that is left leads, though it never heard that the leader is gone`()
+    @Test func `the remaining peer of two leads without being notified of the leader's removal`()
         throws
     {
         var group = PeerGroup(2)
@@ -87,7 +87,7 @@ import Testing
         try group.change(.remove(1), 1)
         for message in group.network where message.to == 2 { group.arrive(message) }
         group.network.removeAll { $0.to == 2 }
-        // The leader says good-bye, which is lost.
+        // The leader's final message is lost.
         group.deliver { $0.to == 1 }
         #expect(group[1].membership.voters == [2])
         #expect(group[2].membership.voters == [1, 2])
@@ -96,7 +96,9 @@ import Testing
         #expect(group[2].membership.voters == [2])
     }
 
-    @Test func `a new leader proposes no change while there may be one in its log`() throws {
+    @Test func `a new leader rejects membership changes while its log may hold a pending change`()
+        throws
+    {
         var group = PeerGroup(5)
         group.elect(1)
         group.isLost = { $0.to != 2 && $0.kind == .append }
@@ -117,7 +119,7 @@ import Testing
         try group.change(.remove(1), 2)
     }
 
-    @Test func `a change that was cut off takes no effect`() throws {
+    @Test func `a truncated membership change has no effect`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         group.isolate(1)
@@ -131,7 +133,7 @@ import Testing
         #expect(group[1].lastPosition == group[leader].lastPosition)
     }
 
-    @Test func `RFT-22 removing a dead peer of three leaves a group of two that works`() throws {
+    @Test func `RFT-22 removing a dead peer from three leaves a working group of two`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         group.stop(3)
@@ -146,7 +148,7 @@ import Testing
         #expect(group.leaders.isEmpty)
     }
 
-    @Test func `handing over to a peer that is removed meanwhile is given up`() throws {
+    @Test func `cancels a leadership transfer when its target is removed`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         group.isolate(3)
@@ -157,7 +159,9 @@ import Testing
         try group.propose("a", 1)
     }
 
-    @Test func `RFT-7 a forced new group keeps what is committed and drops the others`() throws {
+    @Test func `RFT-7 a forced new group keeps committed entries and drops the other members`()
+        throws
+    {
         var group = PeerGroup(3)
         group.elect(1)
         try group.propose("a", 1)

@@ -7,7 +7,7 @@ extension RaftID: ExpressibleByIntegerLiteral {
     package init(integerLiteral value: UInt64) { self.init(value) }
 }
 
-/// A few peers, their disks and a network that the test rules.
+/// A few peers with their disks, on a network that the test controls.
 struct PeerGroup {
     struct Machine {
         var peer: Peer
@@ -21,13 +21,13 @@ struct PeerGroup {
 
     private(set) var ids: [RaftID] = []
     private(set) var machines: [Machine] = []
-    /// What was sent and did not arrive yet.
+    /// Messages that were sent but not yet delivered.
     var network: [Peer.Message] = []
-    /// Everything that was ever sent.
+    /// Every message sent so far.
     private(set) var sent: [Peer.Message] = []
-    /// Links that lose everything; from, to.
+    /// Links that drop all messages, as `[from, to]`.
     var cuts: Set<[RaftID]> = []
-    /// Whether a message gets lost.
+    /// Returns whether to drop a message.
     var isLost: (Peer.Message) -> Bool = { _ in false }
     let configuration: RaftConfiguration
 
@@ -37,7 +37,7 @@ struct PeerGroup {
         for id in voters { add(id, voters: voters) }
     }
 
-    /// Machines that were stopped with these logs: the term of each entry.
+    /// Creates machines that restart from the given logs, each a list of entry terms.
     init(
         logs: [[UInt64]],
         terms: [UInt64],
@@ -53,7 +53,9 @@ struct PeerGroup {
         }
     }
 
-    /// Puts a new machine up; without voters it waits to be added.
+    /// Starts a new machine.
+    ///
+    /// Without voters, the machine waits to be added to the group.
     mutating func add(_ id: RaftID, voters: [RaftID] = []) {
         ids.append(id)
         machines.append(
@@ -80,10 +82,12 @@ struct PeerGroup {
     func disk(_ id: RaftID) -> Peer.Disk { machines[place(id)].disk }
     func isUp(_ id: RaftID) -> Bool { machines[place(id)].isUp }
 
-    /// All that lead and are up.
+    /// The running peers that consider themselves leader.
     var leaders: [RaftID] { ids.filter { isUp($0) && self[$0].isLeader } }
 
-    /// Calls a peer and carries out what it wants done; its messages wait in the network.
+    /// Calls a peer and processes its Readies.
+    ///
+    /// Its messages are queued in the network.
     @discardableResult
     mutating func on<Result, Failure>(
         _ id: RaftID,
@@ -106,7 +110,7 @@ struct PeerGroup {
         }
     }
 
-    /// Delivers until nothing is on its way.
+    /// Delivers messages until the network is empty.
     mutating func deliver() {
         while !network.isEmpty {
             let batch = network
@@ -115,7 +119,7 @@ struct PeerGroup {
         }
     }
 
-    /// Delivers, as long as there are any, only messages that are chosen; the others get lost.
+    /// Delivers the chosen messages until the network is empty, and drops the others.
     mutating func deliver(only isChosen: (Peer.Message) -> Bool) {
         while !network.isEmpty {
             let batch = network.filter(isChosen)
@@ -124,7 +128,7 @@ struct PeerGroup {
         }
     }
 
-    /// Lets one message arrive, unless it is lost.
+    /// Delivers one message, unless the network drops it.
     mutating func arrive(_ message: Peer.Message) {
         guard ids.contains(message.to), isUp(message.to),
             !cuts.contains([message.from, message.to]),
@@ -133,7 +137,7 @@ struct PeerGroup {
         on(message.to) { $0.step(message) }
     }
 
-    /// Ticks everybody and delivers, that many times.
+    /// Ticks all peers and delivers their messages, `count` times.
     mutating func tick(_ count: Int = 1) {
         for _ in 0..<count {
             for id in ids where isUp(id) { on(id) { $0.tick() } }
@@ -154,7 +158,7 @@ struct PeerGroup {
     mutating func isolate(_ id: RaftID) { for other in ids where other != id { cut(id, other) } }
     mutating func heal() { cuts = [] }
 
-    /// Stops a machine as a power cut does.
+    /// Stops a machine as if it lost power.
     mutating func stop(_ id: RaftID) { machines[place(id)].isUp = false }
 
     /// Starts a machine from its disk.
@@ -163,7 +167,7 @@ struct PeerGroup {
         work(id)
     }
 
-    /// Lets a machine take a snapshot.
+    /// Makes a machine take a snapshot.
     @discardableResult
     mutating func compact(_ id: RaftID, keeping kept: Int = 0) -> Peer.Snapshot? {
         let state = machines[place(id)].applied
@@ -207,7 +211,9 @@ extension PeerGroup.Machine {
 }
 
 extension Peer.Disk {
-    /// A disk with entries of these terms, each of which carries its place as text.
+    /// Returns a disk with entries of the given terms.
+    ///
+    /// Each payload is the entry's position as text.
     static func test(
         voters: [RaftID],
         entries terms: [UInt64],
@@ -238,12 +244,12 @@ extension RawEntry {
 }
 
 extension Peer {
-    /// The terms of all entries of the log.
+    /// The terms of all log entries.
     var logTerms: [UInt64] {
         (basePosition.index..<lastPosition.index).compactMap { entry(at: $0 + 1)?.term }
     }
 
-    /// Lets a message arrive that is made up.
+    /// Delivers a fabricated message to the peer.
     mutating func hear(
         _ kind: RaftMessageKind,
         from: RaftID,

@@ -4,7 +4,7 @@ import Testing
 @testable import RaftCore
 
 @Suite struct ReadTests {
-    @Test func `a read is answered once a quorum confirms the leader`() throws {
+    @Test func `serves a read after a quorum confirms the leader`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         try group.propose("a", 1)
@@ -15,7 +15,7 @@ import Testing
         #expect(group.reads(1) == [RaftRead(token: 7, index: group[1].commitIndex)])
     }
 
-    @Test func `a follower's read is answered through the leader, after it has applied as much`()
+    @Test func `a follower serves a read after it has applied the leader's read index`()
         throws
     {
         var group = PeerGroup(3)
@@ -33,7 +33,7 @@ import Testing
         #expect(group.reads(3) == [RaftRead(token: 8, index: group[1].commitIndex)])
     }
 
-    @Test func `a leader that was replaced unheard answers no read, and says so when it learns`()
+    @Test func `a deposed leader serves no reads and fails them when it steps down`()
         throws
     {
         var group = PeerGroup(3)
@@ -46,7 +46,7 @@ import Testing
         #expect(group.reads(1) == [RaftRead(token: 9, index: nil)])
     }
 
-    @Test func `RFT-4 a new leader answers reads only after it has committed in its own term`()
+    @Test func `RFT-4 a new leader serves reads only after it has committed in its own term`()
         throws
     {
         var group = PeerGroup(3)
@@ -59,7 +59,8 @@ import Testing
         #expect(group.reads(1) == [RaftRead(token: 1, index: group[1].commitIndex)])
     }
 
-    @Test func `a sole voter answers at once, one without a leader not at all`() throws {
+    @Test func `a sole voter serves reads immediately, and a leaderless peer rejects them`() throws
+    {
         var group = PeerGroup(1)
         #expect(throws: RaftRefusal.notLeader(leader: nil)) { try group.read(1, 1) }
         group.elect(1)

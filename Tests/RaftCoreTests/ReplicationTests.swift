@@ -4,7 +4,7 @@ import Testing
 @testable import RaftCore
 
 @Suite struct ReplicationTests {
-    @Test func `RFT-3 a proposal reaches all by way of the leader only`() throws {
+    @Test func `RFT-3 only the leader accepts proposals and replicates them to all peers`() throws {
         var group = PeerGroup(3)
         group.elect(2)
         try group.propose("a", 2)
@@ -24,7 +24,7 @@ import Testing
         #expect(group[1].entry(at: group[1].commitIndex)?.term == group[1].term)
     }
 
-    @Test func `nothing is committed before a quorum has it on disk`() throws {
+    @Test func `commits an entry only after a quorum has persisted it`() throws {
         var group = PeerGroup(5)
         group.elect(1)
         let before = group[1].commitIndex
@@ -35,8 +35,9 @@ import Testing
         #expect(group[1].commitIndex == before + 1)
     }
 
-    /// The paper's figure 7: a leader of term 8, and logs that lack entries or have some of others.
-    @Test func `Log matching: the logs of figure 7 become the leader's`() {
+    /// Figure 7 of the Raft paper: a leader of term 8, and logs with missing or conflicting
+    /// entries.
+    @Test func `Log matching: the logs of figure 7 converge to the leader's log`() {
         var group = PeerGroup(
             logs: [
                 [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
@@ -61,8 +62,10 @@ import Testing
         #expect(group.applied(1).first == "1.1" && group.applied(1).last == "10.6")
     }
 
-    /// The paper's figure 8, from (c): S1 leads in term 4 and has told S2 of its first entry there,
-    /// and S3 just of the older entry at index 2.
+    /// Figure 8 of the Raft paper, from step (c).
+    ///
+    /// S1 leads in term 4 and has replicated its first entry of that term to S2. S3 has only
+    /// received the older entry at index 2.
     private static func figure8(flaws: RaftFlaw = []) -> PeerGroup {
         var group = PeerGroup(
             logs: [[1, 2], [1, 2], [1], [1], [1, 3]],
@@ -77,7 +80,7 @@ import Testing
             guard Set([message.from, message.to]) == [1, 3] else {
                 return Set([message.from, message.to]) == [1, 2]
             }
-            // S3 refuses it at first, takes index 2, and is not offered it again.
+            // S3 rejects the term 4 entry at first, accepts index 2, and never receives a retry.
             if message.entries.contains(where: { $0.term == 4 }) { offers += 1 }
             return message.entries.isEmpty || message.entries[0].term != 4 || offers == 1
         }
@@ -85,14 +88,14 @@ import Testing
     }
 
     @Test
-    func `figure 8: an older term's entry on a quorum is not committed by that, and may be lost`() {
+    func `figure 8: a quorum does not commit an older term's entry, which can still be lost`() {
         var group = Self.figure8()
         #expect(group[1].isLeader && group[1].term == 4)
         #expect(group[2].logTerms == [1, 2, 4])
         #expect(group[3].logTerms == [1, 2])
         #expect(group[1].follower(3)?.match == 2)
         #expect(group[1].commitIndex == 0)
-        // (d): S5 is elected by S3 and S4, and its entry takes the place.
+        // (d): S3 and S4 elect S5, whose entry overwrites index 2.
         group.stop(1)
         group.stop(2)
         group.tick(60)
@@ -102,12 +105,14 @@ import Testing
         #expect([2, 3, 4].allSatisfy { group[$0].logTerms.prefix(2) == [1, 3] })
     }
 
-    @Test func `figure 8: with an entry of its own term on a quorum, both stay`() throws {
+    @Test func `figure 8: both entries survive once a quorum has an entry of the leader's term`()
+        throws
+    {
         var group = Self.figure8()
         group.on(1) { $0.tick() }
         group.deliver { Set([$0.from, $0.to]) == [1, 3] || Set([$0.from, $0.to]) == [1, 2] }
         #expect(group[1].commitIndex == 3)
-        // (e): S5 cannot be elected any more.
+        // (e): S5 can no longer be elected.
         group.stop(1)
         group.tick(60)
         let leader = try #require(group.leaders.first)
@@ -115,11 +120,11 @@ import Testing
         #expect(group[5].logTerms.prefix(3) == [1, 2, 4])
     }
 
-    @Test func `figure 8: a leader that counted older terms would have committed it`() {
+    @Test func `figure 8: a flawed leader that counts older terms commits the entry`() {
         #expect(Self.figure8(flaws: .commitsOlderTerms)[1].commitIndex == 2)
     }
 
-    @Test func `Leader append-only: a leader takes no entries from others`() throws {
+    @Test func `Leader append-only: a leader accepts no entries from other peers`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         let before = group[1].logTerms
@@ -133,7 +138,7 @@ import Testing
         #expect(group[1].logTerms == before)
     }
 
-    @Test func `State machine safety: a late message undoes nothing`() throws {
+    @Test func `State machine safety: a delayed message does not revert the log`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         try group.propose("a", 1)
@@ -147,7 +152,7 @@ import Testing
         #expect(group.ids.map(group.applied) == [["a", "b"], ["a", "b"], ["a", "b"]])
     }
 
-    @Test func `a lost message is sent again`() throws {
+    @Test func `resends a lost message`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         group.isLost = { $0.kind == .append }
@@ -175,7 +180,7 @@ import Testing
         #expect(group[3].commitIndex == 3)
     }
 
-    @Test func `a refusal goes back by a whole term`() {
+    @Test func `a rejected append backtracks by a whole term`() {
         let long = [UInt64](repeating: 1, count: 3) + [UInt64](repeating: 2, count: 40)
         var group = PeerGroup(
             logs: [[1, 1, 1] + [UInt64](repeating: 3, count: 40), [1, 1, 1], long],
@@ -188,7 +193,7 @@ import Testing
         #expect(refusals <= 2)
     }
 
-    @Test func `RFT-2 no more entries are on their way than allowed, and no more in one message`()
+    @Test func `RFT-2 limits the entries in flight and the entries per message`()
         throws
     {
         let configuration = RaftConfiguration(entriesPerMessage: 2, entriesInFlight: 5)
@@ -203,7 +208,7 @@ import Testing
         #expect(group.applied(2).count == 20)
     }
 
-    @Test func `one that is unreachable gets one message at a time`() throws {
+    @Test func `sends one message at a time to an unreachable follower`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         #expect(group[1].follower(2)?.isReplicating == true)
@@ -217,7 +222,7 @@ import Testing
     }
 
     @Test
-    func `a crash before the write loses what was not written, and nothing that was promised`()
+    func `a crash before a write loses only entries that were never acknowledged`()
         throws
     {
         var group = PeerGroup(3)
@@ -229,7 +234,7 @@ import Testing
         let lost = peer.takeReady()
         #expect(lost.entries.count == 1)
         #expect(lost.messages.contains { $0.kind == .appendResponse })
-        // The machine stops here: neither entry nor answer ever were.
+        // The machine crashes here, so the entry is never written and the response never sent.
         peer = Peer(id: 2, restoring: disk, random: SeededGenerator(seed: 1))
         #expect(peer.lastPosition.index == lost.entries[0].index - 1)
         #expect(peer.term == group[1].term)

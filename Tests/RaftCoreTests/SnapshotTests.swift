@@ -4,7 +4,7 @@ import Testing
 @testable import RaftCore
 
 @Suite struct SnapshotTests {
-    /// A leader that took a snapshot while 3 was away.
+    /// Returns a group whose leader took a snapshot while peer 3 was isolated.
     private static func groupWithOneBehind(keeping kept: Int = 0) throws -> PeerGroup {
         var group = PeerGroup(3)
         group.elect(1)
@@ -16,7 +16,8 @@ import Testing
         return group
     }
 
-    @Test func `one that needs what is compacted gets the snapshot and goes on from there`() throws
+    @Test func `a follower that needs compacted entries gets the snapshot and continues from it`()
+        throws
     {
         var group = try Self.groupWithOneBehind()
         #expect(group[1].basePosition == group[1].lastPosition)
@@ -30,7 +31,7 @@ import Testing
         #expect(group[1].follower(3)?.isReplicating == true)
     }
 
-    @Test func `RFT-1 with enough entries kept no snapshot is sent`() throws {
+    @Test func `RFT-1 sends no snapshot if enough entries are retained`() throws {
         var group = try Self.groupWithOneBehind(keeping: 500)
         group.heal()
         group.tick(3)
@@ -38,7 +39,7 @@ import Testing
         #expect(!group.sent.contains { $0.kind == .installSnapshot })
     }
 
-    @Test func `a snapshot that was lost is sent again, reported or not`() throws {
+    @Test func `resends a lost snapshot whether or not the loss is reported`() throws {
         var group = try Self.groupWithOneBehind()
         group.heal()
         group.isLost = { $0.kind == .installSnapshot }
@@ -53,7 +54,7 @@ import Testing
         #expect(group.applied(3) == group.applied(1))
     }
 
-    @Test func `a snapshot of what is there already changes nothing`() throws {
+    @Test func `ignores a snapshot that the log already covers`() throws {
         var group = try Self.groupWithOneBehind(keeping: 500)
         group.heal()
         group.tick(3)
@@ -67,7 +68,7 @@ import Testing
         #expect(group.sent.last?.index == group[3].commitIndex)
     }
 
-    @Test func `a snapshot carries the members`() throws {
+    @Test func `a snapshot includes the membership`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         try group.change(.remove(3), 1)
@@ -81,7 +82,7 @@ import Testing
         #expect(group[4].membership.removed == [3])
     }
 
-    @Test func `ROL-8 removed ids are remembered across snapshot and restart`() throws {
+    @Test func `ROL-8 removed IDs persist across a snapshot and a restart`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         try group.change(.remove(3), 1)
@@ -93,7 +94,7 @@ import Testing
         #expect(group[1].membership.voters == [1, 2])
     }
 
-    @Test func `nothing is compacted twice, or before it is applied`() throws {
+    @Test func `does not compact entries twice or before they are applied`() throws {
         var group = PeerGroup(1)
         group.elect(1)
         #expect(group.compact(1) != nil)
@@ -107,8 +108,7 @@ import Testing
 
     // MARK: Restart
 
-    @Test func `a restarted peer applies what it knew to be committed, after its snapshot`() throws
-    {
+    @Test func `a restarted peer applies the committed entries that follow its snapshot`() throws {
         var group = PeerGroup(3)
         group.elect(1)
         for text in ["a", "b"] { try group.propose(text, 1) }
@@ -125,7 +125,7 @@ import Testing
         #expect(group[2].membership.voters == [1, 2, 3])
     }
 
-    @Test func `a peer read back from its saved form goes on as the same`() throws {
+    @Test func `a peer behaves identically after encoding and decoding`() throws {
         var group = try Self.groupWithOneBehind(keeping: 3)
         group.heal()
         try group.on(1) { peer throws(RaftRefusal) in try peer.readIndex(token: 4) }

@@ -4,9 +4,11 @@ import Testing
 @testable import RaftCore
 
 @Suite struct TimeTests {
-    /// Two groups with the same fate, one of which skips the ticks that do nothing.
+    /// Runs two groups through the same events.
+    ///
+    /// One group skips the idle ticks.
     @Test(arguments: 0..<20 as Range<UInt64>)
-    func `skipping idle ticks is the same as ticking`(seed: UInt64) throws {
+    func `skipping idle ticks is equivalent to ticking`(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var patient = PeerGroup(3)
         var hasty = PeerGroup(3)
@@ -29,7 +31,7 @@ import Testing
         }
     }
 
-    @Test func `the next tick that works is foretold`() {
+    @Test func `predicts the next tick that does work`() {
         var group = PeerGroup(3)
         let due = group[2].ticksUntilWork ?? 0
         #expect((10...19).contains(due))
@@ -42,7 +44,7 @@ import Testing
         #expect(group[2].ticksUntilWork == 1)
     }
 
-    @Test func `a sole leader lets a year pass in no time`() {
+    @Test func `a sole leader skips a year of ticks instantly`() {
         var group = PeerGroup(1)
         group.elect(1)
         group.on(1) { $0.advance(ticks: 31_536_000) }
@@ -51,7 +53,7 @@ import Testing
         #expect(!group[1].hasReady)
     }
 
-    @Test func `who votes nowhere needs no ticks`() {
+    @Test func `a peer that is not a voter needs no ticks`() {
         var peer = Peer(id: 1, voters: [], random: SeededGenerator(seed: 1))
         #expect(!peer.needsTicks)
         for _ in 0..<50 { peer.tick() }

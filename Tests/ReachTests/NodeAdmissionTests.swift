@@ -10,7 +10,7 @@ import Testing
 struct NodeAdmissionTests {
     private let creation = EngineRequest(.post, "/volumes/create", body: ["Name": "data"])
 
-    @Test func `read-only mode covers the engines of all nodes`() async throws {
+    @Test func `read-only mode applies to the engines of all nodes`() async throws {
         try await Cluster.with { cluster in
             let attached = try await EngineSession.attach(
                 to: try await cluster.simulated.target(of: "node1")
@@ -30,7 +30,7 @@ struct NodeAdmissionTests {
         }
     }
 
-    @Test func `an open link does not write to a different node`() async throws {
+    @Test func `an open connection does not write to a different node`() async throws {
         try await Cluster.with { cluster in
             let nodes = await cluster.session.snapshot().store.nodes
             let link = try await cluster.engines.engine(of: nodes[0].id)

@@ -13,7 +13,7 @@ import Testing
 @testable import Reach
 
 @Suite struct NodeEnginesTests {
-    @Test func `each simulated node is reached as a real one is`() async throws {
+    @Test func `connects to each simulated node as it does to a real node`() async throws {
         try await withCluster { session, engines in
             for node in await session.snapshot().store.nodes {
                 let engine = try await engines.engine(of: node.id)
@@ -25,7 +25,7 @@ import Testing
         }
     }
 
-    @Test func `a node that nobody knows is named`() async throws {
+    @Test func `reports an unknown node as not found`() async throws {
         try await withCluster { _, engines in
             let error = await #expect(throws: EngineError.self) {
                 _ = try await engines.engine(of: try #require(NodeID("dxejbanocfdxxti1h3x074rt8")))
@@ -35,7 +35,9 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `a simulated node that is off is told without a socket`(wasReached: Bool) async throws {
+    func `reports a powered-off simulated node without mentioning a socket`(wasReached: Bool)
+        async throws
+    {
         try await withCluster { session, engines in
             let node = try #require(await session.snapshot().store.nodes.last)
             if wasReached { _ = try await engines.engine(of: node.id) }

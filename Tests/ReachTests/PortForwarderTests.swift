@@ -9,11 +9,11 @@ import Testing
 
 @testable import Reach
 
-/// Ports of simulated containers, opened on this machine's loopback and asked for pages.
+/// Forwards ports of simulated containers to the local loopback interface and requests pages.
 @Suite struct PortForwarderTests {
     private let cluster = TestCluster()
 
-    /// Opens a port for as long as the body goes on.
+    /// Forwards a port while the body runs.
     private func withPort(
         _ port: Int,
         of task: TaskID,
@@ -37,7 +37,7 @@ import Testing
         await TestClient.exchange("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n", with: port)
     }
 
-    @Test func `a page of a replica comes from that replica, for many at once`() async throws {
+    @Test func `forwards concurrent requests to the chosen replica`() async throws {
         try await cluster.run { session, engines in
             let tasks = try await cluster.start("web", image: "nginx", replicas: 2, in: session)
             try await withPort(80, of: tasks[1].id, engines) { port in
@@ -55,7 +55,7 @@ import Testing
         }
     }
 
-    @Test func `a service that is published is reached inside as well`() async throws {
+    @Test func `forwards the container port of a service that also publishes it`() async throws {
         try await cluster.run { session, engines in
             var spec = ServiceSpec(
                 name: "open",
@@ -74,7 +74,7 @@ import Testing
         }
     }
 
-    @Test func `a port on which nobody listens answers so`() async throws {
+    @Test func `responds with 502 if no process listens on the port`() async throws {
         try await cluster.run { session, engines in
             let tasks = try await cluster.start("web", image: "nginx", replicas: 1, in: session)
             try await withPort(81, of: tasks[0].id, engines) { port in
@@ -83,7 +83,7 @@ import Testing
         }
     }
 
-    @Test func `a port that nobody has used for a while still leads there`() async throws {
+    @Test func `a forwarded port still works after an idle period`() async throws {
         try await cluster.run { session, _ in
             let tasks = try await cluster.start("web", image: "nginx", replicas: 1, in: session)
             var limits = NodeEngines.Limits()
@@ -98,7 +98,7 @@ import Testing
         }
     }
 
-    @Test func `two forwards of one port find places of their own`() async throws {
+    @Test func `two forwards of the same port get different local ports`() async throws {
         try await cluster.run { session, engines in
             let tasks = try await cluster.start("web", image: "nginx", replicas: 2, in: session)
             try await withPort(80, of: tasks[0].id, engines) { first in
@@ -111,7 +111,7 @@ import Testing
         }
     }
 
-    @Test func `what is left of a task that failed is read from its node`() async throws {
+    @Test func `reads the container state and log of a failed task from its node`() async throws {
         try await cluster.run { session, engines in
             let task = try await cluster.fail("crash", with: "echo last words; exit 3", in: session)
             let postMortem = await engines.postMortem(of: task.id)

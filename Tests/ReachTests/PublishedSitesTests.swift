@@ -7,12 +7,12 @@ import Testing
 
 @testable import Reach
 
-/// Published ports of simulated services, opened on this machine and asked for pages.
+/// Opens the published ports of simulated services locally and requests pages.
 @Suite(.timeLimit(.minutes(2))) struct PublishedSitesTests {
     private let cluster = TestCluster()
     private static let request = "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"
 
-    /// A service whose port 80 is published, with all its tasks running.
+    /// Creates a service that publishes port 80 and waits until all its tasks run.
     private func publish(
         _ port: UInt32,
         mode: PortConfig.PublishMode = .ingress,
@@ -29,7 +29,7 @@ import Testing
         await session.host.skip(.seconds(30))
     }
 
-    /// Asks as often as that once the port is open; gives the replicas that answered.
+    /// Sends `count` requests once the port is open, and returns the replicas that responded.
     private func replicas(
         _ count: Int,
         at port: UInt32,
@@ -50,7 +50,9 @@ import Testing
         return names
     }
 
-    @Test func `replicas take turns as in the routing mesh, and requests count`() async throws {
+    @Test func `balances counted requests round-robin across replicas like the routing mesh`()
+        async throws
+    {
         try await cluster.run { session, engines in
             try await publish(23_081, in: session)
             let names = try await replicas(6, at: 23_081, of: engines.sites)
@@ -58,7 +60,7 @@ import Testing
         }
     }
 
-    @Test func `a node's own port leads to the tasks of each node`() async throws {
+    @Test func `a host-mode port reaches the tasks of every node`() async throws {
         try await cluster.run { session, engines in
             try await publish(23_082, mode: .host, in: session)
             let names = try await replicas(3, at: 23_082, of: engines.sites)
@@ -66,7 +68,9 @@ import Testing
         }
     }
 
-    @Test func `a port that is open already is told at once, and says who came`() async throws {
+    @Test func `immediately reports a port that is already open, with its connection count`()
+        async throws
+    {
         try await cluster.run { session, engines in
             try await publish(23_083, in: session)
             _ = try await replicas(1, at: 23_083, of: engines.sites)
@@ -84,7 +88,7 @@ import Testing
         }
     }
 
-    @Test func `ports of root's answer at others, each at its own`() {
+    @Test func `maps each privileged port to a distinct unprivileged port`() {
         let published: Set<UInt32> = [80, 443, 8_080]
         let sites = published.map { PublishedSite($0, among: published, lowest: 1_024).local }
         #expect(Set(sites) == [18_080, 8_443, 8_080])

@@ -13,11 +13,11 @@ import Testing
 
 @testable import Reach
 
-/// Images, volumes and disks of nodes, asked of simulated machines as of real ones.
+/// Queries images, volumes and disks of simulated nodes in the same way as real nodes.
 @Suite struct StorageTests {
-    // MARK: - What engines say
+    // MARK: - Engine responses
 
-    @Test func `an engine's usage is read with what images share`() throws {
+    @Test func `parses an engine's disk usage, including shared image sizes`() throws {
         let usage = try JSONValue(
             bytes: Array(
                 """
@@ -41,7 +41,7 @@ import Testing
         #expect(container.volumes == ["data"])
     }
 
-    @Test func `since 1.52 an engine lists what there is below each kind's summary`() throws {
+    @Test func `parses the API 1.52 format, which lists items under each type's summary`() throws {
         let usage = try JSONValue(
             bytes: Array(
                 """
@@ -56,7 +56,7 @@ import Testing
         #expect(holdings.images.map(\.size) == [500] && holdings.containers.map(\.size) == [7])
     }
 
-    @Test func `sizes that no machine has are no trap for sums`() throws {
+    @Test func `extreme sizes do not overflow sums`() throws {
         let huge = JSONValue(Int64.max)
         let entry: JSONValue = ["Size": huge, "SizeRw": huge]
         let entries: JSONValue = [entry, entry, ["Size": JSONValue(Int64.min)]]
@@ -78,7 +78,7 @@ import Testing
         #expect(layers.sum.total < .max / 100)
     }
 
-    @Test func `a file system without an end tells nothing`() {
+    @Test func `reports no disk space for a file system of unbounded size`() {
         var disk = statvfs()
         (disk.f_frsize, disk.f_blocks, disk.f_bavail) = (4_096, 100, 10)
         #expect(DiskSpace(disk) == DiskSpace(total: 409_600, free: 40_960))
@@ -97,11 +97,11 @@ import Testing
             ("sh: df: not found\n", nil), ("overlay x y z 40% /", nil), ("", nil),
         ] as [(String, Int?)]
     )
-    func `df tells how much is free`(output: String, free: Int?) {
+    func `parses the free space from df output`(output: String, free: Int?) {
         #expect(DiskSpace(df: output)?.free == free.map { Int64($0) })
     }
 
-    @Test func `storage drivers that tell of their space are understood`() {
+    @Test func `parses the disk space that storage drivers report`() {
         let mapper: JSONValue = [
             ["Data Space Total", "107.4 GB"], ["Data Space Available", "96.2 GB"],
         ]
@@ -114,7 +114,7 @@ import Testing
         #expect(DiskSpace(driverStatus: [["Backing Filesystem", "extfs"]]) == nil)
     }
 
-    @Test func `bytes of layers add up as they come`() {
+    @Test func `sums the download progress of layers`() {
         var layers = PulledLayers()
         func news(_ id: String, _ status: String, _ done: Int = 0, _ total: Int = 0) -> JSONValue {
             [
@@ -133,7 +133,7 @@ import Testing
 
     // MARK: - Simulated machines
 
-    @Test func `each node tells its images, its volumes and its disk`() async throws {
+    @Test func `each node reports its images, volumes and disk space`() async throws {
         try await withCluster { session, engines in
             let nodes = await session.snapshot().store.nodes.map(\.id)
             _ = try await session.perform(
@@ -151,7 +151,7 @@ import Testing
         }
     }
 
-    @Test func `nodes pull an image once, and tell how far they are`() async throws {
+    @Test func `nodes pull an image once and report their progress`() async throws {
         try await withCluster { session, engines in
             let store = await session.snapshot().store
             let order = try PullOrder("acme/shop:7", parallelism: 2, in: store)
@@ -167,7 +167,7 @@ import Testing
         }
     }
 
-    @Test func `only nodes that may run the service pull its image`() async throws {
+    @Test func `only nodes that are eligible for the service pull its image`() async throws {
         try await withCluster { session, engines in
             var spec = ServiceSpec(name: "web", mode: .replicated(replicas: 1))
             spec.task.container.image = "nginx:1.27"
@@ -181,7 +181,7 @@ import Testing
         }
     }
 
-    @Test func `where no engine can be reached, a task has the node pull`() async throws {
+    @Test func `pulls through a task when the node's engine is unreachable`() async throws {
         try await withCluster(preloaded: false) { session, _ in
             let node = try #require(await session.snapshot().store.nodes.last?.id)
             try await TaskPull(session: session).pull("nginx:1.27", on: node)
@@ -195,7 +195,7 @@ import Testing
         }
     }
 
-    @Test func `a prune leaves what runs and what a rollback needs`() async throws {
+    @Test func `a prune keeps images that are in use or needed for a rollback`() async throws {
         try await withCluster { session, engines in
             var spec = ServiceSpec(name: "web", mode: .global)
             spec.task.container.image = "acme/web:1"
@@ -227,7 +227,7 @@ import Testing
         }
     }
 
-    @Test func `a volume stays that a service mounts after a rollback`() async throws {
+    @Test func `a prune keeps a volume that a service would mount after a rollback`() async throws {
         try await withCluster { session, _ in
             var spec = ServiceSpec(name: "web", mode: .replicated(replicas: 0))
             spec.task.container.image = "nginx:1.27"
@@ -246,7 +246,7 @@ import Testing
         }
     }
 
-    // MARK: - Help
+    // MARK: - Helpers
 
     private func holdings(
         of nodes: [NodeID],

@@ -1,9 +1,9 @@
 import Glibc
 import ProgramKit
 
-/// A plain connection to a port of this machine.
+/// A plain TCP client for a local port.
 enum TestClient {
-    /// Sends a text, says that nothing more comes, and reads until the other side has said all.
+    /// Sends text, closes the write side, and reads until the peer closes the connection.
     static func exchange(_ text: String, with port: Int) async -> String {
         let answer = try? await OwnThread.run { () throws(ProgramFault) -> [UInt8] in
             let socket = Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)

@@ -9,9 +9,9 @@ import Testing
 
 @testable import Reach
 
-/// A small simulated swarm with services, and the engines of its machines.
+/// A small simulated cluster with services and its nodes' engines.
 struct TestCluster {
-    /// Three machines, and their engines; both are gone afterwards.
+    /// Runs the body with three nodes and their engines, and closes both afterward.
     func run(_ body: (HostSession, NodeEngines) async throws -> Void) async throws {
         var configuration = HostConfiguration(
             storage: .memory,
@@ -33,7 +33,7 @@ struct TestCluster {
         await session.close()
     }
 
-    /// Makes a service and waits until all its tasks run.
+    /// Creates a service and waits until all its tasks run.
     func start(
         _ name: String,
         image: String,
@@ -54,7 +54,7 @@ struct TestCluster {
         return tasks
     }
 
-    /// Makes a service whose command fails, and gives the first task that did.
+    /// Creates a service whose command fails, and returns the first failed task.
     func fail(
         _ name: String,
         with script: String,
@@ -62,7 +62,7 @@ struct TestCluster {
     ) async throws -> SwarmTask {
         var container = ContainerSpec(image: "alpine")
         container.args = ["sh", "-c", script]
-        // Its history is to keep it, however long it takes to be asked for.
+        // Disable restarts, so that the task stays in the history however late it is queried.
         var task = TaskSpec(container: container)
         task.restart = RestartPolicy(condition: .none)
         let spec = ServiceSpec(

@@ -12,7 +12,7 @@ import Testing
 
 @Suite struct UsageSamplerTests {
     @Test(.timeLimit(.minutes(1)))
-    func `every running task of simulated nodes is heard of, twice, and its use follows`()
+    func `samples every running task of simulated nodes twice and derives its usage`()
         async throws
     {
         let host = try await ClusterHost.open(.test)
@@ -42,7 +42,7 @@ import Testing
         var book = UsageBook()
         var now = WallTime(nanoseconds: 0)
         for await reply in replies {
-            // A busy machine may be told of as silent; the answers come all the same.
+            // On a busy machine, a node may be reported as unresponsive before its samples arrive.
             now = now + .milliseconds(500)
             book.add(reply, in: store, at: now)
             if running.allSatisfy({ book.usage(of: .task($0.id), in: store) != nil }) { break }

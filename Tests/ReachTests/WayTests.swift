@@ -13,7 +13,7 @@ import Testing
 
 @testable import Reach
 
-/// Which ways to a node are tried, and what comes of them.
+/// Tests which connections to a node are tried, and their results.
 @Suite struct WayTests {
     private func node(_ name: String, _ address: String = "10.0.0.4") throws -> Node {
         Node(
@@ -43,7 +43,7 @@ import Testing
         return try ways.ways(to: node).map { "\($0.address)" }
     }
 
-    @Test func `ssh comes first, then the attached engine's own way`() throws {
+    @Test func `tries ssh first, then the transport of the attached engine`() throws {
         let worker = try node("worker1")
         #expect(try ways(from: "/run/x.sock", to: worker) == ["ssh://10.0.0.4"])
         #expect(
@@ -55,18 +55,20 @@ import Testing
         )
     }
 
-    @Test func `this machine's own engine is asked at its socket first`() throws {
+    @Test func `tries the local socket first for the local engine`() throws {
         let found = try ways(from: "/run/x.sock", to: node("worker1"), own: "10.0.0.4")
         #expect(found == ["unix:///var/run/docker.sock", "ssh://10.0.0.4"])
     }
 
-    @Test func `a name that ssh knows is better than an address, which may say nothing`() throws {
+    @Test func `prefers a known ssh host name to the node address, which may be unspecified`()
+        throws
+    {
         let found = try ways(from: "/run/x.sock", to: node("worker1"), hosts: ["worker1"])
         #expect(found == ["ssh://worker1"])
         #expect(try ways(from: "/run/x.sock", to: node("worker1", "0.0.0.0")) == ["ssh://worker1"])
     }
 
-    @Test func `what the configuration says holds`() throws {
+    @Test func `uses the connection settings from the configuration`() throws {
         let worker = try node("worker1")
         func found(_ settings: NodeSettings) throws -> [String] {
             let all = NodeSettings(user: "ann")
@@ -87,7 +89,7 @@ import Testing
     }
 
     @Test(.timeLimit(.minutes(1)))
-    func `who takes long to begin gives its turn to the next`() async {
+    func `a slow connection attempt yields its turn to the next`() async {
         let turns = OpeningTurns(atOnce: 2, patience: .milliseconds(20))
         let (begun, feed) = AsyncStream.makeStream(of: Int.self)
         await withDiscardingTaskGroup { group in
@@ -111,7 +113,9 @@ import Testing
 
     // MARK: - With engines
 
-    @Test func `a silent way does not hold the next one up, and all are told`() async throws {
+    @Test func `a hanging connection does not block the next, and all failures are reported`()
+        async throws
+    {
         try await Cluster.with { cluster in
             let silent = try SilentSocket()
             defer { silent.close() }
@@ -133,7 +137,7 @@ import Testing
         }
     }
 
-    @Test func `another node's engine is not taken for this one's`() async throws {
+    @Test func `rejects an engine that belongs to another node`() async throws {
         try await Cluster.with { cluster in
             let nodes = await cluster.session.snapshot().store.nodes
             let other = try await cluster.simulated.target(of: nodes[1].description.hostname)
@@ -144,7 +148,9 @@ import Testing
         }
     }
 
-    @Test func `a served cluster's nodes are reached by the skep that serves it`() async throws {
+    @Test func `reaches the nodes of a served cluster through the skep that serves it`()
+        async throws
+    {
         try await Cluster.with { cluster in
             var target = try await cluster.simulated.target(of: "node1")
             target.machine = nil
@@ -161,7 +167,7 @@ import Testing
         }
     }
 
-    @Test func `a command tells its output, its errors and how it ended`() async throws {
+    @Test func `a command reports its stdout, stderr and exit code`() async throws {
         try await Cluster.with { cluster in
             var spec = ServiceSpec(name: "web")
             spec.task.container.image = "nginx:1.27"
@@ -196,7 +202,7 @@ import Testing
     }
 }
 
-/// A socket that takes connections and says nothing.
+/// A socket that accepts connections and never responds.
 private struct SilentSocket {
     let path: String
     private let descriptor: Int32
@@ -220,7 +226,7 @@ private struct SilentSocket {
     }
 }
 
-/// Three simulated machines, and their engines.
+/// Three simulated nodes and their engines.
 struct Cluster {
     let host: ClusterHost
     let session: HostSession

@@ -9,7 +9,7 @@ import Theming
 
 @testable import RecordingFiles
 
-/// Files that are written beside everything else.
+/// Tests files that are written in the background.
 struct FileClerkTests {
     private struct NoEvents: EventDescriber {
         mutating func events(of snapshot: ClusterSnapshot) -> [RecordedEvent] {
@@ -28,7 +28,7 @@ struct FileClerkTests {
         )
     }
 
-    @Test func `what was noted is in the file, which is for its owner alone`() async throws {
+    @Test func `writes recorded items to a file that only its owner can access`() async throws {
         let path = Self.path()
         defer { try? FileManager.default.removeItem(atPath: path) }
         let clerk = try BackgroundWriter(path: path, scribe: Self.scribe())
@@ -45,7 +45,7 @@ struct FileClerkTests {
         #expect(index.typed(before: .seconds(60), within: .seconds(61)) == "j")
     }
 
-    @Test func `a file that is there is left alone`() throws {
+    @Test func `does not overwrite an existing file`() throws {
         let path = Self.path()
         defer { try? FileManager.default.removeItem(atPath: path) }
         try "mine".write(toFile: path, atomically: true, encoding: .utf8)
@@ -56,8 +56,8 @@ struct FileClerkTests {
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "mine")
     }
 
-    @Test func `a disk that takes nothing is said, and holds nobody up`() async throws {
-        // The device that is always full needs no file of its own.
+    @Test func `reports an unwritable file without blocking`() async throws {
+        // A link to `/dev/full` stands in for a full disk.
         let path = Self.path()
         try FileManager.default.createSymbolicLink(atPath: path, withDestinationPath: "/dev/full")
         defer { try? FileManager.default.removeItem(atPath: path) }
@@ -68,7 +68,7 @@ struct FileClerkTests {
         #expect(throws: FileWriteError.self) { try FileBytes(path: path + "nosuch") }
     }
 
-    @Test func `of snapshots that wait only the newest is kept, of the rest so many`() throws {
+    @Test func `queues only the newest snapshot and a bounded number of other items`() throws {
         let snapshot = try RecordedStory().snapshot
         var waiting: [Waiting<RecordingEncoder.Item>] = []
         for second in 1...10_000 as ClosedRange<Int64> {
@@ -81,7 +81,7 @@ struct FileClerkTests {
         #expect(waiting.map(\.time) == waiting.map(\.time).sorted())
     }
 
-    @Test func `frames become an asciicast with the size of each`() throws {
+    @Test func `encodes frames as an asciicast that records each frame's size`() throws {
         var scribe = AsciicastEncoder(Asciicast(columns: 1, rows: 1))
         let theme = try ThemeLibrary().theme(named: "dark")
         var grid = Grid(columns: 20, rows: 3)

@@ -6,12 +6,12 @@ import SwarmStore
 
 @testable import Recording
 
-/// A small cluster whose story is written down snapshot by snapshot.
+/// A small cluster that is recorded snapshot by snapshot.
 struct RecordedStory {
     var snapshot: ClusterSnapshot
     private(set) var writer = RecordingWriter()
     private(set) var bytes: [UInt8]
-    /// Each snapshot that was written, and when.
+    /// Each written snapshot with its time.
     private(set) var written: [(time: Duration, snapshot: ClusterSnapshot)] = []
     private var random = SeededGenerator(seed: 3)
     let service: ServiceID
@@ -49,7 +49,7 @@ struct RecordedStory {
         bytes = try writer.begin(RecordingHeader(program: "0.1.0", startedAt: Self.start))
     }
 
-    /// Changes the cluster and writes it down.
+    /// Changes the cluster and records a snapshot.
     mutating func write(
         at time: Duration,
         _ change: (inout Store) -> Void = { _ in }
@@ -75,7 +75,7 @@ struct RecordedStory {
 
     mutating func end(at time: Duration) { bytes += writer.end(at: time) }
 
-    /// A node's label counts the steps of a story of that many.
+    /// Returns a recording of the given number of steps, in which a node label counts the steps.
     static func counting(_ steps: Int) throws -> RecordedStory {
         var story = try RecordedStory()
         try story.write(at: .zero)

@@ -7,9 +7,9 @@ import Testing
 
 @testable import Recording
 
-/// What is written is what is read.
+/// Tests that a recording reads back as it was written.
 struct RecordingTests {
-    @Test func `every moment of a recording can be shown, in any order`() throws {
+    @Test func `shows every moment of a recording in any order`() throws {
         let story = try RecordedStory.counting(40)
         var playback = try RecordingPlayback(BytesInMemory(story.bytes))
         #expect(playback.index.flaw == nil)
@@ -25,7 +25,7 @@ struct RecordingTests {
         }
     }
 
-    @Test func `all kinds of objects come and go as they did`() throws {
+    @Test func `replays the creation and removal of all kinds of objects`() throws {
         var story = try RecordedStory()
         var random = SeededGenerator(seed: 9)
         let service = Service(
@@ -78,7 +78,7 @@ struct RecordingTests {
         #expect(story.written[1].snapshot.store.taskCount == 2)
     }
 
-    @Test func `nothing that is secret is in the file`() throws {
+    @Test func `writes no secrets to the file`() throws {
         var story = try RecordedStory()
         try story.write(at: .zero)
         try story.write(at: .seconds(1)) { store in
@@ -99,7 +99,7 @@ struct RecordingTests {
         #expect(shown.cluster.joinTokens == nil && shown.cluster.unlockKey == nil)
     }
 
-    @Test func `a snapshot that shows nothing new is not written`() throws {
+    @Test func `does not write an unchanged snapshot`() throws {
         var story = try RecordedStory()
         try story.write(at: .zero)
         let size = story.bytes.count
@@ -110,7 +110,7 @@ struct RecordingTests {
         #expect(story.bytes.count > size)
     }
 
-    @Test func `a log that is opened again is not written again`() throws {
+    @Test func `does not duplicate the lines of a reopened log`() throws {
         var story = try RecordedStory()
         var random = SeededGenerator(seed: 5)
         let tasks = [TaskID(using: &random), TaskID(using: &random)]
@@ -133,7 +133,7 @@ struct RecordingTests {
         #expect(try texts(3) == ["b", "b2", "b"])
     }
 
-    @Test func `whole snapshots come often enough, and seldom enough`() throws {
+    @Test func `writes full snapshots at a bounded frequency`() throws {
         let story = try RecordedStory.counting(400)
         let index = try RecordingIndex(BytesInMemory(story.bytes))
         let keys = index.places.filter(\.isKey).count
@@ -141,7 +141,7 @@ struct RecordingTests {
         #expect(index.times.count == 401)
     }
 
-    @Test func `a recording whose end is missing is good up to there`() throws {
+    @Test func `reads a truncated recording up to the truncation`() throws {
         let whole = try RecordedStory.counting(10).bytes
         var lengths: Set<Int> = []
         for count in stride(from: whole.count - 1, to: 60, by: -7) {
@@ -156,7 +156,7 @@ struct RecordingTests {
         #expect(lengths.contains(11) && lengths.contains(1))
     }
 
-    @Test func `a recording that is damaged is good up to there, whatever the damage`() throws {
+    @Test func `reads a corrupted recording up to the corruption`() throws {
         let whole = try RecordedStory.counting(10).bytes
         for seed in 1...300 as ClosedRange<UInt64> {
             var random = SeededGenerator(seed: seed)
@@ -173,7 +173,7 @@ struct RecordingTests {
         }
     }
 
-    @Test func `what is no recording is said to be none`() {
+    @Test func `rejects a file that is not a recording`() {
         func failure(_ bytes: [UInt8]) -> RecordingFailure? {
             do {
                 _ = try RecordingIndex(BytesInMemory(bytes))
@@ -188,7 +188,7 @@ struct RecordingTests {
         #expect(failure(Array("skep recording 1\n".utf8)) == .empty)
     }
 
-    @Test func `events and keys are found by time`() throws {
+    @Test func `finds events and keystrokes by time`() throws {
         var story = try RecordedStory()
         try story.write(at: .zero)
         try story.write(event: "a", at: .seconds(2))
@@ -206,7 +206,7 @@ struct RecordingTests {
     }
 }
 
-/// What is typed, and what is not written down.
+/// Tests which keystrokes are recorded and which are omitted.
 struct KeyScribeTests {
     private func written(_ keys: String, pastes: SafeText? = nil) throws -> String {
         var scribe = KeystrokeRecorder()
@@ -224,11 +224,11 @@ struct KeyScribeTests {
         (":unlock SWMKEY<esc>", ":unlock …<esc>"), (":x<backspace><backspace>jj", "jj"),
         ("/web:<enter>k", "/web:<enter>k"),
     ])
-    func `keys are written down, but no key that unlocks`(keys: String, words: String) throws {
+    func `records keystrokes but omits unlock keys`(keys: String, words: String) throws {
         #expect(try written(keys) == words)
     }
 
-    @Test func `of what is pasted only the length is written down`() throws {
+    @Test func `records only the length of pasted text`() throws {
         #expect(try written("j", pastes: "SWMKEY") == "j(pasted 6)")
         #expect(try written(":", pastes: "unlock SWMKEY") == "")
     }

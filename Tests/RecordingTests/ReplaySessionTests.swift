@@ -8,7 +8,7 @@ import Testing
 
 @testable import RecordingFiles
 
-/// A recording in the place of a cluster, on a clock that the test turns.
+/// Tests a session that replays a recording, on a clock that the test controls.
 struct ReplaySessionTests {
     private final class HandClock: Sendable {
         private let time = Mutex(Duration.zero)
@@ -31,7 +31,7 @@ struct ReplaySessionTests {
         await session.snapshot().store.label(of: story.node)
     }
 
-    @Test func `it plays at its pace, stands still, and plays at another`() async throws {
+    @Test func `plays, pauses and changes speed`() async throws {
         let story = try RecordedStory.counting(20)
         let session = try session(story.bytes)
         #expect(await step(session, story) == "")
@@ -49,8 +49,7 @@ struct ReplaySessionTests {
         #expect(status.events.count == 20 && status.events.count(where: \.isBad) == 4)
     }
 
-    @Test func `it stands still at its end, and begins anew when it is told to play`() async throws
-    {
+    @Test func `stops at the end and restarts from the beginning on play`() async throws {
         let story = try RecordedStory.counting(5)
         let session = try session(story.bytes)
         clock.pass(.seconds(60))
@@ -61,7 +60,7 @@ struct ReplaySessionTests {
         #expect(await step(session, story) == "2")
     }
 
-    @Test func `every place can be gone to`() async throws {
+    @Test func `seeks to every kind of target`() async throws {
         let story = try RecordedStory.counting(20)
         let session = try session(story.bytes)
         try await session.setClock(ClockState(isPaused: true, speed: 1))
@@ -83,7 +82,8 @@ struct ReplaySessionTests {
         #expect(await step(session, story) == "3")
     }
 
-    @Test func `going back is another time line, going on is the same`() async throws {
+    @Test func `seeking backward starts a new timeline, and seeking forward does not`() async throws
+    {
         let story = try RecordedStory.counting(20)
         let session = try session(story.bytes)
         try await session.seek(.to(.seconds(5)))
@@ -94,7 +94,7 @@ struct ReplaySessionTests {
         #expect(await session.snapshot().era == first + 1)
     }
 
-    @Test func `nothing can be changed, and the snapshot says so`() async throws {
+    @Test func `rejects changes and marks the snapshot as read-only`() async throws {
         let session = try session(RecordedStory.counting(2).bytes)
         #expect(await session.snapshot().readOnlyReason == ReplaySession.refusal)
         await #expect(throws: EngineError.self) {
@@ -103,8 +103,7 @@ struct ReplaySessionTests {
         #expect(await session.json(of: .stack("x"))?.hasPrefix("at ") == true)
     }
 
-    @Test func `what is shown is looked ahead of as an estimate, and stays as it was`() async throws
-    {
+    @Test func `forecasts the displayed state as an estimate without changing it`() async throws {
         var story = try RecordedStory()
         let (node, service) = (story.node, story.service)
         try story.write(at: .zero) { store in
@@ -143,7 +142,7 @@ struct ReplaySessionTests {
         #expect(report.rows.map(\.node) == [node] && report.isEstimate)
     }
 
-    @Test func `managers that had lost their quorum are not looked ahead of`() async throws {
+    @Test func `rejects a forecast when the managers had lost their quorum`() async throws {
         var story = try RecordedStory()
         story.snapshot.managers = ManagersSummary(total: 3, reachable: 1, leader: nil)
         try story.write(at: .zero)
@@ -151,7 +150,7 @@ struct ReplaySessionTests {
         await #expect(throws: EngineError.self) { try await session.forecast(ForecastRequest([])) }
     }
 
-    @Test func `a cluster that did not answer is as long lost as it was`() async throws {
+    @Test func `preserves how long the cluster had been unreachable`() async throws {
         var story = try RecordedStory()
         try story.write(at: .zero)
         story.snapshot.lostContact = LostContact(
@@ -166,7 +165,7 @@ struct ReplaySessionTests {
         #expect(age >= .seconds(2) && age < .seconds(62))
     }
 
-    @Test func `log lines come when they came`() async throws {
+    @Test func `replays log lines at their recorded times`() async throws {
         var story = try RecordedStory()
         var random = SeededGenerator(seed: 4)
         let task = TaskID(using: &random)

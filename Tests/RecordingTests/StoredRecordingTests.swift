@@ -6,14 +6,15 @@ import Testing
 
 @testable import Recording
 
-/// What a released skep has recorded is shown by this one.
+/// Tests that this version replays the recordings of released versions.
 @Suite struct StoredRecordingTests {
     private static let fixtures = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "Fixtures")
 
-    /// The first release recorded a console on the cluster that the lines beside it describe, as its served API
-    /// had told of it.
-    @Test func `a recording of format 1 shows what was on the screen`() throws {
+    /// The first release recorded this console session.
+    ///
+    /// The text fixture next to the recording describes the cluster as its served API reported it.
+    @Test func `replays a format 1 recording as it was displayed`() throws {
         let bytes = Array(try Data(contentsOf: Self.fixtures.appending(path: "recorded.skep")))
         var playback = try RecordingPlayback(BytesInMemory(bytes))
         #expect(playback.index.flaw == nil)

@@ -3,9 +3,9 @@ import ProcessReplicas
 import Replicas
 import SwarmModel
 
-/// Brings replicas to their goals until it is killed: `ReplicaRunner FOLDER TASK=GOAL…`.
+/// Drives replicas to their desired states until killed: `ReplicaRunner FOLDER TASK=GOAL…`.
 ///
-/// It is the shim of the tests as well, since it is small and links what makes one.
+/// The tests also use this program as their shim, because it is small and links the shim code.
 @main
 enum Runner {
     static func main() async throws {
@@ -24,7 +24,7 @@ enum Runner {
         for await _ in reports {}
     }
 
-    /// A replica that notes each of its starts in a file.
+    /// Returns a replica that logs each of its starts to a file.
     static func counted(_ task: TaskID, in folder: String) -> Replica {
         var container = ContainerSpec(image: "any")
         container.args = ["sh", "-c", "echo \(task) >> \(folder)/starts; exec sleep 1000"]

@@ -4,7 +4,7 @@ import SwarmModel
 import Testing
 
 @Suite struct DebounceTests {
-    @Test func `SCH-10 a lone commit makes a run due after 50 ms`() {
+    @Test func `SCH-10 a single commit schedules a run after 50 ms`() {
         var stage = Stage()
         #expect(stage.scheduler.nextDeadline == nil)
         stage.addNode()
@@ -12,7 +12,7 @@ import Testing
         #expect(stage.scheduler.nextDeadline == .zero + .milliseconds(50))
     }
 
-    @Test func `SCH-10 nothing is written before the run is due`() {
+    @Test func `SCH-10 writes nothing before the run is due`() {
         var stage = Stage()
         stage.addNode()
         let task = stage.addTask(of: stage.addService())
@@ -27,7 +27,7 @@ import Testing
         #expect(stage.node(of: task) != nil)
     }
 
-    @Test func `SCH-11 commits every 10 ms make a run due at just over a second, then again`() {
+    @Test func `SCH-11 commits every 10 ms postpone each run by just over one second`() {
         var stage = Stage()
         let node = stage.addNode()
         var runs: [Int64] = []
@@ -39,11 +39,11 @@ import Testing
             stage.runOnce()
             if stage.node(of: task) == node { runs.append(stage.now.nanoseconds / 1_000_000) }
         }
-        // The run's own writes are a commit too: the second round begins with them.
+        // The run's own writes count as a commit, which starts the second period.
         #expect(runs == [1010, 2020])
     }
 
-    @Test func `SCH-10 commits at one moment are one commit`() {
+    @Test func `SCH-10 simultaneous commits count as one commit`() {
         var stage = Stage()
         _ = stage.addNodes(20)
         stage.tell()

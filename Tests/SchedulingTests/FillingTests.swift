@@ -4,13 +4,13 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// FIL: how a group is dealt out to the nodes that were chosen for it.
+/// FIL: how a task group is distributed across its candidate nodes.
 @Suite struct FillingTests {
     @Test(arguments: [
         ([3, 2, 0], 4, [3, 3, 3]), ([3, 2, 0], 1, [3, 2, 1]), ([3, 2, 0], 2, [3, 2, 2]),
         ([0, 0, 0], 7, [2, 2, 3]), ([5, 0], 3, [5, 3]), ([1], 3, [4]),
     ])
-    func `FIL-3 the emptiest nodes are filled up to level first`(
+    func `FIL-3 fills the emptiest nodes first until the nodes are balanced`(
         before: [Int],
         new: Int,
         after: [Int]
@@ -30,7 +30,7 @@ import Testing
         #expect(counts.reduce(0, +) == before.reduce(0, +) + new)
     }
 
-    @Test func `FIL-2 a node that is full is left out, the others go on`() {
+    @Test func `FIL-2 skips a full node and continues with the others`() {
         var stage = Stage()
         let small = stage.addNode("small", resources: .memory(2))
         let large = stage.addNode("large", resources: .memory(100))
@@ -40,7 +40,7 @@ import Testing
         #expect(stage.counts(of: service, on: [small, large]) == [2, 8])
     }
 
-    @Test func `FIL-4 free room is no reason to prefer a node`() {
+    @Test func `FIL-4 does not prefer a node for having more free resources`() {
         var stage = Stage()
         let small = stage.addNode("small", resources: .memory(10))
         let large = stage.addNode("large", resources: .memory(1_000_000))
@@ -60,7 +60,7 @@ import Testing
         #expect(order == nodes + nodes + nodes)
     }
 
-    @Test func `RNK-5 one task more than fits is left with the reason of the last pass`() {
+    @Test func `RNK-5 tasks that do not fit stay pending with the reason from the last pass`() {
         var stage = Stage()
         for index in 1...5 { stage.addNode("n\(index)") }
         let service = stage.addService { $0.placement.maxReplicas = 1 }

@@ -4,7 +4,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// The filters, their order and their words (SCH-20 to SCH-31).
+/// Tests the filters, their order and their messages (SCH-20 to SCH-31).
 @Suite struct FilterTests {
     private static let words: [(Refusal, one: String, many: String)] = [
         (.notReady, "1 node not available for new tasks", "3 nodes not available for new tasks"),
@@ -28,7 +28,7 @@ import Testing
         ),
     ]
 
-    @Test func `the words of every refusal, in the order of the filters`() {
+    @Test func `each filter has singular and plural messages, in filter order`() {
         #expect(Self.words.map(\.0) == Refusal.allCases)
         for (refusal, one, many) in Self.words {
             #expect(refusal.explanation(nodes: 1) == one)
@@ -36,7 +36,7 @@ import Testing
         }
     }
 
-    /// The error of one task on nodes that are made by `build`.
+    /// Returns the scheduling error of one task on the nodes that `build` creates.
     private func error(
         _ change: (inout TaskSpec) -> Void = { _ in },
         on build: (inout Stage) -> Void
@@ -51,7 +51,7 @@ import Testing
     @Test(arguments: [
         NodeStatus.State.unknown, .down, .disconnected,
     ])
-    func `filter 1 takes ready nodes only`(state: NodeStatus.State) {
+    func `filter 1 accepts only ready nodes`(state: NodeStatus.State) {
         #expect(
             error { $0.addNode { $0.status.state = state } }
                 == "no suitable node (1 node not available for new tasks)"
@@ -59,14 +59,14 @@ import Testing
     }
 
     @Test(arguments: [NodeAvailability.pause, .drain])
-    func `filter 1 takes active nodes only`(availability: NodeAvailability) {
+    func `filter 1 accepts only active nodes`(availability: NodeAvailability) {
         #expect(
             error { $0.addNode { $0.spec.availability = availability } }
                 == "no suitable node (1 node not available for new tasks)"
         )
     }
 
-    @Test func `SCH-31 reasons come by how many nodes they concern`() {
+    @Test func `SCH-31 sorts reasons by the number of affected nodes`() {
         let text = error({ $0.resources.reservations = .memory(5) }) { stage in
             stage.addNode(resources: .memory(1))
             stage.addNode { $0.spec.availability = .drain }
@@ -78,7 +78,7 @@ import Testing
         )
     }
 
-    @Test func `SCH-31 the first filter that fails is the one that counts`() {
+    @Test func `SCH-31 reports only the first failing filter for each node`() {
         let text = error({
             $0.resources.reservations = .memory(5)
             $0.placement.constraints = ["node.hostname==x"]
@@ -96,7 +96,7 @@ import Testing
 
     // MARK: - Constraints
 
-    @Test func `SCH-22 constraints that cannot be read switch the filter off`() {
+    @Test func `SCH-22 unparsable constraints disable the filter`() {
         #expect(error({ $0.placement.constraints = ["node.role=worker"] }) { $0.addNode() } == nil)
         #expect(
             error({ $0.placement.constraints = ["nobody.knows==x"] }) { $0.addNode() }
@@ -104,7 +104,7 @@ import Testing
         )
     }
 
-    @Test func `a node whose label changes is looked at anew`() {
+    @Test func `reevaluates a node when its labels change`() {
         var stage = Stage()
         let node = stage.addNode(labels: ["zone": "a"])
         let service = stage.addService { $0.placement.constraints = ["node.labels.zone==b"] }
@@ -146,7 +146,7 @@ import Testing
             ("glusterfs", true), ("nfs:1", true),
         ] as [(String?, Bool)]
     )
-    func `SCH-21 a volume's driver must be there, by its name or with the tag latest`(
+    func `SCH-21 requires the volume driver, by name or with the tag latest`(
         driver: String?,
         isMissing: Bool
     ) {
@@ -155,7 +155,7 @@ import Testing
         )
     }
 
-    @Test func `SCH-21 only volumes ask for a volume driver, and all of them`() {
+    @Test func `SCH-21 checks the drivers of all volume mounts and no other mounts`() {
         #expect(
             !isPluginMissing(on: Self.plugins) {
                 $0.container.mounts = [mount("glusterfs", kind: .bind)]
@@ -171,7 +171,7 @@ import Testing
     @Test(arguments: [
         ("json-file", false), ("none", false), ("", false), ("fluentd", true),
     ])
-    func `SCH-21 a log driver must be there unless it has no name or is none`(
+    func `SCH-21 requires the log driver unless it is unnamed or none`(
         driver: String,
         isMissing: Bool
     ) {
@@ -181,14 +181,14 @@ import Testing
         )
     }
 
-    @Test func `SCH-21 engines that list no log plugin, or nothing at all, pass`() {
+    @Test func `SCH-21 accepts engines that list no log plugins or no plugins at all`() {
         let silent = Self.plugins.filter { $0.type != "Log" }
         #expect(!isPluginMissing(on: silent) { $0.logDriver = DriverSpec(name: "fluentd") })
         #expect(!isPluginMissing(on: []) { $0.container.mounts = [mount("glusterfs")] })
     }
 
     @Test(arguments: [("overlay", false), ("", false), ("weave", true)])
-    func `SCH-21 a network's driver must be there`(driver: String, isMissing: Bool) {
+    func `SCH-21 requires the network driver`(driver: String, isMissing: Bool) {
         var stage = Stage()
         let node = stage.addNode { $0.description.plugins = Self.plugins }
         let network = Network(
@@ -221,12 +221,15 @@ import Testing
             ], true
         ),
     ])
-    func `SCH-23 one of the platforms must be the node's`(platforms: [Platform], isMet: Bool) {
+    func `SCH-23 the node's platform must match one of the task's platforms`(
+        platforms: [Platform],
+        isMet: Bool
+    ) {
         let text = error({ $0.placement.platforms = platforms }) { $0.addNode() }
         #expect(text == (isMet ? nil : "no suitable node (unsupported platform on 1 node)"))
     }
 
-    @Test func `SCH-23 aarch64 is arm64, and a node without platform fails`() {
+    @Test func `SCH-23 aarch64 matches arm64, and a node without a platform is rejected`() {
         let arm = [Platform(architecture: "arm64", os: "linux")]
         let onARM = error({ $0.placement.platforms = arm }) {
             $0.addNode { $0.description.platform.architecture = "aarch64" }
@@ -254,7 +257,7 @@ import Testing
         return { $0.endpoint = Endpoint(ports: [config]) }
     }
 
-    @Test func `SCH-24 a host port is used once on each node, by whatever service`() {
+    @Test func `SCH-24 a host port is used only once per node across all services`() {
         var stage = Stage()
         let nodes = stage.addNodes(2)
         let (web, other) = (stage.addService(), stage.addService("other"))
@@ -275,7 +278,7 @@ import Testing
         #expect(stage.node(of: third) == stage.node(of: ids[0]))
     }
 
-    @Test func `SCH-24 two tasks of one group never share a node's port`() {
+    @Test func `SCH-24 two tasks of one group never share a host port`() {
         var stage = Stage()
         let nodes = stage.addNodes(3)
         let service = stage.addService()
@@ -298,7 +301,7 @@ import Testing
         #expect(stage.counts(of: service, on: nodes) == [1, 1, 1])
     }
 
-    @Test func `filter 7 a task that is to stop makes place for its successor`() {
+    @Test func `filter 7 a stopping task makes room for its replacement`() {
         var stage = Stage()
         let node = stage.addNode()
         let service = stage.addService { $0.placement.maxReplicas = 1 }
@@ -310,7 +313,9 @@ import Testing
         #expect(stage.node(of: new) == node)
     }
 
-    @Test func `verdicts tell each node's own reason, and none for the node a task is on`() throws {
+    @Test func `verdicts give each node's rejection reason, and none for the task's own node`()
+        throws
+    {
         var stage = Stage()
         stage.addNode("a", resources: .memory(10))
         stage.addNode("b", resources: .memory(1))

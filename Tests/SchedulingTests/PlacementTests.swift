@@ -5,7 +5,8 @@ import SwarmStore
 import Testing
 
 @Suite struct PlacementTests {
-    @Test func `LIF-6 an assigned task says who chose its node`() throws {
+    @Test func `LIF-6 an assigned task's status reports that the scheduler chose its node`() throws
+    {
         var stage = Stage()
         let node = stage.addNode()
         let id = stage.addTask(of: stage.addService())
@@ -19,7 +20,7 @@ import Testing
         #expect(task.milestones.assigned == task.status.timestamp)
     }
 
-    @Test func `RNK-1 the node with fewest tasks of the service is chosen, then of all`() {
+    @Test func `RNK-1 prefers the node with the fewest tasks of the service, then overall`() {
         var stage = Stage()
         let nodes = stage.addNodes(3)
         let (web, other) = (stage.addService(), stage.addService("other"))
@@ -37,7 +38,7 @@ import Testing
         #expect(stage.node(of: third) == nodes[0])
     }
 
-    @Test func `SCH-1 new and dead tasks are left alone`() {
+    @Test func `SCH-1 ignores new and dead tasks`() {
         var stage = Stage()
         stage.addNode()
         let service = stage.addService()
@@ -51,7 +52,7 @@ import Testing
         #expect(stage.store.task(new)?.state == .assigned)
     }
 
-    @Test func `SCH-2 in steady state a stopped task is assigned, at the start it is let lie`() {
+    @Test func `SCH-2 assigns a stopped task in steady state but skips it at startup`() {
         var stage = Stage()
         let service = stage.addService()
         let id = stage.addTask(of: service) { $0.desiredState = .shutdown }
@@ -73,7 +74,7 @@ import Testing
         #expect(late.store.task(id)?.state == .assigned)
     }
 
-    @Test func `SCH-4 a task whose node is cleared is assigned again`() throws {
+    @Test func `SCH-4 reassigns a task whose node ID is cleared`() throws {
         var stage = Stage()
         let nodes = stage.addNodes(2)
         let id = stage.addTask(of: stage.addService())
@@ -87,7 +88,7 @@ import Testing
         #expect(nodes.contains { $0 == stage.node(of: id) })
     }
 
-    @Test func `SCH-4 a deleted, downed or unready node gets nothing until it is ready`() {
+    @Test func `SCH-4 assigns no tasks to a deleted, down or paused node until it is available`() {
         var stage = Stage()
         let nodes = stage.addNodes(3)
         stage.change(nodes[0]) { $0.status.state = .down }
@@ -104,7 +105,7 @@ import Testing
         #expect(stage.error(of: id) == "")
     }
 
-    @Test func `SCH-5 a new leader's first run is due at once`() {
+    @Test func `SCH-5 a new leader schedules immediately`() {
         var stage = Stage()
         let node = stage.addNode()
         let id = stage.addTask(of: stage.addService())
@@ -118,7 +119,7 @@ import Testing
     }
 
     @Test(arguments: [1, nil] as [UInt64?])
-    func `SCH-15 eighteen tasks spread over five nodes, with and without a spec version`(
+    func `SCH-15 spreads 18 tasks over five nodes, with and without a spec version`(
         version: UInt64?
     ) {
         var stage = Stage()
@@ -139,7 +140,7 @@ import Testing
         stage.schedule()
         #expect(stage.counts(of: one, on: nodes).sorted() == [4, 4, 4, 4, 5])
 
-        // Empty one node; four more of one and one of two all go there.
+        // Empty one node. Four more tasks of service `one` and one task of `two` then go to it.
         for id in tasks where stage.node(of: id) == nodes[0] { stage.report(id, .failed) }
         for task in stage.store.tasks(on: nodes[0]) { stage.report(task.id, .shutdown) }
         stage.schedule()
@@ -153,7 +154,7 @@ import Testing
         #expect(placed != nil)
     }
 
-    @Test func `SCH-15 spec versions of one service are groups of their own`() {
+    @Test func `SCH-15 each spec version of a service forms its own group`() {
         var stage = Stage()
         let nodes = stage.addNodes(2)
         let old = stage.addService(version: 1) {
@@ -170,7 +171,7 @@ import Testing
         #expect(stage.node(of: b) == nodes[1])
     }
 
-    @Test func `SCH-17 a task that died or went while it waited takes no place`() {
+    @Test func `SCH-17 does not assign a task that failed or was deleted while pending`() {
         var stage = Stage()
         let service = stage.addService()
         let ids = stage.addTasks(4, of: service)
@@ -183,7 +184,7 @@ import Testing
         #expect(stage.store.task(ids[1])?.nodeID == nil)
     }
 
-    @Test func `RNK-4 equal nodes take turns, so that single replicas do not pile up`() {
+    @Test func `RNK-4 rotates between equal nodes so that single replicas do not pile up`() {
         var stage = Stage()
         let nodes = stage.addNodes(4)
         var chosen: [NodeID?] = []
@@ -197,7 +198,7 @@ import Testing
         #expect(chosen == (nodes + nodes).map { $0 })
     }
 
-    @Test func `CMT-1 a task that went in the same instant is dropped`() {
+    @Test func `CMT-1 drops a task that is deleted just before the run`() {
         var stage = Stage()
         let node = stage.addNode()
         let service = stage.addService()

@@ -4,7 +4,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// A random cluster to which random things happen.
+/// A random cluster that undergoes random changes.
 struct RandomLife {
     struct Group {
         let key: Key
@@ -21,13 +21,13 @@ struct RandomLife {
     }
 
     var stage: Stage
-    /// Nodes, the one longest not used first.
+    /// The nodes, least recently used first.
     var turns: [NodeID] = []
     private var services: [Service] = []
     private var waiting: [Group] = []
     private var failed: [Failure] = []
     private var joined = 0
-    /// How many groups, and how many tasks in each, come in one round at most.
+    /// The maximum number of groups per round, and of tasks per group.
     private let groupsMaximum: Int
     private let groupMaximum: Int
 
@@ -38,7 +38,7 @@ struct RandomLife {
         for index in 0...number(below: 4) { services.append(makeService(index)) }
     }
 
-    /// Many nodes, and many services with few tasks each.
+    /// Creates a cluster with many nodes and many small services.
     init(sparseSeed seed: UInt64) {
         (groupsMaximum, groupMaximum) = (12, 2)
         stage = Stage(seed: seed)
@@ -52,18 +52,18 @@ struct RandomLife {
 
     private mutating func chance(_ one: Int, in many: Int) -> Bool { number(below: many) < one }
 
-    /// A few things happen to nodes and tasks.
+    /// Applies a few random changes to nodes and tasks.
     mutating func happen() {
         stage.advance(.seconds(number(below: 90)))
         for _ in 0..<number(below: 4) { changeNode() }
         for task in stage.store.allTasks where chance(1, in: 4) { change(task) }
         failed.removeAll { $0.moment + .seconds(300) < stage.now }
-        // Not everything that makes room causes a tick (ACC-5); a changed node does.
+        // Not every change that frees resources triggers a run (ACC-5), but a node change does.
         let round = "\(stage.now)"
         if let node = turns.first { stage.change(node) { $0.spec.labels["round"] = round } }
     }
 
-    /// Adds tasks, and gives all groups that wait, in the order in which they are scheduled.
+    /// Adds tasks and returns all pending groups in scheduling order.
     mutating func newGroups() -> [Group] {
         pruneWaiting()
         for _ in 0...number(below: groupsMaximum) {
@@ -80,7 +80,7 @@ struct RandomLife {
         failed.filter { $0.key == key }.reduce(into: [:]) { $0[$1.node, default: 0] += 1 }
     }
 
-    /// One run, due now, whatever the timers say.
+    /// Forces one scheduler run, regardless of the timers.
     mutating func runOnce() {
         stage.advance(.milliseconds(1_200))
         stage.scheduler.timePassed(now: stage.now)
@@ -90,7 +90,7 @@ struct RandomLife {
         waiting.removeAll { $0.tasks.isEmpty }
     }
 
-    /// A group keeps its place until a run, even if all its tasks are gone.
+    /// A group keeps its queue position until the next run, even if it has no tasks left.
     private mutating func pruneWaiting() {
         for group in waiting.indices {
             waiting[group].tasks.removeAll { stage.store.task($0)?.state != .pending }
@@ -98,7 +98,7 @@ struct RandomLife {
     }
 }
 
-// MARK: - Making
+// MARK: - Setup
 
 extension RandomLife {
     private mutating func join() {
@@ -145,7 +145,8 @@ extension RandomLife {
     }
 
     private mutating func addTask(of service: Service, _ key: Key) {
-        // Whether a service publishes follows from its name, so that groups are alike.
+        // The service name determines whether a port is published, so a group's tasks are
+        // identical.
         let publishes = service.name == "s1"
         let port = PortConfig(targetPort: 80, publishedPort: 8080, publishMode: .host)
         let id = stage.addTask(of: service, slot: 1 + number(below: 50)) {
@@ -159,7 +160,7 @@ extension RandomLife {
     }
 }
 
-// MARK: - Changing
+// MARK: - Mutations
 
 extension RandomLife {
     private mutating func changeNode() {
@@ -179,7 +180,7 @@ extension RandomLife {
         }
     }
 
-    /// A node goes; what ran there is lost (LIF-21).
+    /// Removes a node and orphans its tasks (LIF-21).
     private mutating func leave(_ id: NodeID) {
         for task in stage.store.tasks(on: id) { stage.report(task.id, .orphaned) }
         stage.store.remove(id)
@@ -207,8 +208,8 @@ extension RandomLife {
 // MARK: - Invariants
 
 extension RandomLife {
-    /// No reservation over-committed by a placement, no host port twice, constraints held when
-    /// placed, and all counts as a recount has them.
+    /// Checks that placements respect reservations, host ports and constraints, and that all counts
+    /// match a recount.
     func check() {
         let reference = ReferenceScheduler(store: stage.store, turns: turns)
         for service in services {
@@ -226,7 +227,7 @@ extension RandomLife {
         for node in stage.store.nodes { checkPorts(on: node.id) }
     }
 
-    /// A task of the service that is nowhere.
+    /// Returns an unassigned task of the service that is not in the store.
     private func probe(of service: Service) -> SwarmTask? {
         var random = SeededGenerator(seed: 9)
         return SwarmTask(

@@ -4,15 +4,19 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Random clusters with random lives; the seed of a failure is its argument.
+/// Runs random scenarios on random clusters.
+///
+/// A failing test's argument is its seed.
 @Suite struct RandomSchedulingTests {
     @Test(arguments: UInt64(1)...30)
-    func `every placement is the one the plain rules give`(seed: UInt64) {
+    func `every placement matches the reference scheduler`(seed: UInt64) {
         compare(RandomLife(seed: seed), rounds: 20)
     }
 
     @Test(arguments: UInt64(1)...6)
-    func `so it is with many nodes, where small groups do not look at all of them`(seed: UInt64) {
+    func `placements match the reference when small groups examine only some of many nodes`(
+        seed: UInt64
+    ) {
         compare(RandomLife(sparseSeed: seed), rounds: 12)
     }
 
@@ -24,7 +28,7 @@ import Testing
             var reference = ReferenceScheduler(store: life.stage.store, turns: life.turns)
             life.stage.tell()
             life.runOnce()
-            // All waiting groups run, the older ones first; those without a version come last.
+            // All pending groups run, oldest first. Groups without a spec version run last.
             for group in groups {
                 reference.failures = life.failures(of: group.key)
                 let error = reference.place(group.tasks)
@@ -41,7 +45,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...12)
-    func `a scheduler that was saved and restored goes on as if nothing had been`(
+    func `a saved and restored scheduler behaves identically`(
         seed: UInt64
     ) throws {
         var life = RandomLife(seed: seed)

@@ -4,9 +4,9 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// RNK-1 to RNK-3: failures and what counts as a node's task.
+/// RNK-1 to RNK-3: how failures and task counts affect a node's rank.
 @Suite struct RankingTests {
-    /// Lets `count` tasks of a service fail on a node, each counted by the scheduler.
+    /// Fails `count` tasks of a service on a node, so that the scheduler counts each failure.
     private func fail(
         _ count: Int,
         of service: Service,
@@ -23,7 +23,7 @@ import Testing
     }
 
     @Test(arguments: [TaskState.failed, .rejected])
-    func `RNK-2 from the fifth failure on a node comes after the others`(state: TaskState) {
+    func `RNK-2 ranks a node last from its fifth failure`(state: TaskState) {
         var stage = Stage()
         let nodes = stage.addNodes(2)
         let service = stage.addService()
@@ -39,7 +39,7 @@ import Testing
         #expect(stage.node(of: fifth) == nodes[1])
     }
 
-    @Test func `RNK-1 among failing nodes the one with fewer failures is better`() {
+    @Test func `RNK-1 among failing nodes, prefers the node with fewer failures`() {
         var stage = Stage()
         let nodes = stage.addNodes(2)
         let service = stage.addService()
@@ -70,7 +70,7 @@ import Testing
         #expect(stage.node(of: late) == nodes[0])
     }
 
-    @Test func `RNK-2 failures are kept by service and by spec version`() {
+    @Test func `RNK-2 tracks failures per service and spec version`() {
         var stage = Stage()
         let nodes = stage.addNodes(2)
         let service = stage.addService()
@@ -90,7 +90,7 @@ import Testing
         #expect(stage.node(of: foreign) == nodes[0])
     }
 
-    @Test func `RNK-2 tasks of global services and other endings do not count`() {
+    @Test func `RNK-2 does not count failures of global tasks or other terminal states`() {
         var stage = Stage()
         let nodes = stage.addNodes(2)
         let service = stage.addService()
@@ -108,7 +108,7 @@ import Testing
         #expect(stage.node(of: id) == nodes[0])
     }
 
-    @Test func `RNK-2 a node that was removed and came back starts clean`() throws {
+    @Test func `RNK-2 a removed and re-added node has no recorded failures`() throws {
         var stage = Stage()
         let nodes = stage.addNodes(2)
         let service = stage.addService()
@@ -123,7 +123,9 @@ import Testing
         #expect(stage.node(of: id) == nodes[0])
     }
 
-    @Test func `RNK-3 a task that is to stop does not count, but still takes its room`() throws {
+    @Test func `RNK-3 a stopping task does not affect the rank but still holds its resources`()
+        throws
+    {
         var stage = Stage()
         let a = stage.addNode("a", resources: .memory(10))
         let b = stage.addNode("b", resources: .memory(10))
@@ -144,7 +146,7 @@ import Testing
         #expect(stage.node(of: large) == a)
     }
 
-    @Test func `RNK-2 verdicts show failures and loads`() throws {
+    @Test func `RNK-2 verdicts show failure counts and task counts`() throws {
         var stage = Stage()
         let nodes = stage.addNodes(2)
         let service = stage.addService()

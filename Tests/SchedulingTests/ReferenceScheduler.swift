@@ -3,16 +3,17 @@ import Scheduling
 import SwarmModel
 import SwarmStore
 
-/// The scheduler's rules written down as plainly as they can be, at any cost: every number is
-/// counted anew from the store, every node looked at for every question.
+/// A deliberately naive implementation of the scheduler's rules.
 ///
-/// It decides for one group of tasks at a time, as the scheduler does, and breaks ties the same
-/// way: the node whose turn is longest ago.
+/// It recounts every number from the store and examines every node for every decision.
+///
+/// Like the scheduler, it places one task group at a time and breaks ties in favor of the least
+/// recently used node.
 struct ReferenceScheduler {
     var store: Store
-    /// Nodes, the one longest not used first.
+    /// The nodes, least recently used first.
     var turns: [NodeID]
-    /// Failures in the window, by node.
+    /// The number of failures in the window, by node.
     var failures: [NodeID: Int] = [:]
     private var tally: [Refusal] = []
     private var branchTurns = BranchTurns(of: nil)
@@ -22,9 +23,9 @@ struct ReferenceScheduler {
         self.turns = turns
     }
 
-    /// Places a group of like tasks.
+    /// Places a group of identical tasks.
     ///
-    /// - Returns: the error of those that found no node.
+    /// - Returns: The error of the tasks that were not placed.
     mutating func place(_ ids: [TaskID]) -> String {
         guard let task = ids.first.flatMap({ store.task($0) }) else { return "" }
         var rest = ids
@@ -50,7 +51,7 @@ struct ReferenceScheduler {
     }
 }
 
-// MARK: - Filters, counted from the store
+// MARK: - Filters, computed from the store
 
 extension ReferenceScheduler {
     private func held(on node: NodeID) -> [SwarmTask] {
@@ -131,8 +132,9 @@ extension ReferenceScheduler {
         return activeTasks(on: a) < activeTasks(on: b)
     }
 
-    /// The best nodes that take the task, the best first: each is better than, or was longer not
-    /// used than, all that follow.
+    /// Returns the best nodes that accept the task, best first.
+    ///
+    /// Ties go to the least recently used node.
     private func ranked(_ nodes: [NodeID], for task: SwarmTask, count: Int) -> [NodeID] {
         var open = turns.filter { nodes.contains($0) && refusal(of: task, by: $0) == nil }
         var sorted: [NodeID] = []
@@ -154,7 +156,7 @@ extension ReferenceScheduler {
         turns.append(node)
     }
 
-    /// FIL-1 and FIL-2, with one running position over the nodes.
+    /// Implements FIL-1 and FIL-2 with a single cursor over the nodes.
     private mutating func fill(
         _ nodes: [NodeID],
         _ wanted: Int,
@@ -210,7 +212,7 @@ extension ReferenceScheduler {
         descriptor.hasPrefix("node.labels.") ? String(descriptor.dropFirst(12)) : nil
     }
 
-    /// Branches in the order of the least loaded, longest unused ready node in each.
+    /// Builds the branches, ordered by each one's least loaded, least recently used ready node.
     private func grow(_ tree: inout Tree, _ levels: ArraySlice<String>, _ task: SwarmTask) {
         tree.tasks = tree.nodes.reduce(0) { $0 + serviceTasks(task.serviceID, on: $1) }
         guard let level = levels.first, let key = labelKey(level) else { return }

@@ -4,9 +4,9 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// NSN: what becomes of a task that no node takes, and of one whose node is fixed.
+/// NSN: tasks that no node accepts, and preassigned tasks.
 @Suite struct RefusalTests {
-    @Test func `NSN-1 without any node there is no explanation`() throws {
+    @Test func `NSN-1 gives no explanation if there are no nodes`() throws {
         var stage = Stage()
         let id = stage.addTask(of: stage.addService())
         stage.schedule()
@@ -21,7 +21,7 @@ import Testing
         #expect(stage.error(of: id) == "")
     }
 
-    @Test func `NSN-2 a task of a deleted service is let go without a write`() throws {
+    @Test func `NSN-2 drops a task of a deleted service without a write`() throws {
         var stage = Stage()
         let service = stage.addService()
         let id = stage.addTask(of: service)
@@ -33,7 +33,7 @@ import Testing
         #expect(stage.node(of: id) == nil)
     }
 
-    @Test func `NSN-3 a stopped task of an older spec is shut down by the scheduler`() throws {
+    @Test func `NSN-3 the scheduler shuts down a stopped task of an older spec`() throws {
         var stage = Stage()
         let old = stage.addService(version: 1) { $0.placement.constraints = ["node.hostname==x"] }
         stage.addNode("y")
@@ -56,7 +56,7 @@ import Testing
         #expect(task.status.message == "pending task scheduling")
     }
 
-    @Test func `NSN-3 a task of an older spec is placed if a node comes up with its next change`() {
+    @Test func `NSN-3 places a task of an older spec at its next change if a node is available`() {
         var stage = Stage()
         let old = stage.addService(version: 1)
         let id = stage.addTask(of: old)
@@ -73,7 +73,7 @@ import Testing
         #expect(stage.node(of: id) != nil)
     }
 
-    @Test func `NSN-4 the same words are not written again`() throws {
+    @Test func `NSN-4 does not rewrite an unchanged error`() throws {
         var stage = Stage()
         let node = stage.addNode { $0.status.state = .down }
         let id = stage.addTask(of: stage.addService())
@@ -90,7 +90,8 @@ import Testing
         #expect(second.meta.version > first.meta.version)
     }
 
-    @Test func `SCH-30 after a part was placed the reasons are those since then, then all`() {
+    @Test
+    func `SCH-30 after a partial placement, reports the later reasons first, then all reasons`() {
         var stage = Stage()
         stage.addNode("a", resources: .memory(1))
         for index in 1...3 { stage.addNode("d\(index)") { $0.spec.availability = .drain } }
@@ -113,7 +114,7 @@ import Testing
 }
 
 @Suite struct PreassignedTests {
-    @Test func `LIF-6 a preassigned task is confirmed on its node`() throws {
+    @Test func `LIF-6 confirms a preassigned task on its node`() throws {
         var stage = Stage()
         let nodes = stage.addNodes(2)
         let service = stage.addService(mode: .global)
@@ -125,7 +126,7 @@ import Testing
         #expect(task.status.message == "scheduler confirmed task can run on preassigned node")
     }
 
-    @Test func `SCH-5 preassigned tasks come first, and then count for the others`() {
+    @Test func `SCH-5 confirms preassigned tasks first and counts them when placing others`() {
         var stage = Stage()
         let nodes = stage.addNodes(3)
         let free = stage.addTask(of: stage.addService())
@@ -135,7 +136,7 @@ import Testing
         #expect(stage.node(of: free) == nodes[2])
     }
 
-    @Test func `NSN-5 a refused preassigned task has the bare explanation and is tried again`() {
+    @Test func `NSN-5 a rejected preassigned task gets the bare explanation and is retried`() {
         var stage = Stage()
         let node = stage.addNode(resources: .memory(1))
         let service = stage.addService(mode: .global) { $0.resources.reservations = .memory(2) }
@@ -149,7 +150,7 @@ import Testing
         #expect(stage.error(of: id) == "")
     }
 
-    @Test func `NSN-5 nothing is written for a node that is not known`() {
+    @Test func `NSN-5 writes nothing for a task preassigned to an unknown node`() {
         var stage = Stage()
         let gone = NodeID(using: &stage.random)
         let id = stage.addTask(of: stage.addService(mode: .global), slot: 0, on: gone)
@@ -188,7 +189,7 @@ import Testing
         #expect(stage.store.task(new)?.state == .assigned)
     }
 
-    @Test func `ACC-3 a confirmed task is given its resources, too`() {
+    @Test func `ACC-3 a confirmed task is also assigned its generic resources`() {
         var stage = Stage()
         let node = stage.addNode(resources: Resources(generic: [.named(kind: "gpu", value: "x")]))
         let service = stage.addService(mode: .global) {

@@ -4,9 +4,9 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// ACC: what tasks take of a node, and give back.
+/// ACC: how tasks claim and release node resources.
 @Suite struct ResourceTests {
-    @Test func `ACC-1 reservations are counted, limits are not`() {
+    @Test func `ACC-1 counts reservations but not limits`() {
         var stage = Stage()
         let node = stage.addNode(resources: Resources(nanoCPUs: 4, memoryBytes: 10))
         let service = stage.addService {
@@ -18,7 +18,7 @@ import Testing
         #expect(stage.counts(of: service, on: [node]) == [3])
     }
 
-    @Test func `ACC-1 cpu counts as well as memory`() {
+    @Test func `ACC-1 counts CPU as well as memory`() {
         var stage = Stage()
         let node = stage.addNode(resources: Resources(nanoCPUs: 4, memoryBytes: 100))
         let service = stage.addService { $0.resources.reservations = .cpu(2) }
@@ -27,7 +27,7 @@ import Testing
         #expect(stage.counts(of: service, on: [node]) == [2])
     }
 
-    @Test func `ACC-2 a node that shrinks is over-committed and takes nothing that reserves`() {
+    @Test func `ACC-2 a node that shrinks is overcommitted and rejects tasks with reservations`() {
         var stage = Stage()
         let node = stage.addNode(resources: .memory(10))
         let big = stage.addService { $0.resources.reservations = .memory(6) }
@@ -46,7 +46,7 @@ import Testing
         #expect(stage.node(of: refused) == node)
     }
 
-    @Test func `ACC-3 counted resources are claimed and given back`() throws {
+    @Test func `ACC-3 claims and releases discrete resources`() throws {
         var stage = Stage()
         let node = stage.addNode(
             resources: Resources(generic: [.discrete(kind: "gpu", value: 3)])
@@ -67,7 +67,7 @@ import Testing
         #expect(stage.node(of: second) == node)
     }
 
-    @Test func `ACC-3 named resources are given by name, the first free ones first`() {
+    @Test func `ACC-3 assigns named resources by name, first free resource first`() {
         var stage = Stage()
         let names: [GenericResource] = ["a", "b", "c"].map { .named(kind: "gpu", value: $0) }
         stage.addNode(resources: Resources(generic: names))
@@ -83,7 +83,7 @@ import Testing
         #expect(stage.store.task(ids[3])?.assignedGenericResources == [names[1]])
     }
 
-    @Test func `SCH-20 every kind must be there`() {
+    @Test func `SCH-20 requires every requested kind of generic resource`() {
         var stage = Stage()
         stage.addNode(resources: Resources(generic: [.discrete(kind: "gpu", value: 9)]))
         let service = stage.addService {
@@ -97,7 +97,7 @@ import Testing
     }
 
     @Test(arguments: [TaskState.complete, .shutdown, .failed, .rejected, .orphaned])
-    func `ACC-4 a task that ends frees its room and lets others in`(end: TaskState) {
+    func `ACC-4 a terminated task frees its resources for pending tasks`(end: TaskState) {
         var stage = Stage()
         let node = stage.addNode(resources: .memory(1))
         let service = stage.addService { $0.resources.reservations = .memory(1) }
@@ -109,7 +109,7 @@ import Testing
         #expect(stage.node(of: ids[1]) == node)
     }
 
-    @Test func `ACC-4 a task that is deleted frees its room`() {
+    @Test func `ACC-4 a deleted task frees its resources`() {
         var stage = Stage()
         let node = stage.addNode(resources: .memory(1))
         let service = stage.addService { $0.resources.reservations = .memory(1) }
@@ -120,7 +120,7 @@ import Testing
         #expect(stage.node(of: ids[1]) == node)
     }
 
-    @Test func `ACC-1 dead tasks of a new leader's store reserve nothing`() {
+    @Test func `ACC-1 dead tasks in a new leader's store reserve no resources`() {
         var stage = Stage()
         let node = stage.addNode(resources: .memory(1))
         let service = stage.addService { $0.resources.reservations = .memory(1) }
@@ -132,7 +132,7 @@ import Testing
         #expect(stage.node(of: id) == node)
     }
 
-    @Test func `ACC-1 balance yields to the room there is`() {
+    @Test func `ACC-1 available resources take precedence over balance`() {
         var stage = Stage()
         let sizes: [Int64] = [1, 2, 100]
         let nodes = sizes.enumerated().map { stage.addNode("n\($0)", resources: .memory($1)) }
@@ -142,7 +142,7 @@ import Testing
         #expect(stage.counts(of: service, on: nodes) == [1, 2, 7])
     }
 
-    @Test func `a node that went with live tasks still counts them when it is back`() throws {
+    @Test func `a node removed with live tasks still counts them when it is re-added`() throws {
         var stage = Stage()
         let id = stage.addNode(resources: .memory(2))
         let service = stage.addService { $0.resources.reservations = .memory(1) }

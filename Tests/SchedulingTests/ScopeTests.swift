@@ -4,9 +4,9 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Which tasks the scheduler sees as what.
+/// Tests how the scheduler classifies tasks.
 @Suite struct ScopeTests {
-    @Test func `SCH-3 a task waits for a node, for its own node, or takes room on it`() {
+    @Test func `SCH-3 a task is either unassigned, preassigned, or holding resources on a node`() {
         var stage = Stage()
         let (one, other) = (
             stage.addNode(resources: .memory(10)), stage.addNode(resources: .memory(10))
@@ -22,12 +22,12 @@ import Testing
         #expect(stage.error(of: waits) == "no suitable node (insufficient resources on 2 nodes)")
     }
 
-    @Test func `SCH-16 one task speaks for its group`() {
+    @Test func `SCH-16 one task represents its whole group`() {
         var stage = Stage()
         let node = stage.addNode()
         let modest = stage.addService()
         let first = stage.addTask(of: modest, slot: 1)
-        // Of the same service and version, but with a port that the node does not have free.
+        // The second task has the same service and version, but needs a port that is in use.
         stage.addTask(of: stage.addService("other"), on: node, state: .running) {
             $0.endpoint = Endpoint(ports: [Self.port])
         }
@@ -45,7 +45,7 @@ import Testing
         publishMode: .host
     )
 
-    @Test func `ACC-5 a task that is to stop changes the ranks, not the room`() throws {
+    @Test func `ACC-5 a stopping task changes the ranking but not the free resources`() throws {
         var stage = Stage()
         let node = stage.addNode(resources: .memory(10))
         let service = stage.addService { $0.resources.reservations = .memory(6) }

@@ -17,8 +17,9 @@ import Testing
     }
 
     @Test(arguments: ["node.labels.az", "NODE.Labels.az", "engine.labels.az", "Engine.LABELS.az"])
-    func `SPR-1 node and engine labels are spread over, the prefix in any case`(descriptor: String)
-    {
+    func `SPR-1 spreads over node and engine labels, with a case-insensitive prefix`(
+        descriptor: String
+    ) {
         var stage = Stage()
         let nodes = [("a", 1), ("b", 2), ("b", 3)].map { zone, number in
             stage.addNode("n\(number)", labels: ["az": zone]) {
@@ -32,7 +33,7 @@ import Testing
     }
 
     @Test(arguments: ["node.labels.AZ", "node.labels.", "node.hostname", "az", "node.id"])
-    func `SPR-1 other descriptors, and labels in another case, change nothing`(descriptor: String) {
+    func `SPR-1 ignores other descriptors and label keys whose case differs`(descriptor: String) {
         var stage = Stage()
         let nodes = ["a", "b", "b"].map { stage.addNode($0, labels: ["az": $0]) }
         let service = stage.addService { $0.placement.preferences = [descriptor] }
@@ -41,7 +42,7 @@ import Testing
         #expect(stage.counts(of: service, on: nodes) == [2, 2, 2])
     }
 
-    @Test func `SPR-3 nodes without the label are a branch of their own`() {
+    @Test func `SPR-3 nodes without the label form their own branch`() {
         var stage = Stage()
         let bare = stage.addNode("x")
         let zoned = (1...3).map { stage.addNode("a\($0)", labels: ["az": "a"]) }
@@ -51,7 +52,7 @@ import Testing
         #expect(stage.counts(of: service, on: [bare] + zoned) == [3, 1, 1, 1])
     }
 
-    @Test func `SPR-4 tasks on nodes that take no more count for their branch`() {
+    @Test func `SPR-4 tasks on unavailable nodes count toward their branch`() {
         var stage = Stage()
         let drained = stage.addNode("a1", labels: ["az": "a"])
         let open = stage.addNode("a2", labels: ["az": "a"])
@@ -64,10 +65,10 @@ import Testing
         #expect(stage.counts(of: service, on: [drained, open, other]) == [4, 1, 5])
     }
 
-    @Test func `SPR-2 preferences nest, and memory limits bend the shares`() {
+    @Test func `SPR-2 preferences nest, and memory capacity skews the shares`() {
         var stage = Stage()
         let memory = Resources.memory
-        // One zone with one node for five tasks, one too small for any, a zone of two racks.
+        // Zone 1 has a node that fits five tasks and a node that fits none. Zone 2 has two racks.
         let a = stage.addNode("a", labels: ["az": "az1", "rack": "rack1"], resources: memory(5))
         let none = stage.addNode("n", labels: ["az": "az1", "rack": "rack1"], resources: memory(0))
         let rack1 = (1...3).map {
@@ -88,7 +89,7 @@ import Testing
         #expect(shares.flatMap { $0 }.sorted() == [1, 1, 1, 1, 1, 2])
     }
 
-    @Test func `SPR-5 two more tasks on an uneven load go where there are fewest, and it ends`() {
+    @Test func `SPR-5 adds two tasks to the least loaded branch and terminates`() {
         var stage = Stage()
         let nodes = ["a", "b", "c"].map { stage.addNode($0, labels: ["az": $0]) }
         let service = stage.addService { $0.placement.preferences = ["node.labels.az"] }
@@ -103,7 +104,7 @@ import Testing
     }
 
     @Test
-    func `SPR-5 a branch asks its own branches for no more once it has what it was asked for`() {
+    func `SPR-5 a branch stops filling its subbranches once it has reached its share`() {
         var stage = Stage()
         let racks = [("a", "1", 3), ("b", "1", 3), ("b", "2", 0)]
         let nodes = racks.map { zone, rack, _ in
@@ -119,11 +120,11 @@ import Testing
         }
         stage.addTasks(4, of: service, from: 10)
         stage.schedule()
-        // Zone b, the least loaded, is asked for two; its second rack is behind by three.
+        // Zone b, the least loaded, gets a share of two, although its second rack is three behind.
         #expect(stage.counts(of: service, on: nodes) == [4, 3, 3])
     }
 
-    @Test func `SPR-7 a branch without room gives its share to the others`() {
+    @Test func `SPR-7 a full branch gives its share to the other branches`() {
         var stage = Stage()
         let full = stage.addNode("a", labels: ["az": "a"], resources: .memory(1))
         let open = stage.addNode("b", labels: ["az": "b"], resources: .memory(100))
@@ -137,8 +138,8 @@ import Testing
     }
 
     @Test
-    func `SPR-5 beside nodes that are shut out four tasks fall 3 and 1 on two zones, or 2 and 2`() {
-        // SwarmKit's own scheduler: 303 of 400 times 3 and 1, 97 times 2 and 2.
+    func `SPR-5 with excluded nodes, four tasks split 3 and 1 or 2 and 2 across two zones`() {
+        // In 400 runs, SwarmKit's scheduler split them 3 and 1 in 303 runs, and 2 and 2 in 97.
         var even = 0
         for seed in 1...400 {
             var stage = Stage(seed: UInt64(seed))
@@ -157,7 +158,7 @@ import Testing
         #expect((60...140).contains(even))
     }
 
-    @Test func `SPR-5 a cluster of the first rules always begins with the same branch`() {
+    @Test func `SPR-5 a cluster with the first rule set always starts with the same branch`() {
         for seed in 1...40 {
             var stage = Stage(seed: UInt64(seed))
             stage.store.rules = .first
@@ -173,7 +174,7 @@ import Testing
         }
     }
 
-    @Test func `SPR-5 nothing fits anywhere: all nodes explain themselves`() {
+    @Test func `SPR-5 the error counts all nodes if no task fits anywhere`() {
         var stage = Stage()
         for zone in ["a", "b"] { stage.addNode(zone, labels: ["az": zone]) }
         let service = stage.addService {
@@ -187,7 +188,7 @@ import Testing
         }
     }
 
-    @Test func `SPR-5 tasks without a spec version are spread as well`() {
+    @Test func `SPR-5 also spreads tasks without a spec version`() {
         var stage = Stage()
         let one = stage.addNode("a1", labels: ["az": "a"])
         let two = (1...3).map { stage.addNode("b\($0)", labels: ["az": "b"]) }

@@ -3,7 +3,7 @@ import Scheduling
 import SwarmModel
 import SwarmStore
 
-/// A store with a scheduler that follows it, in virtual time.
+/// A store and a scheduler that observes it, in virtual time.
 struct Stage {
     var store: Store
     var scheduler = Scheduler()
@@ -16,13 +16,13 @@ struct Stage {
         store.beginTransaction()
     }
 
-    /// Lets the scheduler see what was written, without letting time pass.
+    /// Passes the store's changes to the scheduler without advancing time.
     mutating func tell() {
         store.now = now
         for change in store.takeChanges() { scheduler.observe(change, now: now) }
     }
 
-    /// Lets the scheduler see what was written and run until it is content.
+    /// Passes the store's changes to the scheduler and runs it until it is idle.
     mutating func schedule() {
         tell()
         runOnce()
@@ -33,7 +33,7 @@ struct Stage {
         }
     }
 
-    /// One run at this moment, and its writes seen.
+    /// Runs the scheduler once at the current time and lets it observe its own writes.
     mutating func runOnce() {
         store.now = now
         store.beginTransaction()
@@ -44,7 +44,7 @@ struct Stage {
     mutating func advance(_ duration: Duration) { now = now + duration }
 }
 
-// MARK: - Building
+// MARK: - Setup
 
 extension Stage {
     /// Adds a ready node.
@@ -136,14 +136,14 @@ extension Stage {
     }
 }
 
-// MARK: - Looking
+// MARK: - Queries
 
 extension Stage {
     func node(of task: TaskID) -> NodeID? { store.task(task)?.nodeID }
 
     func error(of task: TaskID) -> String? { store.task(task)?.status.error }
 
-    /// How many live tasks of a service each node has, in the order of the nodes given.
+    /// Returns the number of a service's live tasks on each of the given nodes, in order.
     func counts(of service: Service, on nodes: [NodeID]) -> [Int] {
         nodes.map { node in
             store.tasks(on: node).count { $0.serviceID == service.id && $0.isLive }

@@ -10,7 +10,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Every stack of the notes' chapters 13 and 14, deployed into a living cluster.
+/// Deploys every stack from chapters 13 and 14 of the notes to a running simulated cluster.
 @Suite struct NotesStacksTests {
     private static let stacks = URL(filePath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
@@ -29,7 +29,7 @@ import Testing
         }
     }
 
-    /// Five nodes, the label and the external objects that the notes prepare.
+    /// Returns a cluster with five nodes and the label and external objects that the notes set up.
     private func cluster() async throws -> HostSession {
         let configuration = HostConfiguration(
             storage: .memory,
@@ -77,7 +77,7 @@ import Testing
         ],
         ["numbers/docker-compose.yml", "numbers/prod-full.yml", "numbers/v5.yml"],
     ])
-    func `it deploys and all its tasks run`(files: [String]) async throws {
+    func `each stack deploys and all its tasks run`(files: [String]) async throws {
         let session = try await cluster()
         let stack = try load(files)
         try await StackDeployer(session: session).deploy(stack, as: "notes") { _ in }
@@ -91,7 +91,9 @@ import Testing
         await session.close()
     }
 
-    @Test func `the broken version rolls itself back, the mended one stays`() async throws {
+    @Test func `the broken version rolls back automatically, and the fixed version stays`()
+        async throws
+    {
         let session = try await cluster()
         let base = ["numbers/docker-compose.yml", "numbers/prod-full.yml"]
         let deployer = StackDeployer(session: session)
@@ -113,7 +115,7 @@ import Testing
         await session.close()
     }
 
-    @Test func `a stack that is removed leaves its named volumes`() async throws {
+    @Test func `removing a stack keeps its named volumes`() async throws {
         let session = try await cluster()
         try await StackDeployer(session: session)
             .deploy(try load(["todo-list/v5.yml"]), as: "todo") { _ in }

@@ -8,7 +8,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Nodes that pull images before a deployment, and what is left of a stack that was removed.
+/// Tests pulling images before a deployment, and the objects that remain after a stack is removed.
 @Suite struct PullAheadTests {
     private func cluster() async throws -> HostSession {
         let host = try await ClusterHost.open(
@@ -43,7 +43,7 @@ import Testing
         return PullProgress(of: id, in: await session.snapshot().store)
     }
 
-    @Test func `each node on which a service may run pulls its image, and runs nothing of it`()
+    @Test func `each eligible node pulls the service's image without running it`()
         async throws
     {
         let session = try await cluster()
@@ -52,7 +52,7 @@ import Testing
         #expect(await session.snapshot().store.allTasks.allSatisfy { $0.milestones.running == nil })
     }
 
-    @Test func `an image that is not there is found out beforehand`() async throws {
+    @Test func `detects a missing image before the deployment`() async throws {
         let session = try await cluster()
         let pull = try await pull(request("web:nope"), session)
         #expect(

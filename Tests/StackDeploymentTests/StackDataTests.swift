@@ -6,7 +6,9 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Secrets and configs whose files change: docker refuses, and successors take their place.
+/// Tests secrets and configs whose files change.
+///
+/// Docker rejects the change, so they are rotated.
 @Suite struct StackDataTests {
     private static let text = """
         services: {a: {image: "web:1", secrets: [key], configs: [conf]}}
@@ -23,7 +25,7 @@ import Testing
             + "code = InvalidArgument desc = only updates to Labels are allowed"
     }
 
-    @Test func `a changed file is refused in docker's words, also where lengths are the same`()
+    @Test func `rejects a changed file with Docker's message, even if its size is unchanged`()
         async throws
     {
         let session = StubSession()
@@ -38,7 +40,9 @@ import Testing
         #expect(plan.refusal?.hasSuccessor == true)
     }
 
-    @Test func `successors take their place, and stay with the next deployment`() async throws {
+    @Test func `rotated objects replace the originals and persist through the next deployment`()
+        async throws
+    {
         let session = StubSession()
         _ = try await session.deploy(keyed(), as: "s")
         let changed = try keyed(key: "new", conf: "new")
@@ -62,7 +66,7 @@ import Testing
         #expect(await session.commands == [])
     }
 
-    @Test func `the old file brings the old ones back, which is shown`() async throws {
+    @Test func `the plan shows that the old file restores the original objects`() async throws {
         let session = StubSession()
         _ = try await session.deploy(keyed(), as: "s")
         _ = try await session.deploy(keyed(key: "new"), as: "s", StackOptions(renewsData: true))
@@ -72,7 +76,9 @@ import Testing
         )
     }
 
-    @Test func `where nobody can compare, what the services use is kept`() async throws {
+    @Test func `keeps the secret that services use if its contents cannot be compared`()
+        async throws
+    {
         let session = StubSession()
         _ = try await session.deploy(keyed(), as: "s")
         _ = try await session.deploy(keyed(key: "new"), as: "s", StackOptions(renewsData: true))
@@ -92,7 +98,7 @@ import Testing
         ("key.txt", "secret", "secret data must be larger than 0 and less than 512000 bytes"),
         ("conf.txt", "config", "config data must be larger than 0 and less than 1024000 bytes"),
     ])
-    func `an empty file is refused before anything is made`(
+    func `rejects an empty file before creating anything`(
         file: String,
         kind: String,
         words: String
@@ -111,7 +117,7 @@ import Testing
         ("key-v2", "key-v3", ["key-v2", "key-v10"]),
         ("other", "other-v2", []),
     ])
-    func `versions are found by name, the oldest first`(
+    func `finds rotated versions by name, oldest first`(
         name: String,
         next: String,
         versions: [String]

@@ -32,7 +32,9 @@ import Testing
         return try stack(text, files: Self.files)
     }
 
-    @Test func `the first deployment goes in docker's order, with docker's lines`() async throws {
+    @Test func `the first deployment follows Docker's order and prints Docker's output`()
+        async throws
+    {
         let session = StubSession()
         #expect(
             try await session.deploy(demo(), as: "demo") == [
@@ -48,7 +50,7 @@ import Testing
         #expect(web.spec.task.container.configs.map(\.id) == store.configs.map(\.id))
     }
 
-    @Test func `deploying the same again sends nothing`() async throws {
+    @Test func `redeploying an unchanged stack sends no requests`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         await session.forget()
@@ -60,7 +62,7 @@ import Testing
         #expect(await session.commands.isEmpty)
     }
 
-    @Test func `only what changed is sent, forced updates and resolved images are kept`()
+    @Test func `sends only changes, and preserves force-update counters and resolved images`()
         async throws
     {
         let session = StubSession()
@@ -90,7 +92,7 @@ import Testing
         )
     }
 
-    @Test func `an update that a failure has paused is tried again, as docker does`() async throws {
+    @Test func `retries an update that a failure paused, as Docker does`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         await session.edit { store in
@@ -112,7 +114,7 @@ import Testing
         )
     }
 
-    @Test func `a new image is taken, though the old one was resolved`() async throws {
+    @Test func `uses a new image even if the old image was resolved`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         _ = try await session.deploy(demo(("web:1.0", "web:2.0")), as: "demo")
@@ -121,7 +123,7 @@ import Testing
     }
 
     @Test
-    func `a config with other contents is refused in the engine's words, before anything is made`()
+    func `rejects a changed config with the engine's message before creating anything`()
         async throws
     {
         let session = StubSession()
@@ -141,7 +143,7 @@ import Testing
         #expect(await session.commands.isEmpty)
     }
 
-    @Test func `labels of a config are updated`() async throws {
+    @Test func `updates the labels of a config`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         let config = try #require(await session.store.config(named: "demo_site"))
@@ -162,8 +164,7 @@ import Testing
         )
     }
 
-    @Test func `a secret that cannot be read back is kept, and the user hears of it`() async throws
-    {
+    @Test func `keeps a secret that cannot be read back and reports it`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         await session.edit { store in
@@ -188,8 +189,7 @@ import Testing
         #expect(error?.message.hasPrefix("failed to update secret demo_pw: ") == true)
     }
 
-    @Test func `prune removes the services that the file no longer has, first of all`() async throws
-    {
+    @Test func `prune first removes the services that are no longer in the file`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         let renamed = try demo(("  tick:", "  tock:"))
@@ -222,7 +222,7 @@ import Testing
             "service a: secret not found: t"
         ),
     ])
-    func `a missing external object is refused before anything is made`(
+    func `rejects a missing external object before creating anything`(
         text: String,
         expected: String
     ) async throws {
@@ -235,7 +235,7 @@ import Testing
         #expect(await session.commands.isEmpty)
     }
 
-    @Test func `external objects that are there are used as they are`() async throws {
+    @Test func `uses existing external objects unchanged`() async throws {
         let session = StubSession()
         _ = try await session.perform(.createNetwork(NetworkSpec(name: "app-net")))
         _ = try await session.perform(.createConfig(ConfigSpec(name: "app.conf", data: [1])))
@@ -252,7 +252,7 @@ import Testing
         #expect(spec?.task.container.configs.map(\.file?.name) == ["c"])
     }
 
-    @Test func `networks that the engine brings are not looked for`() async throws {
+    @Test func `does not check predefined networks as external networks`() async throws {
         let session = StubSession()
         let error = await #expect(throws: StackError.self) {
             try await session.deploy(
@@ -265,7 +265,7 @@ import Testing
         #expect(error?.message == "service a: network not found: host")
     }
 
-    @Test func `host is the swarm's own network of that name`() async throws {
+    @Test func `resolves host to the swarm's network of that name`() async throws {
         let session = StubSession()
         var random = SeededGenerator(seed: 1)
         let host = NetworkID(using: &random)
@@ -280,7 +280,7 @@ import Testing
         #expect(try await session.plan(stack(text), as: "s") == [])
     }
 
-    @Test func `an engine's own network is refused in docker's words`() async throws {
+    @Test func `rejects a local-scope network with Docker's message`() async throws {
         let session = StubSession()
         await session.add(FoundNetwork(id: nil, scope: "local"), named: "mine")
         let stack = try stack(
@@ -297,7 +297,7 @@ import Testing
         #expect(await session.commands.isEmpty)
     }
 
-    @Test func `a port that is taken is refused before anything is made`() async throws {
+    @Test func `rejects a port conflict before creating anything`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         await session.forget()
@@ -314,7 +314,7 @@ import Testing
         }
     }
 
-    @Test func `what belongs to nobody's stack is not taken over`() async throws {
+    @Test func `does not take over objects that belong to no stack`() async throws {
         let session = StubSession()
         _ = try await session.perform(.createNetwork(NetworkSpec(name: "s_default")))
         let plain = try stack("services: {a: {image: web:1}}")
@@ -332,7 +332,9 @@ import Testing
         #expect(second?.message.contains("service t_a already exists") == true)
     }
 
-    @Test func `the cluster's refusal ends the deployment, what was made stays`() async throws {
+    @Test func `a cluster error aborts the deployment and keeps the objects already created`()
+        async throws
+    {
         let session = StubSession()
         let refusal = EngineError.rpc(.invalidArgument, "port '8300' is already in use")
         await session.refuse("createService", with: refusal)
@@ -350,7 +352,7 @@ import Testing
         #expect(await session.store.networks.count == 2)
     }
 
-    @Test func `a stack needs a name`() async throws {
+    @Test func `rejects a blank stack name`() async throws {
         let session = StubSession()
         let demo = try demo()
         let error = await #expect(throws: StackError.self) {
@@ -361,7 +363,7 @@ import Testing
 }
 
 @Suite struct StackRemovalTests {
-    @Test func `services go first, networks last, in docker's words`() async throws {
+    @Test func `removes services first and networks last, with Docker's output`() async throws {
         let session = StubSession()
         let demo = try stack(StackDeployerTests.demo, files: StackDeployerTests.files)
         _ = try await session.deploy(demo, as: "demo")
@@ -379,7 +381,7 @@ import Testing
         #expect(store.secrets.isEmpty && store.configs.isEmpty)
     }
 
-    @Test func `volumes stay`() async throws {
+    @Test func `keeps volumes`() async throws {
         let session = StubSession()
         var random = SeededGenerator(seed: 9)
         let node = NodeID(using: &random)
@@ -389,11 +391,11 @@ import Testing
         #expect(await session.store.volumes.map(\.name) == ["s_data"])
     }
 
-    @Test func `a stack that is not there is no failure`() async throws {
+    @Test func `removing a nonexistent stack succeeds`() async throws {
         #expect(try await StubSession().remove("nosuch") == ["Nothing found in stack: nosuch"])
     }
 
-    @Test func `what the cluster refuses is told, and the rest is removed all the same`()
+    @Test func `reports a failed removal and still removes the other objects`()
         async throws
     {
         let session = StubSession()

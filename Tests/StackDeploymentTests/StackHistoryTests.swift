@@ -6,7 +6,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// What the swarm remembers of a stack's deployments, and the way back to one.
+/// Tests the deployment history that the swarm stores for a stack, and rollbacks to a deployment.
 @Suite struct StackHistoryTests {
     private func demo(_ change: (String, String)...) throws -> ComposeStack {
         var text = StackDeployerTests.demo
@@ -29,7 +29,7 @@ import Testing
         return try await StackHistory.note(record, of: "demo", in: session)
     }
 
-    /// Changes the web service behind everybody's back.
+    /// Changes the web service out of band.
     private func change(
         _ session: StubSession,
         _ change: @escaping @Sendable (inout Service) -> Void
@@ -50,7 +50,7 @@ import Testing
 
     // MARK: - Records
 
-    @Test func `a deployment is noted with who, when and what, and read back as it was`()
+    @Test func `records a deployment's author, time and changes, and reads them back`()
         async throws
     {
         let session = StubSession()
@@ -66,7 +66,7 @@ import Testing
         #expect(!text.contains("s3cret") && !text.contains("czNjcmV0"), "and never held")
     }
 
-    @Test func `the newest ten stay, and numbers go on`() async throws {
+    @Test func `keeps the newest ten records and continues the numbering`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         for _ in 1...13 { _ = try await note(session) }
@@ -74,21 +74,23 @@ import Testing
         #expect(history.records.map(\.number) == Array(4...13))
     }
 
-    @Test func `a deployment that changes nothing is not noted twice`() async throws {
+    @Test func `does not record a no-op deployment twice`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         #expect(try await note(session, changes: [])?.number == 1)
         #expect(try await note(session, changes: []) == nil)
     }
 
-    @Test func `two at once get a number each`() async throws {
+    @Test func `concurrent deployments get distinct numbers`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         await session.refuseOnce("createConfig", with: .rpc(.alreadyExists, "name conflicts"))
         #expect(try await note(session)?.number == 2)
     }
 
-    @Test func `a service of more than a config can hold is noted without its spec`() async throws {
+    @Test func `omits the specs from a record that would exceed the config size limit`()
+        async throws
+    {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         await change(session) { web in
@@ -102,7 +104,7 @@ import Testing
         }
     }
 
-    @Test func `records are the stack's, and yet no left-overs of its files`() async throws {
+    @Test func `records belong to the stack but are not treated as leftovers`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         _ = try await note(session)
@@ -111,9 +113,9 @@ import Testing
         #expect(await session.store.configs == [])
     }
 
-    // MARK: - The way back
+    // MARK: - Rollback
 
-    @Test func `a stack goes back to an earlier deployment: old specs, and later services go`()
+    @Test func `a rollback restores the old specs and removes services added later`()
         async throws
     {
         let session = StubSession()
@@ -140,7 +142,7 @@ import Testing
         #expect(await session.store.services.map(\.spec) == before)
     }
 
-    @Test func `things made anew since are found by their names, and what is gone is named`()
+    @Test func `a rollback finds recreated objects by name and reports missing objects`()
         async throws
     {
         let session = StubSession()
@@ -162,7 +164,7 @@ import Testing
         #expect(web.spec.task.container.configs.map(\.id) == store.configs.map(\.id))
     }
 
-    // MARK: - What somebody changed by hand
+    // MARK: - Manual changes
 
     private func setbacks(
         _ wanted: ComposeStack,
@@ -174,7 +176,7 @@ import Testing
         return StackPlan.setbacks(of: item, in: "demo", store)
     }
 
-    @Test func `a plan tells what was changed by hand from what the file changes`() async throws {
+    @Test func `a plan distinguishes manual changes from changes in the file`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         _ = try await note(session)
@@ -185,7 +187,7 @@ import Testing
         #expect(try await setbacks(wanted, in: session) == ["replicas": .sinceDeploy(1)])
     }
 
-    @Test func `without a record only the last change of a service is known`() async throws {
+    @Test func `without a record, only the last change of a service is known`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         await change(session) { web in
@@ -199,9 +201,9 @@ import Testing
         )
     }
 
-    // MARK: - The index
+    // MARK: - Plan index
 
-    @Test func `the index is another one after each change, and holds a deployment back`()
+    @Test func `each change alters the index, and a stale index blocks a deployment`()
         async throws
     {
         let session = StubSession()

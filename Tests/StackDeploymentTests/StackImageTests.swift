@@ -5,7 +5,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Images as `docker stack deploy --resolve-image` sends them.
+/// Tests that images are sent as `docker stack deploy --resolve-image` sends them.
 @Suite struct StackImageTests {
     private static func pinned(_ image: String, _ digit: Character) -> String {
         "\(image)@sha256:" + String(repeating: digit, count: 64)
@@ -15,7 +15,7 @@ import Testing
         try stack("services: {a: {image: \"\(image)\"}}")
     }
 
-    /// A cluster with the stack, whose image was pinned.
+    /// Returns a session with the stack deployed and its image pinned.
     private func deployed() async throws -> StubSession {
         let session = StubSession()
         await session.register(["web:1": Self.pinned("web:1", "a")])
@@ -24,13 +24,13 @@ import Testing
         return session
     }
 
-    @Test func `a deployment pins images, and the same one again changes nothing`() async throws {
+    @Test func `a deployment pins images, and repeating it changes nothing`() async throws {
         let session = try await deployed()
         #expect(try await session.plan(web(), as: "s") == [])
         #expect(await session.options.allSatisfy(\.replacesSpec))
     }
 
-    @Test func `a tag that was moved rolls out, and is shown`() async throws {
+    @Test func `rolls out a moved tag and shows it in the plan`() async throws {
         let session = try await deployed()
         await session.register(["web:1": Self.pinned("web:1", "b")])
         #expect(
@@ -48,7 +48,7 @@ import Testing
         #expect(await session.image == Self.pinned("web:1", "b"))
     }
 
-    @Test func `an image that somebody changed by hand is set back`() async throws {
+    @Test func `reverts a manually changed image`() async throws {
         for hasRegistry in [true, false] {
             let session = hasRegistry ? try await deployed() : StubSession()
             if !hasRegistry { _ = try await session.deploy(web(), as: "s") }
@@ -62,7 +62,7 @@ import Testing
         }
     }
 
-    @Test func `a registry that does not answer is told, and on it goes`() async throws {
+    @Test func `reports an unreachable registry and continues`() async throws {
         let session = StubSession()
         await session.register([:])
         let lines = try await session.deploy(web(), as: "s")
@@ -71,14 +71,14 @@ import Testing
         #expect(await session.image == "web:1")
     }
 
-    @Test func `what another client has pinned stays where there is no registry`() async throws {
+    @Test func `keeps an image pinned by another client if there is no registry`() async throws {
         let session = StubSession()
         _ = try await session.deploy(web(), as: "s")
         await session.change { $0.task.container.image = Self.pinned("web:1", "c") }
         #expect(try await session.plan(web(), as: "s") == [])
     }
 
-    @Test func `credentials are sent though nothing else changes`() async throws {
+    @Test func `sends registry credentials even if nothing else changes`() async throws {
         let session = try await deployed()
         await session.forget()
         let options = StackOptions(sendsRegistryAuth: true)
@@ -96,7 +96,7 @@ import Testing
 extension StubSession {
     fileprivate var image: String? { store.services.first?.spec.task.container.image }
 
-    /// Changes the only service behind everybody's back.
+    /// Changes the only service out of band.
     fileprivate func change(_ body: @Sendable (inout ServiceSpec) -> Void) {
         edit { store in
             guard var service = store.services.first else { return }

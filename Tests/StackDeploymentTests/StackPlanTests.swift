@@ -34,7 +34,8 @@ import Testing
         return await session.store
     }
 
-    @Test func `JOB-6 a job runs anew for a label, and not where nothing differs`() async throws {
+    @Test func `JOB-6 reruns a job for a label change but not for an unchanged spec`() async throws
+    {
         let text = "services: {migrate: {image: m, deploy: {mode: replicated-job, labels: [a=1]}}}"
         let session = StubSession()
         _ = try await session.deploy(stack(text), as: "s")
@@ -50,7 +51,7 @@ import Testing
         try StackPlan(base(changes), as: "s", in: store)
     }
 
-    @Test func `on an empty cluster everything is added`() async throws {
+    @Test func `adds all objects on an empty cluster`() async throws {
         let empty = await StubSession().store
         let plan = try plan(in: empty)
         #expect(
@@ -61,14 +62,13 @@ import Testing
         #expect(!plan.isEmpty)
     }
 
-    @Test func `a network of each engine's own is refused, as services cannot use it`() async throws
-    {
+    @Test func `rejects a local-scope network because services cannot use it`() async throws {
         let empty = await StubSession().store
         let plan = try plan(("attachable: false", "driver: bridge"), in: empty)
         #expect("\(plan.refusal, default: "none")".contains("cannot be used with services"))
     }
 
-    @Test func `what is deployed is unchanged`() async throws {
+    @Test func `reports a deployed stack as unchanged`() async throws {
         let plan = try plan(in: try await deployed())
         #expect(plan.items.allSatisfy { $0.change == .unchanged })
         #expect(plan.isEmpty)
@@ -123,7 +123,7 @@ import Testing
             "network s_default stays as it is, though the file differs: attachable"
         ),
     ])
-    func `a change is named, with what it does to the tasks`(
+    func `describes each change and its effect on the tasks`(
         old: String,
         new: String,
         expected: String
@@ -134,12 +134,12 @@ import Testing
         #expect(plan.isEmpty == expected.hasPrefix("network"))
     }
 
-    @Test func `a config whose contents changed is refused`() async throws {
+    @Test func `rejects a config whose contents changed`() async throws {
         let plan = try StackPlan(base(contents: "y"), as: "s", in: try await deployed())
         #expect(plan.refusal?.message.hasSuffix("only updates to Labels are allowed") == true)
     }
 
-    @Test func `what the file no longer has is left over, or pruned`() async throws {
+    @Test func `objects that are no longer in the file are left over or pruned`() async throws {
         let session = StubSession()
         _ = try await session.deploy(base(), as: "s")
         let store = await session.store
@@ -161,7 +161,8 @@ import Testing
         )
     }
 
-    @Test func `a service with a config that is still to come is planned as changed`() async throws
+    @Test func `plans a service as changed if it uses a config that does not exist yet`()
+        async throws
     {
         let plan = try plan(
             ("configs: [c]", "configs: [c, d]"),
@@ -174,7 +175,7 @@ import Testing
         )
     }
 
-    @Test func `a plan is what a deployment then does`() async throws {
+    @Test func `the plan is empty after the planned deployment`() async throws {
         let session = StubSession()
         _ = try await session.deploy(base(), as: "s")
         let next = try base([("api:1", "api:2")])
@@ -183,7 +184,7 @@ import Testing
         #expect(try StackPlan(next, as: "s", in: await session.store).isEmpty)
     }
 
-    @Test func `every field of a spec that differs is named`() async throws {
+    @Test func `lists every spec field that differs`() async throws {
         let session = StubSession()
         _ = try await session.deploy(base(), as: "s")
         let rich = """
@@ -235,7 +236,7 @@ import Testing
     }
 }
 
-/// The lines of a plan in other languages.
+/// Tests the translations of plan lines.
 @Suite struct StackPlanLineTests {
     private static let changes: [StackPlan.Change] = [
         .unchanged, .fixed(["driver"]), .unreadable, .leftOver(isPruned: true),
@@ -243,7 +244,7 @@ import Testing
         .change([], .replaced),
     ]
 
-    @Test(arguments: changes) func `every line has Korean words, and keeps its values`(
+    @Test(arguments: changes) func `every line has a Korean translation that keeps its values`(
         change: StackPlan.Change
     ) {
         let line = StackPlan.Item(kind: .service, name: "s_web", change: change).line

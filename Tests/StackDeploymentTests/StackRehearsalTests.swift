@@ -8,13 +8,13 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// What would come of a deployment, and what then does.
+/// Compares the forecast of a deployment with its actual result.
 @Suite struct StackRehearsalTests {
     private func demo(_ text: String = StackDeployerTests.demo) throws -> ComposeStack {
         try stack(text, files: StackDeployerTests.files)
     }
 
-    /// Three nodes whose clock stands still.
+    /// Returns a cluster of three nodes with a paused clock.
     private func cluster() async throws -> HostSession {
         let host = try await ClusterHost.open(
             HostConfiguration(storage: .memory, name: "test", seed: 3, catalog: .standard)
@@ -31,8 +31,7 @@ import Testing
         return session
     }
 
-    @Test func `a deployment is looked ahead of without a trace, and then happens so`() async throws
-    {
+    @Test func `a forecast changes nothing and matches the actual deployment`() async throws {
         let session = try await cluster()
         let forecast = try await session.rehearse(StackDryRun(demo(), as: "demo"))
         #expect(await session.snapshot().store.services == [])
@@ -58,7 +57,7 @@ import Testing
         #expect(forecast.replicas.count == 5)
     }
 
-    @Test func `a second deployment replaces the tasks of what changed, and no others`()
+    @Test func `a second deployment replaces only the tasks of changed services`()
         async throws
     {
         let session = try await cluster()
@@ -74,7 +73,7 @@ import Testing
         #expect(same.services == [] && same.replicas == [] && same.isSettled)
     }
 
-    @Test func `a deployment that the cluster refuses stops there, and says why`() async throws {
+    @Test func `the forecast stops at a rejected step and reports the reason`() async throws {
         let session = try await cluster()
         _ = try await session.perform(
             .createService(

@@ -5,9 +5,9 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Deployments that the cluster refuses on the way.
+/// Tests deployments that the cluster rejects partway through.
 @Suite struct StackUndoingTests {
-    /// What a deployment had made when creating a service was refused.
+    /// Returns the changes that a deployment made before a service creation was rejected.
     private func made(_ session: StubSession, _ stack: ComposeStack) async throws -> [StackMade] {
         let refusal = EngineError.rpc(.invalidArgument, "no")
         await session.refuse("createService", with: refusal)
@@ -21,7 +21,7 @@ import Testing
         return made
     }
 
-    @Test func `what was made is told, and taken back, the last first`() async throws {
+    @Test func `reports the changes already made and undoes them in reverse order`() async throws {
         let session = StubSession()
         _ = try await session.deploy(stack("services: {a: {image: \"web:1\"}}"), as: "s")
         let before = await session.store
@@ -42,7 +42,7 @@ import Testing
         #expect(after.networks == before.networks)
     }
 
-    @Test func `the next deployment finishes what was begun`() async throws {
+    @Test func `the next deployment completes a partial deployment`() async throws {
         let session = StubSession()
         let wanted = try stack("services: {a: {image: \"web:1\"}}")
         _ = try await made(session, wanted)

@@ -6,13 +6,15 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Deployments and removals that the user stops on the way.
+/// Tests deployments and removals that the user cancels partway through.
 @Suite struct StoppingTests {
     private func demo() throws -> ComposeStack {
         try stack(StackDeployerTests.demo, files: StackDeployerTests.files)
     }
 
-    @Test func `a deployment stops after its step and says what it left out`() async throws {
+    @Test func `a canceled deployment finishes its step and reports the skipped steps`()
+        async throws
+    {
         let session = StubSession()
         let (demo, lines) = (try demo(), Lines())
         let error = await #expect(throws: StackError.self) {
@@ -39,7 +41,7 @@ import Testing
         #expect(store.configs.isEmpty)
     }
 
-    @Test func `one that is stopped when nothing is left to send has ended as it should`()
+    @Test func `a deployment canceled with nothing left to send succeeds`()
         async throws
     {
         let session = StubSession()
@@ -49,7 +51,7 @@ import Testing
             .deploy(demo, as: "demo", isStopped: { true }, report: { _ in })
     }
 
-    @Test func `a removal stops after its step and says what it left out`() async throws {
+    @Test func `a canceled removal finishes its step and reports the skipped steps`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         let lines = Lines()
@@ -71,7 +73,7 @@ import Testing
         #expect(await session.store.services.isEmpty)
     }
 
-    @Test func `a step that is never answered is given up, and told apart from what was left out`()
+    @Test func `abandons an unanswered step and reports it separately from skipped steps`()
         async throws
     {
         let session = StubSession()

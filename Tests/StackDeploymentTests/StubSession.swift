@@ -7,7 +7,9 @@ import SwarmStore
 import Synchronization
 import Testing
 
-/// A cluster of objects only: it takes every command, notes it, and refuses what it is told to.
+/// A stub cluster that only stores objects.
+///
+/// It records every command and rejects the commands that a test specifies.
 actor StubSession: ClusterSession {
     private(set) var store: Store
     private(set) var commands: [ClusterCommand] = []
@@ -15,9 +17,9 @@ actor StubSession: ClusterSession {
     private var silent: Set<String> = []
     private var refusals: [String: EngineError] = [:]
     private var single: (command: String, error: EngineError)?
-    /// What registries say, by image; `nil` = there are none.
+    /// The registry's response for each image, or `nil` if there is no registry.
     private var registry: [String: ResolvedImage]?
-    /// The network that an engine has besides the swarm's.
+    /// The engine's networks other than the swarm's, by name.
     private var local: [String: FoundNetwork] = [:]
     private(set) var options: [RequestOptions] = []
 
@@ -26,20 +28,20 @@ actor StubSession: ClusterSession {
         store = Store(cluster: Cluster(id: ClusterID(using: &random)))
     }
 
-    /// From now on, commands whose name begins so fail.
+    /// Makes all later commands with this name prefix fail.
     func refuse(_ command: String, with error: EngineError) { refusals[command] = error }
 
     func refuseNothing() { refusals = [:] }
 
-    /// The next command whose name begins so fails.
+    /// Makes the next command with this name prefix fail.
     func refuseOnce(_ command: String, with error: EngineError) { single = (command, error) }
 
-    /// From now on, commands whose name begins so are never answered.
+    /// Makes all later commands with this name prefix hang.
     func fallSilent(at command: String) { silent.insert(command) }
 
     func forget() { (commands, options) = ([], []) }
 
-    /// From now on, images come from a registry that knows these only, by digest.
+    /// Adds a registry that resolves only the given images to their digests.
     func register(_ images: [String: String]) {
         registry = images.mapValues { ResolvedImage(reference: $0) }
     }
@@ -58,7 +60,9 @@ actor StubSession: ClusterSession {
         local[name] ?? store.network(named: name).map { FoundNetwork(id: $0.id) }
     }
 
-    /// A manager that has the data itself; where that is sealed, nobody tells.
+    /// Compares the data as a manager that holds it would.
+    ///
+    /// Returns `nil` if the data is sealed.
     func holds(_ data: [UInt8], in secret: Secret) -> Bool? {
         guard case .plain(let held)? = store.secret(secret.id)?.spec.data else { return nil }
         return held == data
@@ -72,7 +76,7 @@ actor StubSession: ClusterSession {
         return try await perform(command)
     }
 
-    /// Changes the store behind everybody's back.
+    /// Changes the store out of band.
     func edit(_ change: @Sendable (inout Store) -> Void) {
         store.beginTransaction()
         change(&store)
@@ -161,14 +165,14 @@ actor StubSession: ClusterSession {
     }
 }
 
-/// Collects the lines of a deployment.
+/// Collects the output lines of a deployment.
 final class Lines: Sendable {
     private let collected = Mutex<[String]>([])
     var all: [String] { collected.withLock { $0 } }
     func take(_ event: StackEvent) { collected.withLock { $0.append(event.line) } }
 }
 
-/// Reads a file's text, with the files that it names.
+/// Loads a stack from Compose text and the files that it references.
 func stack(_ text: String, files: [String: String] = [:]) throws(ComposeError) -> ComposeStack {
     let input = ComposeInput(files: [SourceFile(path: "stack.yml", text: text)])
     return try ComposeLoader.load(input) { path throws(UnreadableFile) in
@@ -178,7 +182,7 @@ func stack(_ text: String, files: [String: String] = [:]) throws(ComposeError) -
 }
 
 extension StubSession {
-    /// Deploys, and returns the lines.
+    /// Deploys a stack and returns the output lines.
     func deploy(
         _ stack: ComposeStack,
         as name: String,
@@ -191,7 +195,7 @@ extension StubSession {
         return lines.all
     }
 
-    /// The lines of a plan, without what stays as it is.
+    /// Returns the lines of a plan, omitting unchanged objects.
     func plan(
         _ stack: ComposeStack,
         as name: String,

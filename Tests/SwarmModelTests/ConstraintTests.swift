@@ -31,9 +31,9 @@ import Testing
         }
     }
 
-    // MARK: - Reading
+    // MARK: - Parsing
 
-    @Test func `CON-1 an expression is split at the first == anywhere, else at the first !=`()
+    @Test func `CON-1 splits an expression at the first ==, or else at the first !=`()
         throws
     {
         let equal = try Constraint(parsing: " node.labels.a  ==  b ")
@@ -48,7 +48,7 @@ import Testing
     @Test(arguments: [
         "", "node.role", "node.role=manager", "node.role<>manager", "a!b", "=", "a =",
     ])
-    func `CON-2 without an operator the error names both`(expression: String) {
+    func `CON-2 the error for a missing operator lists both operators`(expression: String) {
         #expect(fault(of: expression) == .missingOperator(expression))
         #expect(
             fault(of: expression)?.description
@@ -59,18 +59,20 @@ import Testing
     @Test(arguments: [
         "1node", "no de", "n*", "node$", "a", "", ".node", "-x", "nöde", "node.label:x",
     ])
-    func `CON-2 a key begins with a letter or underscore and has two characters`(key: String) {
+    func `CON-2 a key starts with a letter or underscore and has at least two characters`(
+        key: String
+    ) {
         #expect(fault(of: "\(key)==x") == .invalidKey(key))
         #expect(fault(of: "\(key)==x")?.description == "key '\(key)' is invalid")
     }
 
     @Test(arguments: ["_a", "Node", "n1", "a-b", "a_b", "node.Labels.Zone-1_x"])
-    func `CON-2 keys may have capitals, digits, dots, dashes and underscores`(key: String) {
+    func `CON-2 keys can contain capitals, digits, dots, dashes and underscores`(key: String) {
         #expect(fault(of: "\(key)!=x") == nil)
     }
 
     @Test(arguments: ["a,b", "ä", "a=b", "{x}", "\"q\"", "a;b", "a@b", ""])
-    func `CON-2 other signs in a value are an error that names it`(value: String) {
+    func `CON-2 rejects other characters in a value and quotes the value`(value: String) {
         #expect(fault(of: "key==\(value)") == .invalidValue(value))
         #expect(fault(of: "key==\(value)")?.description == "value '\(value)' is invalid")
     }
@@ -78,19 +80,19 @@ import Testing
     @Test(arguments: [
         "v", "1.2.3", "Va-lu_e", "a b\tc", "10.0.0.0/8", "::1", "*(a)?+[b]\\^$|/", "v:1",
     ])
-    func `CON-2 values may have white space and these symbols`(value: String) throws {
+    func `CON-2 values can contain whitespace and certain symbols`(value: String) throws {
         #expect(try Constraint(parsing: "key==\(value)").value == value)
     }
 
-    @Test func `CON-2 the first bad expression of a list is the one reported`() {
+    @Test func `CON-2 reports the first invalid expression of a list`() {
         #expect(throws: ConstraintError.invalidKey("9")) {
             try Constraint.parse(["node.role==worker", "9==x", "bad"])
         }
     }
 
-    // MARK: - Comparing
+    // MARK: - Matching
 
-    @Test func `CON-3 several constraints must all hold, none always holds`() throws {
+    @Test func `CON-3 all constraints must match, and an empty list always matches`() throws {
         #expect(try Constraint.parse([]).allMatch(Self.node))
         #expect(try holds("node.role==manager", "node.hostname==node-1"))
         #expect(try !holds("node.role==manager", "node.hostname==node-2"))
@@ -102,7 +104,7 @@ import Testing
         ("node.hostname==node-*", false), ("node.hostname==node-.", false),
         ("node.hostname!=node-1", false), ("node.hostname!=node-.", true),
     ])
-    func `CON-4 the whole text is compared, without case and wildcards`(
+    func `CON-4 compares the whole value case-insensitively and without wildcards`(
         expression: String,
         isMet: Bool
     ) throws {
@@ -115,14 +117,14 @@ import Testing
         ("Engine.Labels.disk==SSD", true), ("engine.labels.Disk==ssd", false),
         ("Node.Platform.OS==Linux", true), ("NODE.ROLE==manager", true),
     ])
-    func `CON-5 keys are compared without case, but a label's name is not`(
+    func `CON-5 keys are case-insensitive, but label names are case-sensitive`(
         expression: String,
         isMet: Bool
     ) throws {
         #expect(try holds(expression) == isMet)
     }
 
-    @Test func `CON-5 a node's id is compared as a whole`() throws {
+    @Test func `CON-5 compares the full node ID`() throws {
         let id = Self.node.id.description
         #expect(try holds("node.id==\(id)"))
         #expect(try holds("node.id==\(id.uppercased())"))
@@ -134,7 +136,7 @@ import Testing
         "node.labels.none", "engine.labels.none", "node.hostname", "node.platform.os",
         "node.platform.arch", "node.ip",
     ])
-    func `CON-6 what is missing is never equal and always unequal`(key: String) throws {
+    func `CON-6 a missing attribute never matches == and always matches !=`(key: String) throws {
         var bare = Self.node
         bare.description = NodeDescription(platform: Platform())
         bare.status.address = ""
@@ -147,7 +149,7 @@ import Testing
         "node.name", "node.labels.", "node.labels", "engine.labels.", "node.roles", "label.x",
         "node.platform", "nodes.id",
     ])
-    func `CON-7 an unknown key matches no node, whatever the operator`(key: String) throws {
+    func `CON-7 an unknown key matches no node with either operator`(key: String) throws {
         #expect(try !holds("\(key)==x"))
         #expect(try !holds("\(key)!=x"))
     }
@@ -161,7 +163,7 @@ import Testing
         ("::ffff:10.0.0.1", "10.0.0.1", true), ("10.0.0.1", "::/0", false),
         ("", "10.0.0.0/8", false), ("nonsense", "10.0.0.1", false),
     ])
-    func `CON-8 an address is compared with an address or looked for in a subnet`(
+    func `CON-8 matches the node IP against an address or a subnet`(
         address: String,
         value: String,
         isMet: Bool
@@ -176,19 +178,20 @@ import Testing
         "186.17.9", "186.17.9.41.1", "186.17.9.256", "186.17.9.041", "10.0.0.0/33", "10.0.0.0/",
         "2001:db8:::2", "1:2:3:4:5:6:7", "12345::1", "2001:db8::/129", "east",
     ])
-    func `CON-8 what is neither address nor subnet never matches`(value: String) throws {
+    func `CON-8 a value that is neither an address nor a subnet never matches`(value: String) throws
+    {
         #expect(try !holds("node.ip==\(value)"))
         #expect(try !holds("node.ip!=\(value)"))
     }
 
-    @Test func `CON-9 the role is the one observed, not the one wanted`() throws {
+    @Test func `CON-9 matches the observed role instead of the desired role`() throws {
         #expect(try holds("node.role==Manager"))
         #expect(try holds("node.role!=worker"))
         #expect(try !holds("node.role==worker"))
         #expect(try !holds("node.role==leader"))
     }
 
-    @Test func `CON-10 architectures are not normalised`() throws {
+    @Test func `CON-10 architectures are not normalized`() throws {
         #expect(try holds("node.platform.arch==x86_64"))
         #expect(try !holds("node.platform.arch==amd64"))
         #expect(try holds("node.platform.arch!=amd64"))

@@ -2,9 +2,9 @@ import Basics
 import SwarmModel
 import Testing
 
-/// What a reader sees in the place of what was left out.
+/// Tests the defaults that are filled in for omitted fields.
 @Suite struct DefaultsTests {
-    @Test func `OBJ-42 VAL-44 DEF-1 whole blocks are filled in where there are none`() {
+    @Test func `OBJ-42 VAL-44 DEF-1 fills in missing blocks with their defaults`() {
         let spec = ServiceSpec(name: "web", task: TaskSpec(container: ContainerSpec(image: "a")))
         let full = spec.withDefaults
         #expect(full.task.container.stopGracePeriod == .seconds(10))
@@ -23,8 +23,7 @@ import Testing
         #expect(spec.update == nil, "the spec itself keeps its gaps")
     }
 
-    @Test func `OBJ-42 DEF-2 of a block that is there only the delay or the monitor is filled in`()
-    {
+    @Test func `OBJ-42 DEF-2 fills in only the delay or monitor period of an existing block`() {
         var spec = ServiceSpec(name: "web")
         spec.task.restart = RestartPolicy(condition: .none, maxAttempts: 3)
         spec.task.container.stopGracePeriod = .zero

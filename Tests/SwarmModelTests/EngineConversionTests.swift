@@ -3,7 +3,7 @@ import Foundation
 import SwarmModel
 import Testing
 
-/// What an engine makes of a request before the managers see it.
+/// Tests how an engine converts a request before the managers receive it.
 @Suite struct EngineConversionTests {
     private var random = SeededGenerator(seed: 3)
 
@@ -15,7 +15,7 @@ import Testing
         try EngineConversion.spec(read(json), using: &random)
     }
 
-    @Test mutating func `OBJ-43 names, replicas and a job's counts are filled in`() throws {
+    @Test mutating func `OBJ-43 fills in the name, replicas and job counts`() throws {
         let template = #""TaskTemplate":{"ContainerSpec":{"Image":"a"}}"#
         let plain = try convert("{\(template)}")
         #expect(NameRules.refusal(ofObjectName: plain.name) == nil)
@@ -38,7 +38,7 @@ import Testing
         #expect(monitor.update?.monitor == nil, "zero is not given")
     }
 
-    @Test mutating func `OBJ-43 plugins are global, whatever the client left out`() throws {
+    @Test mutating func `OBJ-43 plugins are global by default`() throws {
         let template = #""TaskTemplate":{"Runtime":"plugin","PluginSpec":{"remote":"a/b"}}"#
         let plugin = try convert(#"{"Name":"p",\#(template)}"#)
         #expect(plugin.mode == .global)
@@ -79,7 +79,7 @@ import Testing
             #"invalid CredentialSpec: must either provide "file", "registry", or "config" for credential spec"#
         ),
     ])
-    func `OBJ-43 what an engine refuses by itself`(json: String, words: String) throws {
+    func `OBJ-43 the engine rejects some invalid specs itself`(json: String, words: String) throws {
         var random = random
         let error = #expect(throws: EngineError.self) {
             try EngineConversion.spec(try read(json), using: &random)
@@ -87,7 +87,7 @@ import Testing
         #expect(error == EngineError(status: 400, message: words))
     }
 
-    @Test func `OBJ-43 unknown protocols and publish modes are the first of their kind`() throws {
+    @Test func `OBJ-43 unknown protocols and publish modes default to tcp and ingress`() throws {
         let spec = try read(
             #"{"EndpointSpec":{"Ports":[{"Protocol":"UDP","PublishMode":"HOST"},"#
                 + #"{"Protocol":"quic","PublishMode":"x"}]}}"#
@@ -97,7 +97,7 @@ import Testing
         #expect(ports.map(\.publishMode) == [.host, .ingress])
     }
 
-    @Test func `OBJ-43 OBJ-30 roles and availabilities of nodes`() throws {
+    @Test func `OBJ-43 OBJ-30 validates node roles and availabilities`() throws {
         func refusal(_ json: String) -> EngineError? {
             #expect(throws: EngineError.self) {
                 try JSONDecoder().decode(NodeSpec.self, from: Data(json.utf8))

@@ -1,7 +1,7 @@
 import SwarmModel
 import Testing
 
-/// Names of images as docker takes them apart and shows them.
+/// Tests that image names are parsed and formatted as Docker does.
 @Suite struct ImageNameTests {
     private static let digest = "sha256:" + String(repeating: "0123456789abcdef", count: 4)
     private static let other = "sha256:" + String(repeating: "fedcba9876543210", count: 4)
@@ -24,7 +24,7 @@ import Testing
         ("nginx@" + digest, "docker.io", "nginx@" + digest),
         ("docker.io/nginx:1@" + digest, "docker.io", "nginx:1@" + digest),
     ])
-    func `a name leads to its registry, and is written as docker writes it`(
+    func `derives the registry from a name and formats the name as Docker does`(
         text: String,
         domain: String,
         familiar: String
@@ -32,7 +32,7 @@ import Testing
         let image = try #require(ImageReference(text))
         #expect(image.domain == domain)
         #expect(image.familiar == familiar)
-        // What was written once is written so again.
+        // Formatting is idempotent.
         #expect(ImageReference(familiar)?.familiar == familiar)
         #expect(ImageReference(familiar)?.domain == domain)
     }
@@ -44,7 +44,7 @@ import Testing
         ("nginx:1@" + other, "nginx:1@" + other),
         ("nginx@" + other, "nginx@" + other),
     ])
-    func `an image is pinned once`(text: String, pinned: String) throws {
+    func `pins an image unless it already has a digest`(text: String, pinned: String) throws {
         let image = try #require(ImageReference(text))
         #expect(image.pinned(to: Self.digest) == pinned)
         #expect(image.pinned(to: "no digest") == image.familiar)
@@ -55,7 +55,7 @@ import Testing
         ("nginx", "nginx"), ("localhost:5000/web@" + digest, "localhost:5000/web@" + digest),
         ("localhost:5000/web:1@" + digest, "localhost:5000/web:1"), ("", ""),
     ])
-    func `a pinned image is shown by its tag`(text: String, short: String) {
+    func `shows a pinned image by its tag`(text: String, short: String) {
         #expect(ImageWords.short(text) == short)
     }
 
@@ -72,7 +72,12 @@ import Testing
             "localhost:5000/web:1"
         ),
     ])
-    func `two images are told apart`(old: String, new: String, left: String, right: String) {
+    func `shows enough detail to distinguish two images`(
+        old: String,
+        new: String,
+        left: String,
+        right: String
+    ) {
         #expect(ImageWords.pair(old, new) == (left, right))
     }
 }

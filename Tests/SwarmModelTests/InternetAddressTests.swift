@@ -9,7 +9,7 @@ import Testing
         ("1:0:0:2:0:0:0:3", "1:0:0:2::3"), ("1:2:3:4:5:6:0:8", "1:2:3:4:5:6:0:8"),
         ("::ffff:1.2.3.4", "1.2.3.4"), ("64:ff9b::1.2.3.4", "64:ff9b::102:304"),
     ])
-    func `addresses are read in every form and printed in one`(text: String, printed: String) {
+    func `parses every address form and prints the canonical form`(text: String, printed: String) {
         #expect(InternetAddress(text)?.description == printed)
     }
 
@@ -18,14 +18,14 @@ import Testing
         ":::",
         "1:2:3:4:5:6:7:8:9", "1:2:3:4:5:6:7:8::", "g::", "1::2::3", "::1.2.3", "1.2.3.4::", ":1::2",
     ])
-    func `other texts are no addresses`(text: String) {
+    func `rejects invalid addresses`(text: String) {
         #expect(InternetAddress(text) == nil)
     }
 
-    @Test func `printing and reading again gives the same address`() {
+    @Test func `an address round-trips through its text form`() {
         var random = SeededGenerator(seed: 5)
         for _ in 0..<500 {
-            // Some groups are zero, so that runs of zeros are met at every place.
+            // Some groups are zero, so that runs of zeros occur at every position.
             let groups = (0..<8).map { _ in
                 random.next() % 3 == 0 ? UInt128(random.next() & 0xFFFF) : 0
             }
@@ -34,7 +34,7 @@ import Testing
         }
     }
 
-    @Test func `a subnet knows its first, last and contained addresses`() throws {
+    @Test func `computes a subnet's first, last and contained addresses`() throws {
         let subnet = try #require(InternetSubnet("10.0.1.77/24"))
         #expect(subnet.description == "10.0.1.0/24")
         #expect(subnet.last.description == "10.0.1.255")
@@ -50,7 +50,7 @@ import Testing
     @Test(arguments: [
         "10.0.0.0", "10.0.0.0/", "10.0.0.0/33", "10.0.0.0/-1", "/8", "::/129", "1/2/3",
     ])
-    func `other texts are no subnets`(text: String) {
+    func `rejects invalid subnets`(text: String) {
         #expect(InternetSubnet(text) == nil)
     }
 }

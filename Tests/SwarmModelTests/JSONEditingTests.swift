@@ -7,7 +7,7 @@ import Testing
         try JSONValue(bytes: Array(text.utf8))
     }
 
-    @Test func `what nobody changed stays, known or not`() throws {
+    @Test func `preserves unchanged fields, including unknown fields`() throws {
         let spec = try tree(
             #"{"Name":"web","Sysctls":{"a":"1"},"Mode":{"Replicated":{"Replicas":3}}}"#
         )
@@ -19,7 +19,7 @@ import Testing
         #expect(spec.applying(changeFrom: before, to: after) == expected)
     }
 
-    @Test func `a key that was removed goes, and only that`() throws {
+    @Test func `removes only the key that was removed`() throws {
         let spec = try tree(#"{"Labels":{"a":"1","b":"2"},"Else":true}"#)
         let before = try tree(#"{"Labels":{"a":"1","b":"2"}}"#)
         let after = try tree(#"{"Labels":{"b":"2"}}"#)
@@ -27,14 +27,14 @@ import Testing
         #expect(changed == (try tree(#"{"Labels":{"b":"2"},"Else":true}"#)))
     }
 
-    @Test func `defaults that skep writes out are not sent unless somebody changed them`() throws {
+    @Test func `does not send defaults that skep fills in unless they were changed`() throws {
         let spec = try tree(#"{"Name":"web"}"#)
         let before = try tree(#"{"Name":"web","Init":false}"#)
         let after = try tree(#"{"Name":"shop","Init":false}"#)
         #expect(spec.applying(changeFrom: before, to: after) == (try tree(#"{"Name":"shop"}"#)))
     }
 
-    @Test func `a block that becomes empty keeps what was not known of it`() throws {
+    @Test func `a block that becomes empty keeps its unknown fields`() throws {
         let spec = try tree(
             #"{"Resources":{"Limits":{"Pids":9},"SwapBytes":5},"Mode":{"Global":{}}}"#
         )
@@ -46,8 +46,8 @@ import Testing
         )
     }
 
-    /// Mounts, networks, ports and the like may have fields that skep does not know.
-    @Test func `an element of a list keeps what was not known of it`() throws {
+    /// List elements such as mounts, networks and ports may have fields that skep does not know.
+    @Test func `a list element keeps its unknown fields`() throws {
         let spec = try tree(#"{"Mounts":[{"Target":"/a","New":1},{"Target":"/b","New":2}]}"#)
         let before = try tree(#"{"Mounts":[{"Target":"/a"},{"Target":"/b"}]}"#)
         func changed(_ after: String) throws -> String {
@@ -64,18 +64,18 @@ import Testing
         #expect(try changed(#"{}"#) == "{}")
     }
 
-    @Test func `what left a list is gone`() throws {
+    @Test func `drops an element that was removed from a list`() throws {
         let spec = try tree(#"{"Env":["A=1","B=2"]}"#)
         let after = try tree(#"{"Env":["A=1"]}"#)
         #expect(spec.applying(changeFrom: spec, to: after) == after)
     }
 
-    @Test func `numbers survive as they are`() throws {
+    @Test func `preserves numbers exactly`() throws {
         let text = #"{"a":18446744073709551615,"b":-9223372036854775808,"c":0.2,"d":1000000000}"#
         #expect(try OrderedJSON.compact(tree(text)) == text)
     }
 
-    @Test func `the order of keys says nothing, and stays as it was`() throws {
+    @Test func `ignores key order in comparisons and preserves it in edits`() throws {
         let spec = try tree(#"{"b":{"y":1,"x":2},"a":[1]}"#)
         let before = try tree(#"{"a":[1],"b":{"x":2,"y":1}}"#)
         let after = try tree(#"{"a":[1,2],"b":{"y":1,"x":2}}"#)

@@ -3,7 +3,7 @@ import SwarmModel
 import Testing
 
 @Suite struct JoinTokenTests {
-    @Test func `TOK-1 a token is made of a digest of 50 digits and a secret of 25`() throws {
+    @Test func `TOK-1 a token has a 50-digit digest and a 25-digit secret`() throws {
         var random = SeededGenerator(seed: 1)
         let digest = Base36.text(of: Array(repeating: 0xFF, count: 32), length: 50)
         // 2^256 - 1 in base 36.
@@ -19,7 +19,7 @@ import Testing
     @Test(arguments: [
         "", "SWMTKN-1", "SWMTKN-1-a-b", "SWMTKN-3-", "swmtkn-1-",
     ])
-    func `TOK-2 what is not made like a token is none`(start: String) {
+    func `TOK-2 rejects malformed tokens`(start: String) {
         let digest = String(repeating: "a", count: 50)
         let secret = String(repeating: "b", count: 25)
         #expect(JoinToken("\(start)\(digest)-\(secret)x") == nil)

@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import Testing
 
-/// What is refused in the specs of networks, secrets, configs and the cluster.
+/// Tests the validation of network, secret, config and cluster specs.
 @Suite struct NetworkValidationTests {
     private func refusal(_ change: (inout NetworkSpec) -> Void) -> String? {
         var spec = NetworkSpec(name: "app")
@@ -14,7 +14,7 @@ import Testing
         "rpc error: code = InvalidArgument desc = \(text)"
     }
 
-    @Test func `VAL-60 ingress, name, label and driver, in this order`() {
+    @Test func `VAL-60 validates ingress, name, label and driver in that order`() {
         #expect(
             refusal {
                 $0.name = "-"
@@ -72,11 +72,11 @@ import Testing
             "ipam configuration: subnet 10.1.0.0/16 does not contain gateway 10.2.0.1"
         ),
     ])
-    func `VAL-60 address pools`(pool: Subnet, text: String?) {
+    func `VAL-60 validates address pools`(pool: Subnet, text: String?) {
         #expect(refusal { $0.subnets = [pool] } == text.map(invalid))
     }
 
-    @Test func `SEC-3 a secret with a driver needs the driver's name, and no data`() {
+    @Test func `SEC-3 a secret with a driver requires a driver name but no data`() {
         func refusal(_ driver: String) -> String? {
             let spec = SecretSpec(
                 name: "s",
@@ -91,7 +91,7 @@ import Testing
         )
     }
 
-    @Test func `SEC-4 only labels of secrets and configs can change`() {
+    @Test func `SEC-4 only the labels of secrets and configs can be updated`() {
         var random = SeededGenerator(seed: 1)
         let words = invalid("only updates to Labels are allowed")
         let secret = Secret(
@@ -119,7 +119,7 @@ import Testing
         #expect(configRefusal(ConfigSpec(name: "d", data: [1, 2])) == words)
     }
 
-    @Test func `SEC-2 VAL-2 an empty name is refused in other words`() {
+    @Test func `SEC-2 VAL-2 empty data names and empty object names have different errors`() {
         #expect(
             NameRules.refusal(ofDataName: "")?.message == invalid("name must be provided")
         )
@@ -128,7 +128,7 @@ import Testing
         )
     }
 
-    @Test func `VAL-70 the cluster's name stays, its heartbeat is not negative`() {
+    @Test func `VAL-70 rejects a changed cluster name and a negative heartbeat period`() {
         var spec = ClusterSpec()
         spec.name = "other"
         #expect(

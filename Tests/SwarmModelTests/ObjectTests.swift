@@ -3,7 +3,7 @@ import Foundation
 import SwarmModel
 import Testing
 
-/// What objects consist of, and what never changes about them.
+/// Tests the fields and invariants of swarm objects.
 @Suite struct ObjectTests {
     private var random = SeededGenerator(seed: 8)
 
@@ -13,7 +13,7 @@ import Testing
         return String(decoding: try encoder.encode(value), as: UTF8.self)
     }
 
-    @Test mutating func `OBJ-1 identifiers are 25 characters of lower-case base 36`() throws {
+    @Test mutating func `OBJ-1 IDs are 25 lowercase base-36 characters`() throws {
         var seen: Set<String> = []
         for _ in 0..<200 {
             let text = ServiceID(using: &random).description
@@ -27,7 +27,9 @@ import Testing
         #expect(ServiceID(String(repeating: "A", count: 25)) == nil)
     }
 
-    @Test mutating func `OBJ-10 OBJ-11 what a service keeps, and the words of its update`() throws {
+    @Test mutating func `OBJ-10 OBJ-11 a service has the expected fields and update state names`()
+        throws
+    {
         var service = Service(id: ServiceID(using: &random), spec: ServiceSpec(name: "web"))
         service.previousSpec = ServiceSpec(name: "web", labels: ["old": "1"])
         service.previousSpecVersion = 3
@@ -50,7 +52,7 @@ import Testing
         )
     }
 
-    @Test func `OBJ-32 OBJ-33 what a node says of itself, and how it is`() throws {
+    @Test func `OBJ-32 OBJ-33 a node has the expected description and status fields`() throws {
         #expect(
             NodeStatus.State.allCases.map(\.rawValue) == [
                 "unknown", "down", "ready", "disconnected",
@@ -81,7 +83,7 @@ import Testing
         )
     }
 
-    @Test mutating func `OBJ-40 specs of networks, secrets and configs come back whole`() throws {
+    @Test mutating func `OBJ-40 network, secret and config specs round-trip`() throws {
         let network = Network(
             id: NetworkID(using: &random),
             spec: NetworkSpec(
@@ -126,7 +128,7 @@ import Testing
         #expect(!wire.contains("Data"))
     }
 
-    @Test func `VAL-71 a cluster shows the usual pool and port, and no key`() throws {
+    @Test func `VAL-71 a cluster shows the default pool and port but not the unlock key`() throws {
         var random = random
         let cluster = Cluster(
             id: ClusterID(using: &random),
@@ -139,7 +141,7 @@ import Testing
         #expect(cluster.spec.defaultAddressPool == ["10.0.0.0/8"])
     }
 
-    @Test func `LIF-1 LIF-4 states are numbers with gaps, in this order`() {
+    @Test func `LIF-1 LIF-4 task states have SwarmKit's numeric values and order`() {
         #expect(
             TaskState.allCases.map(\.rawValue) == [
                 0, 64, 192, 256, 320, 384, 448, 512, 576, 640, 704, 768, 800, 832,
@@ -151,7 +153,8 @@ import Testing
         #expect(wishes == wishes.sorted(), "a wish only grows, in this order")
     }
 
-    @Test mutating func `LIF-2 an observed state only grows, and equal reports change nothing`() {
+    @Test
+    mutating func `LIF-2 the observed state only increases, and duplicate reports are ignored`() {
         let service = Service(id: ServiceID(using: &random), spec: ServiceSpec(name: "web"))
         var task = SwarmTask(id: TaskID(using: &random), service: service, slot: 1, now: .zero)
         let running = TaskStatus(state: .running, timestamp: .zero, message: "started")
@@ -164,7 +167,7 @@ import Testing
         #expect(task.status.message == "still")
     }
 
-    @Test mutating func `LIF-51 a container has the labels of the swarm, which win`() {
+    @Test mutating func `LIF-51 the swarm's container labels override user labels`() {
         var spec = ServiceSpec(name: "web")
         spec.task.container.labels = [
             "mine": "1", "com.docker.swarm.task.id": "forged", "com.docker.swarm.task": "forged",

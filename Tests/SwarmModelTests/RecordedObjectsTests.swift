@@ -4,14 +4,14 @@ import SwarmModel
 import Testing
 
 @Suite struct RecordedObjectsTests {
-    /// What the core does not keep, so that it does not come back.
+    /// Fields that the model does not store and that therefore do not round-trip.
     private static let notKept: Set<String> = [
         "Privileges", "Templating", "Raft", "CAConfig", "EncryptionConfig",
         "DataPathPort",
     ]
 
     @Test(arguments: Recording.all("services"))
-    func `a recorded service comes back as it was`(_ recording: Recording) throws {
+    func `a recorded service round-trips`(_ recording: Recording) throws {
         let service = try recording.decode(EngineService.self)
         let again = EngineService(
             service.service(epoch: epoch),
@@ -23,10 +23,10 @@ import Testing
     }
 
     @Test(arguments: Recording.all("serviceRequests"))
-    func `nothing of a recorded service request is lost`(_ recording: Recording) throws {
+    func `a recorded service request loses no fields`(_ recording: Recording) throws {
         let spec = try recording.decode(ServiceSpec.self)
         let kept = Set(try outline(spec))
-        // What clients send and means nothing: false, zero and empty words.
+        // Ignore the zero values that clients send: false, 0 and empty strings.
         let sent = try outline(recording.json, without: Self.notKept).filter {
             !$0.hasSuffix(" = 0") && !$0.hasSuffix(" = false")
         }
@@ -36,7 +36,7 @@ import Testing
     }
 
     @Test(arguments: Recording.all("nodes"))
-    func `a recorded node comes back as it was`(_ recording: Recording) throws {
+    func `a recorded node round-trips`(_ recording: Recording) throws {
         let node = try recording.decode(EngineNode.self).node(epoch: epoch)
         let differences = try recording.differences(from: EngineNode(node, epoch: epoch))
         #expect(differences == [])
@@ -44,13 +44,13 @@ import Testing
     }
 
     @Test(arguments: Recording.all("tasks"))
-    func `a recorded task comes back as it was`(_ recording: Recording) throws {
+    func `a recorded task round-trips`(_ recording: Recording) throws {
         let wire = try recording.decode(EngineTask.self)
         let task = try #require(
             wire.task(epoch: epoch, serviceName: "web", spec: Shared(wire.taskSpec))
         )
         var elsewhere = Self.notKept.union(["NetworksAttachments"])
-        // A container that never was is told as one without a name.
+        // The engine reports a container that was never created as a container without a name.
         if task.status.container == nil { elsewhere.insert("ContainerStatus") }
         let again = EngineTask(task, epoch: epoch) { _ in nil }
         let differences = try recording.differences(from: again, without: elsewhere)
@@ -58,7 +58,7 @@ import Testing
     }
 
     @Test(arguments: Recording.all("networks"))
-    func `a recorded network comes back as it was`(_ recording: Recording) throws {
+    func `a recorded network round-trips`(_ recording: Recording) throws {
         let wire = try recording.decode(EngineNetwork.self)
         let network = try #require(wire.network(epoch: epoch))
         #expect(network.vxlanID != nil || network.spec.driver.name != "overlay")
@@ -67,7 +67,7 @@ import Testing
     }
 
     @Test(arguments: Recording.all("networkRequests"))
-    func `nothing of a recorded network request is lost`(_ recording: Recording) throws {
+    func `a recorded network request loses no fields`(_ recording: Recording) throws {
         let spec = try recording.decode(NetworkSpec.self)
         let kept = Set(try outline(spec))
         let sent = try outline(recording.json, without: ["CheckDuplicate", "Scope", "IPAM"])
@@ -76,7 +76,7 @@ import Testing
     }
 
     @Test(arguments: Recording.all("secrets"))
-    func `a recorded secret comes back as it was`(_ recording: Recording) throws {
+    func `a recorded secret round-trips`(_ recording: Recording) throws {
         let secret = try recording.decode(EngineSecret.self).secret(epoch: epoch)
         #expect(secret.spec.data == .withheld)
         let differences = try recording.differences(from: EngineSecret(secret, epoch: epoch))
@@ -84,14 +84,14 @@ import Testing
     }
 
     @Test(arguments: Recording.all("secretRequests"))
-    func `a recorded secret request comes back as it was`(_ recording: Recording) throws {
+    func `a recorded secret request round-trips`(_ recording: Recording) throws {
         let request = try recording.decode(EngineSecretRequest.self)
         let differences = try recording.differences(from: request, without: ["Driver"])
         #expect(differences == [])
     }
 
     @Test(arguments: Recording.all("configs"))
-    func `a recorded config comes back as it was`(_ recording: Recording) throws {
+    func `a recorded config round-trips`(_ recording: Recording) throws {
         let config = try recording.decode(EngineConfig.self).config(epoch: epoch)
         #expect(!config.spec.data.isEmpty)
         let differences = try recording.differences(
@@ -102,7 +102,7 @@ import Testing
     }
 
     @Test(arguments: Recording.all("clusters"))
-    func `a recorded cluster comes back as it was`(_ recording: Recording) throws {
+    func `a recorded cluster round-trips`(_ recording: Recording) throws {
         let cluster = try recording.decode(EngineCluster.self).cluster(epoch: epoch)
         let differences = try recording.differences(
             from: EngineCluster(cluster, epoch: epoch),
@@ -111,7 +111,7 @@ import Testing
         #expect(differences == [])
     }
 
-    @Test func `there are recordings of every kind`() {
+    @Test func `the fixtures include recordings of every kind`() {
         let kinds = [
             "services", "serviceRequests", "nodes", "tasks", "networks", "networkRequests",
             "secrets", "secretRequests", "configs", "clusters",

@@ -3,7 +3,7 @@ import Foundation
 import SwarmModel
 import Testing
 
-/// Objects and requests as a real engine and its clients exchanged them, one a line.
+/// An object or request recorded between a real engine and its clients, stored one per line.
 struct Recording: Sendable, CustomTestStringConvertible {
     let kind: String
     let line: Int
@@ -30,7 +30,7 @@ struct Recording: Sendable, CustomTestStringConvertible {
         }
     }()
 
-    /// What `value` writes otherwise than it was recorded: `-` was recorded, `+` is written.
+    /// Returns the differences between the recording (`-`) and the encoding of `value` (`+`).
     func differences(
         from value: some Encodable,
         without ignored: Set<String> = []
@@ -46,10 +46,10 @@ struct Recording: Sendable, CustomTestStringConvertible {
     }
 }
 
-/// The epoch of all tests: when the recordings began.
+/// The epoch of all tests, which is the start time of the recordings.
 let epoch = WallTime(nanoseconds: 1_795_407_000_000_000_000)
 
-/// JSON with its keys in order and without what means nothing, one field a line, for comparisons.
+/// Flattens JSON for comparison: one field per line, with sorted keys and no empty values.
 func outline(_ json: Data, without ignored: Set<String> = []) throws -> [String] {
     let value = try JSONSerialization.jsonObject(with: json, options: .fragmentsAllowed)
     return lines(of: value, at: "", without: ignored)
@@ -63,7 +63,7 @@ private func lines(of value: Any, at path: String, without ignored: Set<String>)
     switch value {
     case let fields as [String: Any]:
         return fields.keys.sorted().filter { !ignored.contains($0) }.flatMap { key in
-            // Of these, being there is what they mean.
+            // The presence of a mode key is significant, even if its value is empty.
             let means = path.hasSuffix(".Mode") ? ["\(path).\(key)"] : []
             return means
                 + lines(of: fields[key] ?? NSNull(), at: "\(path).\(key)", without: ignored)

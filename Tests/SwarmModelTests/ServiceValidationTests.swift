@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import Testing
 
-/// What is refused in a service's spec, in which words and in which order.
+/// Tests the validation of service specs, including the messages and the order of the checks.
 @Suite struct ServiceValidationTests {
     private var random = SeededGenerator(seed: 5)
 
@@ -21,7 +21,7 @@ import Testing
         "rpc error: code = InvalidArgument desc = \(text)"
     }
 
-    @Test func `VAL-10 the least of CPU and memory, in limits and reservations`() {
+    @Test func `VAL-10 enforces minimum CPU and memory in limits and reservations`() {
         #expect(refusal { $0.task.resources.limits.nanoCPUs = 1_000_000 } == nil)
         #expect(
             refusal { $0.task.resources.limits.nanoCPUs = 999_999 }
@@ -42,7 +42,7 @@ import Testing
         #expect(refusal { $0.task.resources.limits.memoryBytes = 4_194_304 } == nil)
     }
 
-    @Test func `VAL-10 generic resources pass, whatever they are`() {
+    @Test func `VAL-10 accepts any generic resources`() {
         #expect(
             refusal {
                 $0.task.resources.reservations.generic = [
@@ -52,7 +52,7 @@ import Testing
         )
     }
 
-    @Test func `VAL-11 restart times are not negative`() {
+    @Test func `VAL-11 rejects a negative restart delay or window`() {
         #expect(
             refusal { $0.task.restart = RestartPolicy(delay: .seconds(-1)) }
                 == invalid("TaskSpec: restart-delay cannot be negative")
@@ -64,7 +64,7 @@ import Testing
         #expect(refusal { $0.task.restart = RestartPolicy(delay: .zero, window: .zero) } == nil)
     }
 
-    @Test func `VAL-12 a faulty constraint is refused under the code Unknown`() {
+    @Test func `VAL-12 rejects an invalid constraint with the code Unknown`() {
         #expect(
             refusal { $0.task.placement.constraints = ["node.role = manager"] }
                 == "rpc error: code = Unknown desc = constraint expected one operator from ==, !="
@@ -72,7 +72,7 @@ import Testing
         #expect(refusal { $0.task.placement.constraints = ["bogus.key == 1"] } == nil)
     }
 
-    @Test func `VAL-13 update configurations have bounds, rollback configurations have none`() {
+    @Test func `VAL-13 checks the bounds of update configs but not of rollback configs`() {
         #expect(
             refusal { $0.update = UpdateConfig(delay: .seconds(-1)) }
                 == invalid("TaskSpec: update-delay cannot be negative")
@@ -93,7 +93,7 @@ import Testing
         #expect(refusal { $0.rollback = UpdateConfig(maxFailureRatio: 7) } == nil)
     }
 
-    @Test func `VAL-14 a runtime must be given, and be one that services can have`() {
+    @Test func `VAL-14 requires a runtime that services support`() {
         #expect(refusal { $0.task.runtime = .missing } == invalid("TaskSpec: missing runtime"))
         #expect(
             refusal { $0.task.runtime = .attachment(container: "abc") }
@@ -103,7 +103,7 @@ import Testing
         #expect(refusal { $0.task.runtime = .plugin(PluginSpec(remote: "a/b")) } == nil)
     }
 
-    @Test func `VAL-16 a generic runtime has a kind and a payload`() {
+    @Test func `VAL-16 a generic runtime requires a kind and a payload`() {
         func refusal(_ kind: String, _ payload: GenericRuntime.Payload?) -> String? {
             self.refusal {
                 $0.task.runtime = .generic(GenericRuntime(kind: kind, payload: payload))
@@ -131,7 +131,7 @@ import Testing
         #expect(refusal("job", full) == nil)
     }
 
-    @Test func `VAL-15 templates are tried out first`() {
+    @Test func `VAL-15 validates templates first`() {
         #expect(
             refusal {
                 $0.task.container.image = ""
@@ -167,7 +167,7 @@ import Testing
     @Test(arguments: [
         "web", "web:1.0", "a/b/c:x", "localhost:5000/a", "Reg.example/a_b/c__d", "a--b",
     ])
-    func `VAL-15 images that are fine`(image: String) {
+    func `VAL-15 accepts valid image references`(image: String) {
         #expect(refusal { $0.task.container.image = image } == nil)
     }
 
@@ -176,14 +176,14 @@ import Testing
         "web:bad tag",
         String(repeating: "a", count: 64),
     ])
-    func `VAL-15 images that are none`(image: String) {
+    func `VAL-15 rejects invalid image references`(image: String) {
         #expect(
             refusal { $0.task.container.image = image }
                 == invalid("ContainerSpec: \"\(image)\" is not a valid repository/tag")
         )
     }
 
-    @Test func `VAL-15 image, mounts and health checks, in this order`() {
+    @Test func `VAL-15 validates the image, mounts and health check in that order`() {
         #expect(
             refusal {
                 $0.task.container.image = ""
@@ -220,7 +220,7 @@ import Testing
         )
     }
 
-    @Test func `VAL-17 counts that were negative once, and jobs without an update`() {
+    @Test func `VAL-17 rejects negative counts and jobs with an update config`() {
         #expect(
             refusal { $0.mode = .replicated(replicas: .max) }
                 == invalid("Number of replicas must be non-negative")
@@ -244,7 +244,7 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-25 secrets need a name, a target and a file of their own`() {
+    @Test mutating func `VAL-25 secret references require a name, a target and a unique file`() {
         let id = SecretID(using: &random)
         func refusal(_ references: [SecretReference]) -> String? {
             self.refusal { $0.task.container.secrets = references }
@@ -271,7 +271,8 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-26 configs likewise, but some are for the runtime`() {
+    @Test mutating func `VAL-26 validates config references likewise, but allows runtime targets`()
+    {
         let id = ConfigID(using: &random)
         let secret = SecretID(using: &random)
         func refusal(_ references: [ConfigReference]) -> String? {
@@ -307,7 +308,8 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-27 a config with credentials is listed for the runtime`() {
+    @Test mutating func `VAL-27 a credential spec config must be referenced with a runtime target`()
+    {
         let id = ConfigID(using: &random)
         func refusal(_ file: FileTarget?) -> String? {
             self.refusal {
@@ -340,7 +342,7 @@ import Testing
         #expect(refusal([PortConfig(targetPort: 80), PortConfig(targetPort: 80)]) == nil)
     }
 
-    @Test func `VAL-18 ALC-33 dnsrr goes with ports in host mode only`() {
+    @Test func `VAL-18 ALC-33 dnsrr allows only host-mode ports`() {
         func refusal(_ mode: PortConfig.PublishMode) -> String? {
             self.refusal {
                 $0.endpoint = EndpointSpec(
@@ -358,7 +360,7 @@ import Testing
         )
     }
 
-    @Test func `VAL-17 the order is name, task, mode, update, endpoint`() {
+    @Test func `VAL-17 validates name, task, mode, update and endpoint in that order`() {
         var spec = ServiceSpec(name: "-", mode: .replicated(replicas: .max))
         spec.update = UpdateConfig(delay: .seconds(-1))
         spec.endpoint = EndpointSpec(

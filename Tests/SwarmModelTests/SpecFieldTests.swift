@@ -3,14 +3,16 @@ import Testing
 
 @testable import SwarmModel
 
-/// The one list of a spec's fields: what it leaves out, no screen can tell.
+/// Tests the single list of spec fields.
+///
+/// No view can show a field that the list omits.
 @Suite struct SpecFieldTests {
     private static func id<ID: ObjectIdentity>(_ seed: UInt64) -> ID {
         var random = SeededGenerator(seed: seed)
         return ID(using: &random)
     }
 
-    /// A container with something in every property.
+    /// A container spec with a non-default value in every property.
     private static var container: ContainerSpec {
         var container = ContainerSpec(image: "web:1")
         container.labels = ["tier": "front"]
@@ -136,7 +138,7 @@ import Testing
         )
     }
 
-    /// Properties in which two values read the same.
+    /// Returns the properties in which two values have the same description.
     private static func alike(_ one: Any, _ other: Any) -> [String] {
         let values = Mirror(reflecting: other).children.map { "\($0.value)" }
         return zip(Mirror(reflecting: one).children, values).compactMap { child, value in
@@ -144,7 +146,7 @@ import Testing
         }
     }
 
-    @Test func `the sample has something in every property, so that none is forgotten`() throws {
+    @Test func `the sample sets every property so that no field goes untested`() throws {
         let privileges = try #require(Self.container.privileges)
         let blocks = "emptyBlocks"
         #expect(Self.alike(Self.container, ContainerSpec()) == [blocks])
@@ -156,14 +158,14 @@ import Testing
         #expect(Self.alike(Self.resources, ResourceRequirements()) == [])
     }
 
-    /// Words that stand for another one of their kind, where any text will not do.
+    /// Replacement values for enumerated fields, which do not accept arbitrary text.
     private static let others = [
         "continue": "pause", "start-first": "stop-first", "on-failure": "any", "dnsrr": "vip",
         "tcp": "udp", "host": "ingress", "volume": "bind", "custom": "unconfined",
         "disabled": "default", "e30=": "e3s=",
     ]
 
-    /// Every way to change one value of a JSON text, with where it is.
+    /// Returns every single-value mutation of a JSON document, with its path.
     private static func changes(
         of value: JSONValue,
         at path: String = ""
@@ -199,7 +201,7 @@ import Testing
         }
     }
 
-    @Test func `whatever changes in a spec is named, with both values`() throws {
+    @Test func `reports every spec change with its old and new values`() throws {
         let spec = Self.service
         let changes = Self.changes(of: try JSONValue(encoding: spec))
             .filter { !$0.path.hasSuffix(".Runtime") }
@@ -220,7 +222,7 @@ import Testing
         }
     }
 
-    @Test func `equal specs differ in nothing, nor do defaults that are written out`() {
+    @Test func `reports no differences for equal specs or explicit defaults`() {
         let spec = Self.service
         #expect(SpecDifference.between(spec, spec) == [])
         var plain = ServiceSpec(name: "a")
@@ -244,7 +246,7 @@ import Testing
             .map { "\($0.field): \($0.old) → \($0.new)" }
     }
 
-    @Test func `maps and lists are told entry by entry`() {
+    @Test func `compares maps and lists entry by entry`() {
         #expect(
             differences { $0.task.container.environment = ["A=2", "B=x=y"] }
                 == ["environment A: 1 → 2", "environment B:  → x=y"]
@@ -263,7 +265,7 @@ import Testing
         )
     }
 
-    @Test func `what reads the same is told apart by its details`() {
+    @Test func `adds detail to distinguish values that would look the same`() {
         let (one, other) = (String(repeating: "a", count: 64), String(repeating: "b", count: 64))
         var pinned = Self.service
         pinned.task.container.image = "web:1@sha256:\(one)"
@@ -281,7 +283,7 @@ import Testing
         )
     }
 
-    @Test func `a block that is there or not is told where nothing else is`() {
+    @Test func `reports an added or removed empty block only if it has no other change`() {
         let plain = ServiceSpec(name: "a", task: TaskSpec(container: ContainerSpec(image: "web:1")))
         #expect(
             differences(

@@ -3,7 +3,7 @@ import GoTemplate
 import SwarmModel
 import Testing
 
-/// Templates as the swarm's own, Go's, understands them.
+/// Tests that templates behave like the Go templates that Swarm uses.
 @Suite struct TemplateTests {
     private let task: SwarmTask
     private let node = NodeDescription(
@@ -39,7 +39,7 @@ import Testing
         } catch { return "\(error)" }
     }
 
-    @Test func `LIF-52 every placeholder has its value`() throws {
+    @Test func `LIF-52 expands every placeholder`() throws {
         let all =
             "{{.Service.ID}} {{.Service.Name}} {{.Service.Labels}} {{.Node.ID}} {{.Node.Hostname}} "
             + "{{.Node.Platform.OS}} {{.Node.Platform.Architecture}} {{.Task.ID}} {{.Task.Name}} "
@@ -52,7 +52,7 @@ import Testing
         #expect(try expand("no template }} here") == "no template }} here")
     }
 
-    @Test func `LIF-52 the node stands for slot 0`() throws {
+    @Test func `LIF-52 expands slot 0 to the node ID`() throws {
         var random = SeededGenerator(seed: 10)
         let service = Service(id: ServiceID(using: &random), spec: ServiceSpec(name: "agent"))
         let global = SwarmTask(
@@ -98,7 +98,10 @@ import Testing
         ("{{(.Node).Hostname}}", "mynode"),
         (#"{{`raw "x"`}}{{"q\"\t"}}"#, "raw \"x\"q\"\t"),
     ])
-    func `LIF-52 Go's language as far as it goes`(template: String, text: String) throws {
+    func `LIF-52 evaluates the supported subset of Go's template language`(
+        template: String,
+        text: String
+    ) throws {
         #expect(try expand(template) == text)
     }
 
@@ -133,11 +136,11 @@ import Testing
         ("{{(1}}", "template: expansion:1: unclosed left paren"),
         ("{{break}}", "template: expansion:1: {{break}} outside {{range}}"),
     ])
-    func `LIF-52 faults are in Go's words`(template: String, words: String) {
+    func `LIF-52 errors use Go's messages`(template: String, words: String) {
         #expect(fault(of: template) == words)
     }
 
-    @Test func `LIF-52 a template can neither hang nor exhaust the program`() {
+    @Test func `LIF-52 a template cannot hang the program or exhaust its resources`() {
         let nested =
             String(repeating: "{{range $.Service.Labels}}", count: 40)
             + String(repeating: "{{end}}", count: 40)
@@ -153,7 +156,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...200)
-    func `LIF-52 any text is expanded or refused`(seed: UInt64) {
+    func `LIF-52 random input is either expanded or rejected`(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         let pieces = [
             "{{", "}}", "-", " ", ".", ".Task", ".Slot", "$", "$x", ":=", "|", "(", ")", "\"", "`",
@@ -164,7 +167,7 @@ import Testing
         if let words = fault(of: text) { #expect(words.hasPrefix("template: ")) }
     }
 
-    @Test func `LIF-52 environment, host name and mounts are expanded, and nothing else`() throws {
+    @Test func `LIF-52 expands only the environment, hostname and mounts`() throws {
         var container = ContainerSpec(image: "a:{{.Task.Slot}}")
         container.environment = ["{{.Task.ID}}=key", "NAME=x-{{.Task.Slot}}", "PLAIN"]
         container.hostname = "{{.Node.Hostname}}-{{.Task.Slot}}"
@@ -186,7 +189,7 @@ import Testing
         #expect(own.command == container.command)
     }
 
-    @Test func `LIF-52 data of secrets and configs may ask for env, secret and config`() throws {
+    @Test func `LIF-52 secret and config data can call env, secret and config`() throws {
         var random = SeededGenerator(seed: 11)
         let (secret, config) = (SecretID(using: &random), ConfigID(using: &random))
         var container = ContainerSpec(image: "a")

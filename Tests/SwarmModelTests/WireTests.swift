@@ -14,7 +14,7 @@ import Testing
         try JSONDecoder().decode(type, from: Data(json.utf8))
     }
 
-    @Test func `a minimal service is written with nothing but what it must have`() throws {
+    @Test func `encodes only the required fields of a minimal service`() throws {
         var spec = ServiceSpec(name: "minimal")
         spec.task.container = ContainerSpec(image: "web:1.0")
         spec.task.container.isolation = "default"
@@ -28,7 +28,7 @@ import Testing
         )
     }
 
-    @Test func `absent, null and empty mean the same`() throws {
+    @Test func `absent, null and empty values are equivalent`() throws {
         let absent = try read(
             ServiceSpec.self,
             #"{"Name":"a","TaskTemplate":{"ContainerSpec":{}}}"#
@@ -52,7 +52,7 @@ import Testing
         "", #","Resources":{}"#, #","Resources":{"Limits":{}},"Placement":{}"#,
         #","Resources":{"Limits":{},"Reservations":{}}"#, #","Placement":{}"#,
     ])
-    func `API-7 blocks with nothing in them are shown as they came`(blocks: String) throws {
+    func `API-7 preserves empty blocks as they were sent`(blocks: String) throws {
         for dns in ["", #""DNSConfig":{},"#] {
             let text =
                 #"{"ContainerSpec":{\#(dns)"Image":"a"},"ForceUpdate":0\#(sorted(blocks))}"#
@@ -62,14 +62,14 @@ import Testing
         }
     }
 
-    /// Keys are written in their order.
+    /// The encoder sorts keys.
     private func sorted(_ blocks: String) -> String {
         guard blocks.hasPrefix(#","Resources""#), let place = blocks.range(of: #","Placement""#)
         else { return blocks }
         return String(blocks[place.lowerBound...] + blocks[..<place.lowerBound])
     }
 
-    @Test func `UPD-1 DEF-2 an update configuration that is empty is not one that is absent`()
+    @Test func `UPD-1 DEF-2 an empty update config differs from an absent update config`()
         throws
     {
         let spec = try read(ServiceSpec.self, #"{"Name":"a","UpdateConfig":{}}"#)
@@ -79,7 +79,7 @@ import Testing
         #expect(try read(ServiceSpec.self, json(spec)) == spec)
     }
 
-    @Test func `empty words take the default, unknown words are refused`() throws {
+    @Test func `empty enum values use the default, and unknown values are rejected`() throws {
         let config = try read(UpdateConfig.self, #"{"Order":"","FailureAction":""}"#)
         #expect(config.order == .stopFirst)
         #expect(config.failureAction == .pause)
@@ -88,7 +88,7 @@ import Testing
         }
     }
 
-    @Test func `DEF-2 a zero number of replicas stays zero`() throws {
+    @Test func `DEF-2 preserves a replica count of zero`() throws {
         var spec = ServiceSpec(name: "a", mode: .replicated(replicas: 0))
         #expect(try read(ServiceSpec.self, json(spec)).mode == .replicated(replicas: 0))
         spec.mode = .replicatedJob(maxConcurrent: 2, totalCompletions: 7)
@@ -109,7 +109,7 @@ import Testing
         #expect(try read(TaskSpec.self, json(spec)) == spec)
     }
 
-    @Test func `SEC-1 the data of a secret is never on the wire`() throws {
+    @Test func `SEC-1 never includes a secret's data in API responses`() throws {
         var random = SeededGenerator(seed: 1)
         let spec = SecretSpec(name: "pw", data: .plain(Array("hunter2".utf8)))
         let secret = Secret(id: SecretID(using: &random), spec: spec)
@@ -118,7 +118,7 @@ import Testing
         #expect(!wire.contains(Base64.encode(Array("hunter2".utf8))))
     }
 
-    @Test func `SEC-1 data that nobody sealed is refused at rest`() throws {
+    @Test func `SEC-1 does not encode unsealed secret data for storage`() throws {
         let plain = SecretSpec(name: "pw", data: .plain([1, 2, 3]))
         #expect(throws: EncodingError.self) { try json(ClusterCommand.createSecret(plain)) }
         let sealed = SecretSpec(name: "pw", data: .sealed([9, 9], size: 3))
@@ -126,7 +126,7 @@ import Testing
         #expect(try read(ClusterCommand.self, json(command)) == command)
     }
 
-    @Test func `a task shows its networks as the swarm has them`() throws {
+    @Test func `a task includes its networks as the swarm stores them`() throws {
         var random = SeededGenerator(seed: 1)
         let network = Network(
             id: NetworkID(using: &random),
@@ -152,7 +152,7 @@ import Testing
         #expect(again?.networks == task.networks)
     }
 
-    @Test func `OBJ-41 a partial update of the cluster wipes what it leaves out`() throws {
+    @Test func `OBJ-41 a partial cluster update clears the omitted fields`() throws {
         let sent = try read(EngineClusterSpec.self, #"{"Name":"default","Orchestration":{}}"#)
         let merged = sent.merged(into: ClusterSpec())
         #expect(merged.taskHistoryRetentionLimit == 0)

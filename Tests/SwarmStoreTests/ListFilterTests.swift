@@ -3,7 +3,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// What lists show of the store.
+/// Tests the filters of list requests.
 @Suite struct ListFilterTests {
     private var fixture = ListFixture()
 
@@ -13,7 +13,8 @@ import Testing
         return fixture.store.services(keptBy: filters).map(\.name)
     }
 
-    @Test mutating func `VAL-3 kinds of wish are ANDed, the wishes of one kind ORed`() {
+    @Test
+    mutating func `VAL-3 combines different filters with AND and values of one filter with OR`() {
         let web = fixture.service("web", labels: ["tier": "front"])
         fixture.service("db", mode: .global, labels: ["tier": "back"])
         fixture.service("worker")
@@ -31,7 +32,7 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-3 names are exact and case counts after the index was asked`() {
+    @Test mutating func `VAL-3 name filters are exact and case-sensitive after the index lookup`() {
         fixture.service("Web")
         #expect(names { $0.names = ["web"] } == [])
         #expect(names { $0.names = ["We"] } == [])
@@ -39,7 +40,7 @@ import Testing
         #expect(names { $0.namePrefixes = ["we"] } == [])
     }
 
-    @Test mutating func `VAL-3 all labels must match, an empty value asks for the key`() {
+    @Test mutating func `VAL-3 all labels must match, and an empty value matches any value`() {
         fixture.service("a", labels: ["x": "1", "y": "2"])
         fixture.service("b", labels: ["x": "2"])
         #expect(names { $0.labels = ["x": ""] } == ["a", "b"])
@@ -49,7 +50,7 @@ import Testing
         #expect(FilterRules.labels(["a=b=c", "d", "e="]) == ["a": "b=c", "d": "", "e": ""])
     }
 
-    @Test mutating func `VAL-3 services are listed by runtime`() throws {
+    @Test mutating func `VAL-3 filters services by runtime`() throws {
         fixture.service("web")
         fixture.service("plug", mode: .global) {
             $0.task.runtime = .plugin(PluginSpec(remote: "example/driver"))
@@ -62,7 +63,7 @@ import Testing
         #expect(fixture.store.services(keptBy: standard).map(\.name) == ["web"])
     }
 
-    @Test func `VAL-3 an unknown filter is refused in the engine's words`() {
+    @Test func `VAL-3 rejects an unknown filter with the engine's message`() {
         let bad = EngineFilters(["name": ["x"], "bad": ["1"]])
         #expect(throws: EngineError(status: 400, message: "Invalid filter 'bad'")) {
             try ServiceFilters(engine: bad)
@@ -79,7 +80,7 @@ import Testing
         }
     }
 
-    @Test mutating func `VAL-51 OBJ-31 nodes are listed by the role they have`() throws {
+    @Test mutating func `VAL-51 OBJ-31 filters nodes by their observed role`() throws {
         var one = fixture.node("node1", role: .manager, labels: ["zone": "a"])
         fixture.node("node2", engineLabels: ["disk": "ssd"])
         one.spec.role = .worker
@@ -98,7 +99,7 @@ import Testing
         #expect(try names(["id": [one.id.short]]) == ["node1"])
     }
 
-    @Test mutating func `VAL-80 tasks are listed by service, node, name, state and label`() throws {
+    @Test mutating func `VAL-80 filters tasks by service, node, name, state and label`() throws {
         let node = fixture.node("node1")
         let web = fixture.service("web", labels: ["tier": "front"])
         let db = fixture.service("db", mode: .global)
@@ -129,7 +130,7 @@ import Testing
         #expect(ids { $0.runtimes = ["attachment"] } == [])
     }
 
-    @Test mutating func `VAL-80 a task is up to date unless its service wants another`() {
+    @Test mutating func `VAL-80 a task is up to date unless its service's spec differs`() {
         var web = fixture.service("web")
         let gone = fixture.service("gone")
         let old = fixture.task(of: web, slot: 1)
@@ -147,7 +148,7 @@ import Testing
         #expect(fixture.store.tasks(keptBy: filters).map(\.id).contains(orphan.id))
     }
 
-    @Test mutating func `SEC-6 lists of secrets hide internal ones and all data`() {
+    @Test mutating func `SEC-6 secret lists omit internal secrets and all data`() {
         let one = fixture.secret("one")
         fixture.secret("two")
         fixture.secret("made-by-the-swarm", isInternal: true)

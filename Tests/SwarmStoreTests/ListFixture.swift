@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// A store with objects for lists, made by hand.
+/// A store with handcrafted objects for list tests.
 struct ListFixture {
     var random = SeededGenerator(seed: 42)
     var store: Store

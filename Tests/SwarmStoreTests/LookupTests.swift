@@ -3,11 +3,11 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Which questions the store answers, and how.
+/// Tests the queries that the store supports.
 @Suite struct LookupTests {
     private var fixture = ListFixture()
 
-    @Test mutating func `STO-8 nodes by name without regard to case, by role and id`() throws {
+    @Test mutating func `STO-8 finds nodes by case-insensitive name, role and ID`() throws {
         let one = fixture.node("Alpha", role: .manager)
         let two = fixture.node("beta")
         func ids(_ selection: Selection) throws -> [NodeID] {
@@ -22,7 +22,7 @@ import Testing
         #expect(try ids(.any([.role(.worker), .name("beta")])) == [two.id], "each once")
     }
 
-    @Test mutating func `STO-8 services by what they refer to`() throws {
+    @Test mutating func `STO-8 finds services by the objects that they reference`() throws {
         let secret = fixture.secret("s")
         let network = Network(
             id: NetworkID(using: &fixture.random),
@@ -44,7 +44,9 @@ import Testing
         #expect(try fixture.store.findTasks(.secret(secret.id)).map(\.id) == [task.id])
     }
 
-    @Test mutating func `STO-8 tasks by service, node, slot and state, each once`() throws {
+    @Test mutating func `STO-8 finds tasks by service, node, slot and state without duplicates`()
+        throws
+    {
         let node = fixture.node("node1")
         let web = fixture.service("web")
         let one = fixture.task(of: web, slot: 1, node: node.id)
@@ -61,7 +63,7 @@ import Testing
         #expect(try ids(.name("web.1.\(one.id)")) == [one.id])
     }
 
-    @Test mutating func `STO-8 OBJ-5 a question without an index is refused`() {
+    @Test mutating func `STO-8 OBJ-5 rejects a query that has no index`() {
         let node = fixture.node("node1")
         let web = fixture.service("web")
         let wrong = StoreError.invalidSelection
@@ -73,7 +75,7 @@ import Testing
         #expect(throws: wrong) { try fixture.store.findConfigs(.runtime("container")) }
     }
 
-    @Test func `OBJ-5 the store's refusals in its own words`() {
+    @Test func `OBJ-5 store errors have the expected messages`() {
         let texts = [
             StoreError.exists, .missing, .nameConflict, .outOfSequence, .invalidSelection,
         ].map(\.description)

@@ -3,11 +3,11 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Running, desired and completed, as lists of services count them.
+/// Tests the running, desired and completed counts in service lists.
 @Suite struct ServiceCountTests {
     private var fixture = ListFixture()
 
-    @Test mutating func `VAL-90 a replicated service wants its replicas`() {
+    @Test mutating func `VAL-90 a replicated service's desired count is its replica count`() {
         let web = fixture.service("web", mode: .replicated(replicas: 3))
         fixture.task(of: web, slot: 1)
         fixture.task(of: web, slot: 2, state: .preparing)
@@ -17,7 +17,8 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-91 during a scale-down more may run than are wanted`() {
+    @Test
+    mutating func `VAL-91 the running count can exceed the desired count during a scale-down`() {
         let web = fixture.service("web", mode: .replicated(replicas: 1))
         for slot in 1...3 {
             fixture.task(of: web, slot: slot, desired: slot == 1 ? .running : .remove)
@@ -27,7 +28,10 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-90 a global service wants what is wanted to run`() {
+    @Test
+    mutating func
+        `VAL-90 a global service's desired count is its tasks with desired state running`()
+    {
         let agent = fixture.service("agent", mode: .global)
         let nodes = (1...3).map { fixture.node("node\($0)").id }
         fixture.task(of: agent, slot: 0, node: nodes[0])
@@ -38,7 +42,7 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-90 a job counts its present iteration only`() {
+    @Test mutating func `VAL-90 a job counts only its current iteration`() {
         var job = fixture.service(
             "job",
             mode: .replicatedJob(maxConcurrent: 2, totalCompletions: 5)
@@ -54,7 +58,7 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-90 a global job wants what has not completed yet`() {
+    @Test mutating func `VAL-90 a global job's desired count is its uncompleted tasks`() {
         let job = fixture.service("job", mode: .globalJob)
         let nodes = (1...2).map { fixture.node("node\($0)").id }
         fixture.task(of: job, slot: 0, node: nodes[0], state: .complete, desired: .complete)
@@ -65,7 +69,10 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-90 an unknown service has zeros, the tasks of a gone one still run`() {
+    @Test
+    mutating func
+        `VAL-90 an unknown service counts zero, and a removed service counts running tasks`()
+    {
         let web = fixture.service("web", mode: .replicated(replicas: 2))
         fixture.task(of: web)
         fixture.store.remove(web.id)

@@ -3,7 +3,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Writes to a store at random, as the seed says, through everything a store can do.
+/// Performs seeded random writes that cover every store operation.
 struct RandomWriter {
     var random: SeededGenerator
     private var counter = 0
@@ -150,7 +150,7 @@ private func saved(_ store: Store) throws -> Store {
 
 @Suite struct SnapshotTests {
     @Test(arguments: UInt64(1)...5)
-    func `STO-9 a store that was saved goes on as if it had not been`(seed: UInt64) throws {
+    func `STO-9 a saved and restored store behaves identically`(seed: UInt64) throws {
         var writer = RandomWriter(seed: seed)
         var store = emptyStore()
         writer.write(250, to: &store)
@@ -163,7 +163,7 @@ private func saved(_ store: Store) throws -> Store {
         #expect(restored.differences(from: store).isEmpty)
     }
 
-    @Test func `STO-9 a restored store answers every question as before`() throws {
+    @Test func `STO-9 a restored store returns the same query results`() throws {
         var store = emptyStore()
         var writer = RandomWriter(seed: 5)
         writer.write(700, to: &store)
@@ -194,7 +194,7 @@ private func saved(_ store: Store) throws -> Store {
         #expect(restored.network(named: "NET4") == store.network(named: "net4"))
     }
 
-    @Test func `the spec of a service is saved once, however many tasks share it`() throws {
+    @Test func `saves a service's spec once, however many tasks share it`() throws {
         var random = SeededGenerator(seed: 1)
         var spec = ServiceSpec(name: "web")
         spec.task.container.environment = (0..<200).map { "VARIABLE_\($0)=value \($0)" }
@@ -217,7 +217,7 @@ private func saved(_ store: Store) throws -> Store {
     }
 
     @Test(arguments: UInt64(1)...3)
-    func `a damaged snapshot never ends the program`(seed: UInt64) throws {
+    func `a corrupted snapshot never crashes the program`(seed: UInt64) throws {
         var store = emptyStore()
         var writer = RandomWriter(seed: 7)
         writer.write(150, to: &store)

@@ -2,7 +2,9 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What a store should hold, in plain dictionaries; every answer is found by looking at everything.
+/// A reference model of the store, made of plain dictionaries.
+///
+/// Every query is a full scan.
 struct StoreModel {
     var nodes: [NodeID: Node] = [:]
     var services: [ServiceID: Service] = [:]

@@ -3,10 +3,12 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// Random writes to a store and to plain dictionaries; the seed of a failure is its argument.
+/// Applies random writes to a store and to plain dictionaries.
+///
+/// A failing test's argument is its seed.
 @Suite struct StoreModelTests {
     @Test(arguments: UInt64(1)...40)
-    func `a store answers as plain dictionaries do`(seed: UInt64) {
+    func `a store returns the same results as plain dictionaries`(seed: UInt64) {
         var pair = StorePair(seed: seed)
         for round in 0..<300 {
             pair.writeOnce()
@@ -20,7 +22,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...20)
-    func `a copy stays as it was while the store goes on`(seed: UInt64) {
+    func `a copy is unaffected by later writes to the store`(seed: UInt64) {
         var pair = StorePair(seed: seed)
         for _ in 0..<100 { pair.writeOnce() }
         let copy = pair
@@ -30,7 +32,8 @@ import Testing
         pair.checkAll()
     }
 
-    @Test func `OBJ-2 and OBJ-3 writes of one transaction share a version and a time`() throws {
+    @Test func `OBJ-2 and OBJ-3 writes in one transaction share a version and a timestamp`() throws
+    {
         var pair = StorePair(seed: 3)
         let service = pair.addService()
         let (one, two) = (pair.makeTask(of: service, slot: 1), pair.makeTask(of: service, slot: 2))
@@ -55,7 +58,7 @@ import Testing
         #expect(changed.updatedAt == .zero + .seconds(9))
     }
 
-    @Test func `writing what is there already changes nothing`() throws {
+    @Test func `writing an unchanged object has no effect`() throws {
         var pair = StorePair(seed: 4)
         let service = pair.addService()
         let task = pair.makeTask(of: service, slot: 1)
@@ -74,7 +77,7 @@ import Testing
         #expect(pair.store.task(task.id) == stored)
     }
 
-    @Test func `what is gone is not written`() {
+    @Test func `ignores writes to an object that does not exist`() {
         var pair = StorePair(seed: 5)
         let task = pair.makeTask(of: pair.addService(), slot: 1)
         _ = pair.store.takeChanges()
@@ -85,7 +88,7 @@ import Testing
         #expect(pair.store.task(task.id) == nil)
     }
 
-    @Test func `LIF-3 the desired state is raised, never lowered`() {
+    @Test func `LIF-3 the desired state can be raised but never lowered`() {
         var pair = StorePair(seed: 6)
         let task = pair.makeTask(of: pair.addService(), slot: 1)
         pair.store.create(task)
@@ -94,7 +97,7 @@ import Testing
         #expect(pair.store.task(task.id)?.desiredState == .shutdown)
     }
 
-    @Test func `OBJ-6 names are found in any case, and follow a new name`() {
+    @Test func `OBJ-6 name lookups are case-insensitive and follow renames`() {
         var pair = StorePair(seed: 7)
         var service = pair.addService(named: "Web")
         #expect(pair.store.service(named: "wEB")?.id == service.id)

@@ -3,13 +3,15 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// A store beside its model; every write goes to both.
+/// A store and its reference model.
+///
+/// Every write goes to both.
 struct StorePair {
     var store: Store
     private var model = StoreModel()
     private var random: SeededGenerator
     private var made = 0
-    /// What the last write should have noted: what it was before and is after.
+    /// The changes that the last write should have recorded, as before and after pairs.
     private var expected: [Noted] = []
 
     private enum Noted: Equatable {
@@ -34,7 +36,7 @@ struct StorePair {
     }
 }
 
-// MARK: - Making
+// MARK: - Setup
 
 extension StorePair {
     mutating func addService(named name: String? = nil) -> Service {
@@ -58,7 +60,7 @@ extension StorePair {
     }
 }
 
-// MARK: - Writing at random
+// MARK: - Random writes
 
 extension StorePair {
     mutating func writeOnce() {
@@ -240,9 +242,9 @@ extension StorePair {
     }
 }
 
-// MARK: - Checking
+// MARK: - Checks
 
-/// What every object of the store carries.
+/// The metadata that every stored object has.
 private protocol Stamped: Equatable {
     var meta: ObjectMeta { get set }
 }
@@ -252,7 +254,7 @@ extension Service: Stamped {}
 extension SwarmTask: Stamped {}
 
 extension StorePair {
-    /// What the store should hold after a write; `nil` if nothing was to be written.
+    /// Checks and returns the expected object after a write, or `nil` if the write was a no-op.
     private func stored<Object: Stamped>(
         _ written: Object,
         before: Object?,
@@ -273,7 +275,7 @@ extension StorePair {
         return after
     }
 
-    /// The store notes each write once, with the object before and after.
+    /// Checks that the store records each write once, with the object before and after.
     mutating func checkChanges() {
         let noted = store.takeChanges().map { change -> Noted in
             switch change {

@@ -3,11 +3,11 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-/// What transactions and their readers see.
+/// Tests transaction isolation.
 @Suite struct TransactionTests {
     private var fixture = ListFixture()
 
-    @Test mutating func `STO-4 a reader's copy stays as it was`() {
+    @Test mutating func `STO-4 a reader's copy is unaffected by later writes`() {
         let web = fixture.service("web")
         let view = fixture.store
         fixture.store.beginTransaction()
@@ -18,7 +18,7 @@ import Testing
         #expect(fixture.store.service(web.id) == nil)
     }
 
-    @Test mutating func `STO-5 a transaction sees what it wrote itself`() {
+    @Test mutating func `STO-5 a transaction sees its own writes`() {
         fixture.store.beginTransaction()
         let web = fixture.service("web")
         #expect(fixture.store.service(named: "WEB")?.id == web.id)
@@ -30,7 +30,7 @@ import Testing
 }
 
 extension Service {
-    /// The service with the stamp that the store gave it.
+    /// Returns the service with the metadata that the store assigned to it.
     fileprivate func stamped(like store: Store) -> Service? {
         guard let meta = store.service(id)?.meta else { return nil }
         var copy = self

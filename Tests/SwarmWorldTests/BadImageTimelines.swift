@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// An update to an image that does not exist, under each failure action; told again to a World.
+/// Reproduces in a World the recorded updates to a missing image, under each failure action.
 @Suite struct BadImageTimelines {
     private static let missing = "plain:nope"
     private static let error = "No such image: plain:nope"
@@ -17,7 +17,7 @@ import Testing
         return swarm
     }
 
-    /// The moments at which a slot got another task of the bad image.
+    /// Returns the times at which a slot got a new task with the bad image.
     private func tries(_ timeline: Timeline, slot: Int) -> [Duration] {
         timeline.tasks.compactMap { id in
             let row = timeline.rows.first { $0.task.id == id }
@@ -25,14 +25,15 @@ import Testing
         }
     }
 
-    /// What `service ps` shows of a slot, newest first.
+    /// Returns a slot's `service ps` rows, newest first.
     private func rows(_ swarm: WorldDriver, slot: Int) -> [String] {
         swarm.tasks("web").filter { $0.slot == slot }
             .sorted { $0.meta.createdAt > $1.meta.createdAt }
             .map { "\($0.desiredState.word) \($0.state.word) \($0.status.error)" }
     }
 
-    @Test func `(c) pause - the slot goes on trying every 5 s, the others stay as they are`() throws
+    @Test func `(c) pause: the failed slot retries every 5s, and the other slots are unchanged`()
+        throws
     {
         var swarm = try swarm(.pause)
         let before = Set(swarm.running("web").map(\.id))
@@ -65,7 +66,7 @@ import Testing
         #expect(Set(nodes).count > 1, "on changing nodes")
     }
 
-    @Test func `(c) while paused a label resumes, and a rollback goes to the same bad image`()
+    @Test func `(c) a label resumes a paused update, and a rollback returns to the bad image`()
         throws
     {
         var swarm = try swarm(.pause)
@@ -93,7 +94,7 @@ import Testing
         #expect(try swarm.service("web").previousSpec?.labels["a"] == "b")
     }
 
-    @Test func `(c) continue - slot after slot, and completed 5 s after the last with none left`()
+    @Test func `(c) continue: every slot fails, and the update completes 5s after the last`()
         throws
     {
         var swarm = try swarm(.continue)
@@ -117,7 +118,9 @@ import Testing
         #expect(try swarm.service("web").updateStatus?.message == "update completed")
     }
 
-    @Test func `(c) rollback - at once, for the one slot, and completed 5 s after it ran`() throws {
+    @Test func `(c) rollback: reverts the one slot immediately and completes 5s after it runs`()
+        throws
+    {
         var swarm = try swarm(.rollback)
         let before = Set(swarm.running("web").map(\.id))
         try swarm.update("web") { $0.task.container.image = Self.missing }

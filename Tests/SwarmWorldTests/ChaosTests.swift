@@ -5,9 +5,9 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Random troubles of links and machines, and what must hold all the same.
+/// Checks invariants under random link and machine faults.
 ///
-/// A seed that fails fails again.
+/// Failures are reproducible from their seed.
 @Suite struct ChaosTests {
     private static let zones = ["a", "b", "c"]
 
@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test(arguments: [UInt64](1...10))
-    func `STO-6 whatever happens, nothing that was agreed on is lost, and no term has two leaders`(
+    func `STO-6 no committed write is lost and no term has two leaders under random faults`(
         seed: UInt64
     ) throws {
         var random = SeededGenerator(seed: seed)

@@ -8,7 +8,7 @@ import Testing
 
 @testable import SwarmWorld
 
-/// A container does what its command says.
+/// Tests that containers run their commands.
 @Suite struct CommandTests {
     private func begin(
         _ driver: inout WorldDriver,
@@ -45,7 +45,7 @@ import Testing
             (["ping", "-c", "1", "docker.com"], nil, 0), (["ping", "-c", "1", "nosuch"], nil, 1),
         ] as [([String], [String]?, Int32)]
     )
-    func `AGT-27 a command writes its log and ends with its code`(
+    func `AGT-27 a command writes its log and exits with its exit code`(
         words: [String],
         lines: [String]?,
         code: Int32
@@ -59,7 +59,7 @@ import Testing
         if let lines { #expect(written == lines) } else { #expect(!written.isEmpty) }
     }
 
-    @Test func `a loop writes as the cluster's time goes by, also after it was saved`() throws {
+    @Test func `a loop logs as cluster time advances, including after save and restore`() throws {
         var driver = try WorldDriver(managers: 1, workers: 1)
         try begin(&driver, "clock", ["sh", "-c", "while true; do date +%s; sleep 1; done"])
         let before = try log(driver, "clock")
@@ -75,7 +75,8 @@ import Testing
         #expect(zip(numbers, numbers.dropFirst()).allSatisfy { $1 - $0 == 1 })
     }
 
-    @Test func `AGT-29 a command ends as it handles the signal, or is killed after its grace`()
+    @Test
+    func `AGT-29 a command exits from its signal handler or is killed after the grace period`()
         throws
     {
         var driver = try WorldDriver(managers: 1, workers: 1)
@@ -104,7 +105,7 @@ import Testing
         }
     }
 
-    @Test func `AGT-26 a health check is a command in the container, and sees its files`() throws {
+    @Test func `AGT-26 a health check runs in the container and sees its files`() throws {
         var driver = try WorldDriver(managers: 1, workers: 1)
         try begin(&driver, "checked", ["sleep", "1000"]) {
             $0.task.container.healthCheck = HealthConfig(
@@ -126,7 +127,7 @@ import Testing
         #expect(driver.refusal(of: .changeFiles(task.id, changes: [1])) != nil)
     }
 
-    @Test func `AGT-26 a check that fails ends the container`() throws {
+    @Test func `AGT-26 a failing health check terminates the container`() throws {
         var driver = try WorldDriver(managers: 1, workers: 1)
         try begin(&driver, "sick", ["sleep", "1000"]) {
             $0.task.container.stopGracePeriod = .seconds(1)
@@ -143,7 +144,7 @@ import Testing
         #expect(task.status.error.contains("unhealthy container"))
     }
 
-    @Test func `commands reach what the cluster has at that moment`() throws {
+    @Test func `network commands see the current state of the cluster`() throws {
         var driver = try WorldDriver(managers: 1, workers: 1)
         try driver.perform(.createNetwork(NetworkSpec(name: "net")))
         let network = try #require(driver.store.network(named: "net")).id
@@ -161,7 +162,8 @@ import Testing
         #expect(lines.last { $0.contains("received") }?.contains("1 packets received") == true)
     }
 
-    @Test func `what the shell does not know the image does, and the log says so`() throws {
+    @Test func `unknown commands fall back to the image's behavior, with a note in the log`() throws
+    {
         var driver = try WorldDriver(managers: 1, workers: 1)
         try begin(&driver, "own", ["serve", "--fast"], image: "shop/web:1")
         try begin(&driver, "late", ["sh", "-c", "echo first; exec serve"], image: "shop/web:1")
@@ -179,7 +181,7 @@ import Testing
         #expect(late.count > 2, "and the image's own lines follow")
     }
 
-    @Test func `a cluster of older rules leaves commands to the image`() throws {
+    @Test func `a cluster with an older rule set leaves commands to the image`() throws {
         var driver = try WorldDriver(managers: 1, workers: 1)
         driver.live(by: .second)
         try begin(&driver, "old", ["ping", "docker.com"])

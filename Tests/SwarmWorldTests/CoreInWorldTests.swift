@@ -6,13 +6,13 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Rules of the core, from the request to the container and back.
+/// Tests the core's rules end to end, from the request to the container and back.
 @Suite struct CoreInWorldTests {
     private func services(_ swarm: WorldDriver, on name: String) throws -> [ContainerFacts] {
         swarm.world.agents.containers(on: try swarm.node(name).id, now: swarm.now)
     }
 
-    @Test func `RST-22 a held task is placed and created, takes its room, and only waits to start`()
+    @Test func `RST-22 a held task is placed, created and holds resources, but does not start`()
         throws
     {
         var swarm = try WorldDriver()
@@ -44,7 +44,8 @@ import Testing
         #expect(swarm.running("web").map(\.id) == [held.id])
     }
 
-    @Test func `GLB-11 NSN-5 a node that cannot take its task keeps it waiting, bare, and alone`()
+    @Test
+    func `GLB-11 NSN-5 a global task that does not fit stays pending with the bare explanation`()
         throws
     {
         var swarm = try WorldDriver()
@@ -68,7 +69,7 @@ import Testing
         #expect(swarm.running("all").count == 5)
     }
 
-    @Test func `DIS-33 SEC-7 a secret is on the nodes of its service's tasks and nowhere else`()
+    @Test func `DIS-33 SEC-7 a secret is only on the nodes that run its service's tasks`()
         throws
     {
         var swarm = try WorldDriver()
@@ -96,7 +97,8 @@ import Testing
         #expect(holders().isEmpty)
     }
 
-    @Test func `AGT-31 ports of nodes are reported while the task runs, open ones too`() throws {
+    @Test func `AGT-31 reports host ports, including automatic ports, while the task runs`() throws
+    {
         var swarm = try WorldDriver()
         try swarm.create(
             plain("web", replicas: 5) {
@@ -120,7 +122,7 @@ import Testing
         #expect(swarm.store.task(old.id)?.status.hostPorts == [])
     }
 
-    @Test func `AGT-29 the service's grace period is what its containers get`() throws {
+    @Test func `AGT-29 containers use the service's stop grace period`() throws {
         var swarm = try WorldDriver()
         try swarm.create(
             plain("web", image: "plain:stubborn") {
@@ -136,8 +138,7 @@ import Testing
         #expect(timeline.first(new, desired: .running) == timeline.first(task.id, .shutdown))
     }
 
-    @Test func `OBJ-21 the cluster's log driver is that of tasks whose service names none`() throws
-    {
+    @Test func `OBJ-21 tasks default to the cluster's log driver`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("before"))
         var spec = swarm.store.cluster.spec
@@ -159,7 +160,8 @@ import Testing
         #expect(lines("after") == 0)
     }
 
-    @Test func `ACC-3 SCH-20 units of a resource are given out once and come back`() throws {
+    @Test func `ACC-3 SCH-20 assigns each unit of a generic resource once and reclaims it`() throws
+    {
         var swarm = try WorldDriver()
         let units = ["UUID1", "UUID2"].map { GenericResource.named(kind: "gpu", value: $0) }
         try swarm.perform(

@@ -4,8 +4,8 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// The same seed and inputs give the same World, byte for byte, and a saved World goes on as the
-/// one that was not saved.
+/// Tests that the same seed and inputs produce a byte-identical World, and that saving and
+/// restoring a World does not change its behavior.
 @Suite struct DeterminismTests {
     private func story(seed: UInt64) throws -> WorldDriver {
         var swarm = try WorldDriver(seed: seed)
@@ -22,14 +22,14 @@ import Testing
     private func bytes(of world: World) throws -> [UInt8] { try BinaryCoder.encode(world) }
 
     @Test(arguments: [1, 2, 3] as [UInt64])
-    func `two runs are equal byte for byte`(seed: UInt64) throws {
+    func `two runs are byte-identical`(seed: UInt64) throws {
         let one = try bytes(of: try story(seed: seed).world)
         let other = try bytes(of: try story(seed: seed).world)
         #expect(one == other, "seed \(seed)")
     }
 
     @Test(arguments: [1, 2, 3] as [UInt64])
-    func `a saved World goes on as if it had never been saved`(seed: UInt64) throws {
+    func `a saved and restored World behaves identically`(seed: UInt64) throws {
         var original = try story(seed: seed).world
         var restored = try BinaryCoder.decode(World.self, from: bytes(of: original))
         #expect(try bytes(of: restored) == bytes(of: original))
@@ -41,7 +41,7 @@ import Testing
         #expect(try bytes(of: restored) == bytes(of: original), "seed \(seed)")
     }
 
-    @Test func `a copy goes its own way`() throws {
+    @Test func `a copy is independent of the original`() throws {
         var original = try story(seed: 5)
         let copy = original
         try original.update("web") { $0.mode = .replicated(replicas: 1) }
@@ -49,7 +49,7 @@ import Testing
         #expect(copy.store.service(named: "web")?.spec.mode == .replicated(replicas: 8))
     }
 
-    @Test func `one step or many give the same World`() throws {
+    @Test func `one large time step and many small steps give the same World`() throws {
         var leap = try story(seed: 9).world
         var steps = leap
         _ = leap.apply(.timePassed, at: leap.now + .seconds(30))

@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Containers that end, and nodes that are drained or lost; told again to a World.
+/// Reproduces in a World the recorded timelines of exiting containers and drained or lost nodes.
 @Suite struct EndingTimelines {
     private func swarm(_ change: @escaping (inout ServiceSpec) -> Void) throws -> WorldDriver {
         var swarm = try WorldDriver()
@@ -14,7 +14,7 @@ import Testing
 
     private func states(_ swarm: WorldDriver) -> [TaskState] { swarm.tasks("web").map(\.state) }
 
-    @Test func `(f) a killed container: failed within 0.2 s, prepared at once, started after 5 s`()
+    @Test func `(f) a killed container fails within 0.2s, and its replacement starts after 5s`()
         throws
     {
         var swarm = try swarm { _ in }
@@ -33,7 +33,7 @@ import Testing
         #expect(try #require(timeline.first(new, .running)).isAbout(5.7, within: 0.4))
     }
 
-    @Test func `(f) exit 0 with condition any: complete, finished, and another one 5 s later`()
+    @Test func `(f) with condition any, exit code 0 completes the task and restarts it after 5s`()
         throws
     {
         var swarm = try swarm { $0.task.container.command = ["sh", "-c", "sleep 2; exit 0"] }
@@ -45,7 +45,7 @@ import Testing
         #expect(states(swarm).last == .running || states(swarm).count > 1)
     }
 
-    @Test func `(f) condition none: complete, and the slot stays empty for ever`() throws {
+    @Test func `(f) with condition none, the task completes and its slot stays empty`() throws {
         var swarm = try swarm {
             $0.task.container.command = ["sh", "-c", "sleep 2; exit 0"]
             $0.task.restart = RestartPolicy(condition: .none)
@@ -57,7 +57,7 @@ import Testing
         #expect(tally.running == 0)
     }
 
-    @Test func `(f) on-failure, two attempts, delay 1 s: three tasks a second apart, then nothing`()
+    @Test func `(f) on-failure with 2 attempts and a 1s delay runs three tasks and then stops`()
         throws
     {
         var swarm = try swarm {
@@ -80,7 +80,7 @@ import Testing
         #expect(Set(swarm.tasks("web").map(\.desiredState)) == [.shutdown])
     }
 
-    @Test func `(f) a command that is not there fails in starting, every 5 s`() throws {
+    @Test func `(f) a missing command fails in state starting every 5s`() throws {
         var swarm = try swarm { $0.task.container.command = ["/nonexistent"] }
         let timeline = try swarm.record("web", for: .seconds(14))
         let first = try #require(timeline.tasks.first.flatMap { swarm.store.task($0) })
@@ -100,7 +100,7 @@ import Testing
     }
 
     @Test(arguments: ["node5", "node1"])
-    func `(e) a drain: stopped and prepared at once, running 2.2 s later, no restart delay`(
+    func `(e) a drain skips the restart delay, and replacements run after 2.2s`(
         name: String
     ) throws {
         var swarm = try WorldDriver()
@@ -123,7 +123,7 @@ import Testing
         #expect(try swarm.node(name).status.state == .ready)
     }
 
-    @Test func `(e) a forced update rolls every slot one by one and spreads again`() throws {
+    @Test func `(e) a forced update replaces the slots one by one and rebalances them`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("web", replicas: 10))
         try swarm.update(node: "node5") { $0.availability = .drain }
@@ -140,7 +140,9 @@ import Testing
         }
     }
 
-    @Test func `(g) back within 2 s: never down, tasks failed (255), replaced after 5 s`() throws {
+    @Test func `(g) a node that reboots in 2s is never down, and its tasks fail and are replaced`()
+        throws
+    {
         var swarm = try WorldDriver(seed: 3)
         try swarm.create(plain("web", replicas: 10))
         let node = try swarm.node("node5").id
@@ -165,7 +167,7 @@ import Testing
         #expect(swarm.running("web").count == 10)
     }
 
-    @Test func `DIS-7 DIS-9 a lost node is ready, then down, and its old tasks stop on return`()
+    @Test func `DIS-7 DIS-9 a lost node goes down, and its old tasks stop when it returns`()
         throws
     {
         var swarm = try WorldDriver()
@@ -192,14 +194,14 @@ import Testing
         try swarm.perform(.fault(.powerOn(node)))
         swarm.run(.seconds(10))
         for task in old {
-            // The reaper may have taken it already; what is left is over.
+            // The reaper may have deleted the task already. Otherwise it must be dead.
             #expect(swarm.store.task(task.id)?.isDead != false)
         }
         #expect(swarm.running("all").count == 5)
         #expect(swarm.running("web").count { $0.nodeID == node } == 0, "nothing moves back")
     }
 
-    @Test func `LIF-21 a removed node's live tasks are orphaned and say nothing else any more`()
+    @Test func `LIF-21 a removed node's live tasks are orphaned and lose their status details`()
         throws
     {
         var swarm = try WorldDriver()

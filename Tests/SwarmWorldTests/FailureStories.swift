@@ -5,7 +5,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// What may happen to a swarm, from one lost manager to a torn network, and how it ends.
+/// Tests failure scenarios, from one lost manager to a network partition.
 @Suite struct FailureStories {
     private static func onWorkers(_ replicas: UInt64) -> ServiceSpec {
         plain("web", replicas: replicas) {
@@ -13,7 +13,7 @@ import Testing
         }
     }
 
-    @Test func `all managers fail: containers run on, and all is repaired when they are back`()
+    @Test func `containers keep running while all managers are down, and the swarm recovers`()
         throws
     {
         var swarm = try WorldDriver()
@@ -35,8 +35,10 @@ import Testing
         try swarm.perform(.createNetwork(NetworkSpec(name: "n")))
     }
 
-    /// As on a real swarm (dockerd 20.10, four leaders of four): the dispatcher marks all nodes as
-    /// unknown and holds the store meanwhile, so that the scheduler's first look comes after it.
+    /// This matches a real swarm (dockerd 20.10, in 4 of 4 leader changes).
+    ///
+    /// The dispatcher locks the store while it marks all nodes as unknown, so the scheduler's first
+    /// run comes afterward.
     @Test
     func
         `DIS-3 NSN-3 a new leader, which finds no node ready, lets go of tasks of an older spec only`()
@@ -51,7 +53,7 @@ import Testing
             )
         }
         swarm.run(.seconds(2))
-        // The task that waits is of the spec before this one.
+        // After this update, the pending task belongs to the previous spec.
         try swarm.update("old") { $0.mode = .replicated(replicas: 2) }
         swarm.run(.seconds(2))
         try swarm.update(node: "node4") { $0.labels["of"] = "old" }
@@ -70,7 +72,7 @@ import Testing
         #expect(swarm.run(atMost: .seconds(20)) { $0.running("new").count == 1 } != nil)
     }
 
-    @Test func `a lone follower never leads`() throws {
+    @Test func `a lone follower never becomes leader`() throws {
         var swarm = try WorldDriver()
         let last = try #require(swarm.followers.first)
         for id in swarm.world.managers.voters where id != last {
@@ -81,7 +83,7 @@ import Testing
         #expect(swarm.world.readingRefusal(by: last) == .noLeader)
     }
 
-    @Test func `(j) RFT-22 two managers are worse than one`() throws {
+    @Test func `(j) RFT-22 two managers lose their quorum when one fails`() throws {
         var swarm = try WorldDriver(managers: 2, workers: 1)
         try swarm.create(Self.onWorkers(2))
         let other = try #require(swarm.followers.first)
@@ -107,7 +109,7 @@ import Testing
         try swarm.perform(.createNetwork(NetworkSpec(name: "m")))
     }
 
-    @Test func `(k) the leader leaves by force, and a worker is promoted in its place`() throws {
+    @Test func `(k) the leader leaves with force, and a worker is promoted to replace it`() throws {
         var swarm = try WorldDriver()
         let first = try swarm.leader()
         let refusal = swarm.refusal(of: .leaveSwarm(first, force: false))
@@ -131,7 +133,7 @@ import Testing
         #expect(swarm.world.managersSummary.reachable == 3)
     }
 
-    @Test func `managers in slow data centres lose their leader again and again`() throws {
+    @Test func `managers on slow links between data centers repeatedly lose their leader`() throws {
         var swarm = try WorldDriver(workers: 0, zones: ["a", "b", "c"])
         let quality = LinkQuality(latency: .milliseconds(950), jitter: .milliseconds(120))
         for (one, other) in [("a", "b"), ("a", "c"), ("b", "c")] {
@@ -155,7 +157,7 @@ import Testing
         #expect(try swarm.leader() == steady)
     }
 
-    @Test func `DIS-10 workers behind a slow link are taken for dead while their containers run`()
+    @Test func `DIS-10 workers behind a slow link are marked down while their containers run`()
         throws
     {
         var swarm = try WorldDriver(managers: 3, workers: 0)
@@ -192,7 +194,7 @@ import Testing
     }
 
     @Test(arguments: [UInt64](1...4))
-    func `DIS-7 DIS-9 a torn swarm goes on in one half, and is one again when it is mended`(
+    func `DIS-7 DIS-9 a partitioned swarm continues on one side and reunites when healed`(
         seed: UInt64
     ) throws {
         var swarm = try WorldDriver(managers: 0, workers: 0, seed: seed)

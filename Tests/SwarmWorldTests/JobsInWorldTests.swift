@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Jobs from the request to the last completion.
+/// Tests jobs from the request to the last completion.
 @Suite struct JobsInWorldTests {
     private func job(_ concurrent: UInt64, of total: UInt64, _ script: String) -> ServiceSpec {
         var spec = plain("job") { $0.task.container.command = ["sh", "-c", script] }
@@ -16,7 +16,9 @@ import Testing
         swarm.tasks("job").count { $0.state == .complete }
     }
 
-    @Test func `JOB-1 JOB-3 JOB-4 seven completions, three at a time, each in its slot`() throws {
+    @Test func `JOB-1 JOB-3 JOB-4 runs seven completions, three at a time, each in its own slot`()
+        throws
+    {
         var swarm = try WorldDriver()
         try swarm.perform(.createService(job(3, of: 7, "sleep 2; exit 0")))
         let service = try swarm.service("job")
@@ -35,7 +37,7 @@ import Testing
         #expect(swarm.tasks("job").count == 7, "what is done stays, and is not done again")
     }
 
-    @Test func `JOB-5 JOB-7 JOB-8 failures are tried again as often as the policy allows`() throws {
+    @Test func `JOB-5 JOB-7 JOB-8 retries failures as often as the restart policy allows`() throws {
         var swarm = try WorldDriver()
         var spec = job(1, of: 2, "sleep 1; exit 3")
         spec.task.restart = RestartPolicy(
@@ -51,7 +53,7 @@ import Testing
         #expect(swarm.tasks("job").allSatisfy { $0.status.error == "task: non-zero exit (3)" })
     }
 
-    @Test func `JOB-6 OBJ-15 an update runs the job again and keeps what had finished`() throws {
+    @Test func `JOB-6 OBJ-15 an update reruns the job and keeps its completed tasks`() throws {
         var swarm = try WorldDriver()
         try swarm.perform(.createService(job(2, of: 2, "sleep 1; exit 0")))
         swarm.run(.seconds(10))
@@ -67,7 +69,7 @@ import Testing
         #expect(counts.running == 0)
     }
 
-    @Test func `JOB-2 JOB-9 a global job runs once on each node there is, later ones have none`()
+    @Test func `JOB-2 JOB-9 a global job runs once on each existing node but not on later nodes`()
         throws
     {
         var swarm = try WorldDriver()

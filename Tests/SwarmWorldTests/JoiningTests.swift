@@ -10,7 +10,7 @@ import Testing
         try #require(swarm.store.cluster.joinTokens)[role]
     }
 
-    @Test func `TOK-4 a machine gets the role of its token and the availability it asked for`()
+    @Test func `TOK-4 a node gets the role of its token and the availability it requested`()
         throws
     {
         var swarm = try WorldDriver(managers: 1, workers: 0)
@@ -29,7 +29,7 @@ import Testing
         #expect(try swarm.node("node3").manager?.reachability == .reachable)
     }
 
-    @Test func `TOK-2 a token that is none, of another swarm, or old is refused`() throws {
+    @Test func `TOK-2 rejects a malformed, foreign or outdated token`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 1)
         let new = NewNode(hostname: "late", role: .worker)
         #expect(swarm.refusal(of: .joinSwarm(new, token: "x", via: nil)) == "invalid join token")
@@ -49,7 +49,7 @@ import Testing
         #expect(try #require(asked).hasSuffix(":2377: connect: connection refused\""))
     }
 
-    @Test func `TOK-3 rotation replaces that role's token only, and nobody has to leave`() throws {
+    @Test func `TOK-3 rotation replaces only that role's token and removes no nodes`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 1)
         let before = try #require(swarm.store.cluster.joinTokens)
         try swarm.perform(.rotateJoinToken(.manager))
@@ -60,7 +60,7 @@ import Testing
         #expect(swarm.store.nodes.allSatisfy { $0.status.state == .ready })
     }
 
-    @Test func `LCK-1 VAL-72 VAL-73 a locked swarm has a key that can be rotated`() throws {
+    @Test func `LCK-1 VAL-72 VAL-73 a locked swarm has an unlock key that can be rotated`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         try swarm.perform(.rotateUnlockKey)
         #expect(swarm.store.cluster.unlockKey == nil, "there is nothing to rotate")
@@ -75,14 +75,14 @@ import Testing
         #expect(swarm.store.cluster.unlockKey == nil)
     }
 
-    @Test func `VAL-4 a worker's engine passes no request on`() throws {
+    @Test func `VAL-4 a worker's engine does not forward requests`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 1)
         let worker = try swarm.node("node2").id
         let request = swarm.send(.createNetwork(NetworkSpec(name: "n")), via: worker)
         #expect(swarm.answer(to: request).refusal == EngineError.notAManager.message)
     }
 
-    @Test func `a zone is an engine label, so constraints know it`() throws {
+    @Test func `a zone is an engine label that constraints can match`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         try swarm.perform(.addNode(NewNode(hostname: "far", role: .worker, zone: "dc2")))
         swarm.run(.seconds(2))

@@ -5,7 +5,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Links between machines and zones, and what agents make of them.
+/// Tests links between machines and zones, and their effect on agents.
 @Suite struct LinkTests {
     private func quality(_ swarm: WorldDriver, _ one: String, _ other: String) throws -> LinkQuality
     {
@@ -16,7 +16,7 @@ import Testing
     }
 
     @Test
-    func `what is said of two machines counts before what is said of zones, but a cut is a cut`()
+    func `a node link setting overrides a zone link setting, except for a cut`()
         throws
     {
         var swarm = try WorldDriver(managers: 1, workers: 3, links: .ordinary, zones: ["a", "b"])
@@ -44,7 +44,7 @@ import Testing
         #expect(swarm.world.topology.isHealthy)
     }
 
-    @Test func `a link that cannot be is refused`() throws {
+    @Test func `rejects an invalid link`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         let zone = LinkEnd.zone("dc1")
         #expect(swarm.refusal(of: .fault(.link(zone, zone, LinkQuality(loss: 1.5)))) != nil)
@@ -63,7 +63,7 @@ import Testing
         (LinkQuality(latency: .milliseconds(900), loss: 0.4), false),
         (LinkQuality.cut, false),
     ])
-    func `DIS-10 AGT-1 an agent holds a session as long as a call takes five seconds at most`(
+    func `DIS-10 AGT-1 an agent keeps its session while calls take at most five seconds`(
         quality: LinkQuality,
         holds: Bool
     ) throws {
@@ -76,7 +76,7 @@ import Testing
         #expect(try swarm.node("node2").status.state == .ready)
     }
 
-    @Test func `an agent that cannot call the leader goes by way of another manager`() throws {
+    @Test func `an agent that cannot reach the leader connects through another manager`() throws {
         var swarm = try WorldDriver(managers: 3, workers: 1)
         let leader = LinkEnd.node(try swarm.leader())
         let worker = LinkEnd.node(try swarm.node("node4").id)

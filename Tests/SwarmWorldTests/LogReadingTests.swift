@@ -5,7 +5,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// The logs of every image that the notes use, read while and after their containers ran.
+/// Reads the logs of every image in the notes, both while and after its containers run.
 @Suite struct LogReadingTests {
     @Test(arguments: [
         "diamol/ch12-timecheck:1.0", "diamol/ch12-timecheck:2.0", "diamol/ch09-access-log",

@@ -5,9 +5,9 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Machines whose disks are slow or whose clocks are wrong.
+/// Tests machines with slow disks or skewed clocks.
 @Suite struct MachineTroubles {
-    @Test func `STO-6 what is not safe on a slow disk is answered later, and lost with the power`()
+    @Test func `STO-6 a slow disk delays the response, and a power loss drops unsynced writes`()
         throws
     {
         var swarm = try WorldDriver(managers: 1, workers: 0)
@@ -35,7 +35,7 @@ import Testing
         #expect(swarm.answer(to: quick) != nil)
     }
 
-    @Test func `RFT-3 a majority with quick disks does not wait for a slow one`() throws {
+    @Test func `RFT-3 a majority with fast disks does not wait for a slow disk`() throws {
         var swarm = try WorldDriver()
         let slow = try #require(swarm.followers.first)
         try swarm.perform(.fault(.slowDisk(slow, .seconds(1))))
@@ -46,7 +46,7 @@ import Testing
         #expect(swarm.world.store(seenBy: slow)?.network(named: "quick") != nil)
     }
 
-    /// How long the managers are without a leader when theirs dies.
+    /// Returns how long the managers have no leader after the leader fails.
     private static func election(seed: UInt64, permille: Int) throws -> Duration {
         var swarm = try WorldDriver(seed: seed)
         for node in swarm.followers {
@@ -56,18 +56,18 @@ import Testing
         return try #require(swarm.run(atMost: .seconds(120)) { $0.world.managers.leader != nil })
     }
 
-    @Test func `RFT-1 managers count the ticks of their own clocks`() throws {
+    @Test func `RFT-1 managers count election ticks on their own clocks`() throws {
         let right = try (1...6).map { try Self.election(seed: $0, permille: 0) }
         let fast = try (1...6).map { try Self.election(seed: $0, permille: 1_000) }
-        // An election takes ten ticks at least; there, each takes half a second.
+        // An election takes at least ten ticks. On the fast clocks, a tick takes half a second.
         #expect(right.allSatisfy { $0 > .seconds(9) })
         #expect(fast.contains { $0 < .seconds(9) })
     }
 
-    @Test func `STO-6 a manager that leads in a term that is over leads nobody back`() throws {
+    @Test func `STO-6 a stale leader does not revert writes of a newer term`() throws {
         var swarm = try WorldDriver()
         let old = try swarm.leader()
-        // A slow clock: it takes long to notice that it has lost the others.
+        // With a slow clock, the old leader takes longer to notice that it has lost its quorum.
         try swarm.perform(.fault(.skewClock(old, permille: -500, offset: .zero)))
         try swarm.perform(.fault(.isolate(old)))
         let isReplaced = swarm.run(atMost: .seconds(60)) { driver in
@@ -82,7 +82,7 @@ import Testing
         #expect(swarm.store.network(named: "kept") != nil)
     }
 
-    @Test func `DIS-23 a node's clock decides nothing but the time it writes down`() throws {
+    @Test func `DIS-23 a node's clock affects only the timestamps that it reports`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 1)
         for node in swarm.store.nodes {
             try swarm.perform(.fault(.skewClock(node.id, permille: 0, offset: .seconds(-3_600))))
@@ -101,8 +101,7 @@ import Testing
         )
     }
 
-    @Test func `a disk that is faster than fast and a clock that stands still are refused`() throws
-    {
+    @Test func `rejects a negative disk delay and a stopped clock`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         let node = try swarm.leader()
         let text = "a disk's delay is not negative, and a clock runs at 0.5 to 2 times its speed"
@@ -112,7 +111,9 @@ import Testing
         )
     }
 
-    @Test func `ALC-6 a swarm that is saved while its managers agree forgets no address`() throws {
+    @Test func `ALC-6 saving a swarm while a write is replicating loses no allocated address`()
+        throws
+    {
         let slow = LinkQuality(latency: .milliseconds(50))
         let links = LinkDefaults(withinZone: slow, betweenZones: slow)
         var swarm = try WorldDriver(managers: 3, workers: 0, links: links)
@@ -129,7 +130,7 @@ import Testing
                 }
             )
         )
-        // So often that each of the rounds that follow is saved while it is agreed on.
+        // Restart often enough that each of the following rounds is saved while it is replicating.
         for _ in 1...40 {
             swarm.run(.milliseconds(20))
             try swarm.restart()

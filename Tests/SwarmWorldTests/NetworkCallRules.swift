@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Networks, their removal, and containers that attach themselves; secrets in rotation.
+/// Tests network creation and removal, container attachments, and secret rotation.
 @Suite struct NetworkCallRules {
     private var swarm: WorldDriver
 
@@ -24,7 +24,9 @@ import Testing
         return try #require(created.createdID.flatMap { NetworkID($0) })
     }
 
-    @Test mutating func `VAL-61 one ingress network, and names without regard to case`() throws {
+    @Test mutating func `VAL-61 allows one ingress network and treats names as case-insensitive`()
+        throws
+    {
         let ingress = try #require(swarm.store.ingressNetwork)
         #expect(
             swarm.refusal(of: .createNetwork(NetworkSpec(name: "mesh", ingress: true)))
@@ -41,7 +43,7 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-62 predefined networks, and those in use, cannot be removed`() throws {
+    @Test mutating func `VAL-62 rejects removing a network that is predefined or in use`() throws {
         let bridge = try #require(swarm.store.network(named: "bridge"))
         #expect(
             swarm.refusal(of: .removeNetwork(bridge.id))
@@ -76,7 +78,9 @@ import Testing
         #expect(swarm.refusal(of: .removeNetwork(app)) == nil)
     }
 
-    @Test mutating func `VAL-62 the ingress network goes when no service needs it`() throws {
+    @Test mutating func `VAL-62 the ingress network can be removed when no service needs it`()
+        throws
+    {
         let ingress = try #require(swarm.store.ingressNetwork)
         try swarm.create(
             plain("web") {
@@ -95,7 +99,10 @@ import Testing
         #expect(swarm.refusal(of: .removeNetwork(ingress.id)) == nil, "its tasks do not count")
     }
 
-    @Test mutating func `ALC-26 a container attaches itself by a task without a service`() throws {
+    @Test
+    mutating func `ALC-26 a container attaches to a network through a task without a service`()
+        throws
+    {
         let app = try network("app") { $0.attachable = true }
         let closed = try network("closed")
         let (one, two) = (try swarm.node("node1").id, try swarm.node("node2").id)
@@ -142,7 +149,7 @@ import Testing
         #expect(swarm.store.taskCount == 0, "nothing comes after it")
     }
 
-    @Test mutating func `SEC-8 a secret is rotated by a rolling update to another one`() throws {
+    @Test mutating func `SEC-8 a rolling update rotates a secret`() throws {
         func sealed(_ name: String) -> SecretSpec {
             SecretSpec(name: name, data: .sealed([1], size: 1))
         }
@@ -163,7 +170,7 @@ import Testing
         #expect(swarm.refusal(of: .removeSecret(second.id)) != nil)
     }
 
-    @Test mutating func `LIF-52 each task's volumes have names of their own`() throws {
+    @Test mutating func `LIF-52 a templated volume name gives each task its own volume`() throws {
         try swarm.create(
             plain("db", replicas: 2) {
                 $0.task.container.mounts = [
@@ -210,7 +217,7 @@ import Testing
             "invalid tmpfs source, source must be empty"
         ),
     ])
-    mutating func `AGT-25 a node rejects a mount that managers have accepted`(
+    mutating func `AGT-25 a node rejects an invalid mount that the managers accepted`(
         mount: Mount,
         error: String
     ) throws {
@@ -220,13 +227,13 @@ import Testing
         #expect(!swarm.tasks("web").contains { $0.state == .running })
     }
 
-    @Test mutating func `AGT-25 by the second rules such a mount is taken`() throws {
+    @Test mutating func `AGT-25 the second rule set accepts an invalid mount`() throws {
         swarm.live(by: .second)
         try swarm.create(plain("web") { $0.task.container.mounts = [Mount(target: "data")] })
         #expect(swarm.tasks("web").allSatisfy { $0.state == .running })
     }
 
-    @Test mutating func `VAL-14 nodes reject runtimes that they do not know`() throws {
+    @Test mutating func `VAL-14 nodes reject unsupported runtimes`() throws {
         try swarm.perform(
             .createService(
                 plain("plug") {

@@ -4,9 +4,9 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// What a real five-node swarm was seen to do when nodes change, told again to a World.
+/// Reproduces in a World how a real five-node swarm reacted to node changes.
 @Suite struct NodeTimelines {
-    @Test func `(e) a drained node's tasks move at once and do not come back`() throws {
+    @Test func `(e) a drained node's tasks move immediately and do not move back`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("web", replicas: 10))
         let node4 = try swarm.node("node4").id
@@ -25,7 +25,7 @@ import Testing
         #expect(swarm.running("web").count { $0.nodeID == node4 } == 2, "a forced update spreads")
     }
 
-    @Test func `(e) a paused node keeps its tasks and gets no new ones`() throws {
+    @Test func `(e) a paused node keeps its tasks and gets no new tasks`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("web", replicas: 5))
         let node5 = try swarm.node("node5").id
@@ -57,7 +57,7 @@ import Testing
         #expect((.seconds(4.4)...Duration.seconds(6.5)).contains(try #require(took)))
     }
 
-    @Test func `(g) a dead worker is down after 8 to 15 s and its tasks run elsewhere 5 s later`()
+    @Test func `(g) a dead worker is down after 8 to 15s, and its tasks run elsewhere 5s later`()
         throws
     {
         var swarm = try WorldDriver()
@@ -86,7 +86,7 @@ import Testing
     }
 
     @Test(arguments: [UInt64](1...6))
-    func `(h) a lost leader is followed by another and nothing else changes`(seed: UInt64) throws {
+    func `(h) a new leader replaces a lost leader without other changes`(seed: UInt64) throws {
         var swarm = try WorldDriver(seed: seed)
         try swarm.create(
             plain("web", replicas: 4) { $0.task.placement.constraints = ["node.role == worker"] }
@@ -98,7 +98,7 @@ import Testing
         #expect(swarm.answer(to: request) == nil, "writes hang until there is a leader")
         let elected = swarm.run(atMost: .seconds(60)) { $0.world.managers.leader != nil }
         let took = try #require(elected)
-        // Two that stand at the same time cost a second round, as the real swarm once did.
+        // A split vote requires a second election round, as happened once on the real swarm.
         #expect((.seconds(9)...Duration.seconds(42)).contains(took))
         if took < .seconds(20) {
             #expect(try swarm.answer(to: request)?.get().createdID != nil)
@@ -125,7 +125,9 @@ import Testing
         #expect(swarm.store.node(old)?.manager?.reachability == .unreachable)
     }
 
-    @Test func `(i) without a majority tasks run on, nothing is replaced, writes fail`() throws {
+    @Test func `(i) without a quorum, tasks keep running, none are replaced, and writes fail`()
+        throws
+    {
         var swarm = try WorldDriver()
         try swarm.create(
             plain("web", replicas: 4) { $0.task.placement.constraints = ["node.role == worker"] }
@@ -162,7 +164,7 @@ import Testing
         #expect(healed != nil, "failures of the meantime are repaired")
     }
 
-    @Test func `(k) promotion and demotion, and what is refused`() throws {
+    @Test func `(k) promotes and demotes nodes, and rejects unsafe changes`() throws {
         var swarm = try WorldDriver()
         try swarm.update(node: "node4") { $0.role = .manager }
         swarm.run(.seconds(2))
@@ -217,7 +219,7 @@ import Testing
         )
     }
 
-    @Test func `(k) demoting the leader moves the lead first`() throws {
+    @Test func `(k) demoting the leader transfers leadership first`() throws {
         var swarm = try WorldDriver()
         let leader = try #require(swarm.world.managers.leader)
         let name = try #require(swarm.store.node(leader)).description.hostname

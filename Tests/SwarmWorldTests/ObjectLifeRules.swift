@@ -4,13 +4,15 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Rules about objects that show only in a whole World.
+/// Tests object rules that are only observable in a complete World.
 @Suite struct ObjectLifeRules {
     private func code(_ code: String, _ text: String) -> String {
         "rpc error: code = \(code) desc = \(text)"
     }
 
-    @Test func `OBJ-33 OBJ-34 nodes describe themselves, and managers have a status`() throws {
+    @Test func `OBJ-33 OBJ-34 nodes report a description, and managers have a manager status`()
+        throws
+    {
         let swarm = try WorldDriver(managers: 1, workers: 1)
         let (manager, worker) = (try swarm.node("node1"), try swarm.node("node2"))
         #expect(manager.manager?.isLeader == true)
@@ -23,7 +25,7 @@ import Testing
         #expect(worker.description.platform == Platform(architecture: "x86_64", os: "linux"))
     }
 
-    @Test func `OBJ-7 an update of a node that changes nothing makes a new version all the same`()
+    @Test func `OBJ-7 a no-op node update still increments the version`()
         throws
     {
         var swarm = try WorldDriver(managers: 1, workers: 1)
@@ -38,7 +40,7 @@ import Testing
         #expect(swarm.refusal(of: update)?.hasSuffix("update out of sequence") == true)
     }
 
-    @Test func `VAL-50 labels, availability and names of nodes are free`() throws {
+    @Test func `VAL-50 accepts any node labels, availability and name`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 1)
         try swarm.update(node: "node2") {
             $0.name = "not a DNS name!"
@@ -57,7 +59,9 @@ import Testing
         )
     }
 
-    @Test func `LIF-5 the constraint enforcer rejects, and leaves the wish to others`() throws {
+    @Test func `LIF-5 the constraint enforcer rejects a task without changing its desired state`()
+        throws
+    {
         var swarm = try WorldDriver(managers: 1, workers: 1)
         try swarm.update(node: "node2") { $0.labels = ["zone": "a"] }
         try swarm.create(
@@ -71,7 +75,7 @@ import Testing
         #expect(next.desiredState <= .running, "the restart policy made another one")
     }
 
-    @Test func `LIF-7 what fails before it starts is rejected, afterwards it has failed`() throws {
+    @Test func `LIF-7 an error rejects a task before it starts and fails it afterward`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 1)
         try swarm.perform(.createService(plain("lost", image: "web:no-such")))
         swarm.run(.seconds(2))
@@ -90,7 +94,7 @@ import Testing
         #expect(swarm.tasks("clean").map(\.state) == [.complete])
     }
 
-    @Test func `SCH-16 one task speaks for its group`() throws {
+    @Test func `SCH-16 one task represents its whole group`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 1)
         try swarm.perform(
             .createService(
@@ -108,8 +112,7 @@ import Testing
         )
     }
 
-    @Test func `SEC-9 references are checked with the spec, before objects are looked for`() throws
-    {
+    @Test func `SEC-9 validates references with the spec before looking up their objects`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         var random = SeededGenerator(seed: 4)
         let spec = plain("web") {
@@ -126,7 +129,7 @@ import Testing
         )
     }
 
-    @Test func `STO-1 STO-3 a call that writes too much writes nothing`() throws {
+    @Test func `STO-1 STO-3 an oversized request writes nothing`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         let huge = String(repeating: "x", count: 1_600_000)
         #expect(
@@ -145,7 +148,7 @@ import Testing
         return error.message
     }
 
-    @Test func `STO-1 only what is created from little is taken without being measured`() throws {
+    @Test func `STO-1 skips the size check only for small create requests`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         try swarm.perform(.createService(plain("old")))
         let old = try #require(swarm.store.service(named: "old"))
@@ -154,16 +157,16 @@ import Testing
         for length in [nil, 16_385, 1_600_000] {
             #expect(refusal(swarm.world, .createService(huge), length: length) == tooLarge)
         }
-        // What is there already is written with it, so that a small change says nothing.
+        // An update also writes the existing object, so a small request can still be too large.
         let larger = plain("old") { $0.labels = huge.labels }
         let update = ClusterCommand.updateService(old.id, version: old.meta.version, spec: larger)
         #expect(refusal(swarm.world, update, length: 10) == tooLarge)
         #expect(refusal(swarm.world, .createService(plain("web")), length: 300) == nil)
     }
 
-    @Test func `STO-1 what is created from little is far from too large`() throws {
+    @Test func `STO-1 a small create request stays far below the size limit`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
-        // As many things as fit that are short as text: ports, mounts, networks, labels.
+        // Fill the request with items that are short as text: ports, mounts, networks and labels.
         var spec = plain("web")
         var number: UInt32 = 0
         spec.endpoint = EndpointSpec()

@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Networks, secrets, configs, volumes, ports: what is accepted, and in which words it is refused.
+/// Tests the validation and error messages for networks, secrets, configs, volumes and ports.
 @Suite struct ObjectRules {
     private func sealed(_ name: String, size: Int = 3) -> SecretSpec {
         SecretSpec(name: name, data: .sealed([1, 2, 3], size: size))
@@ -14,7 +14,7 @@ import Testing
         "rpc error: code = \(code) desc = \(text)"
     }
 
-    @Test func `SEC-5 a secret in use cannot be removed, one that is not can`() throws {
+    @Test func `SEC-5 a secret can be removed only when it is not in use`() throws {
         var swarm = try WorldDriver()
         let created = try swarm.perform(.createSecret(sealed("s1")))
         let id = try #require(created.createdID.flatMap { SecretID($0) })
@@ -37,7 +37,8 @@ import Testing
         #expect(swarm.refusal(of: .removeSecret(id)) == "secret \(id) not found")
     }
 
-    @Test func `SEC-1 SEC-2 size, name and uniqueness of secrets and configs`() throws {
+    @Test func `SEC-1 SEC-2 validates the size, name and uniqueness of secrets and configs`() throws
+    {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         let size = "secret data must be larger than 0 and less than 512000 bytes"
         #expect(
@@ -76,7 +77,7 @@ import Testing
         )
     }
 
-    @Test func `VAL-28 a service that names a missing config is refused`() throws {
+    @Test func `VAL-28 rejects a service that references a missing config`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         var random = SeededGenerator(seed: 3)
         let missing = ConfigID(using: &random)
@@ -91,7 +92,7 @@ import Testing
         )
     }
 
-    @Test func `ALC-46 VAL-18 ports that clash are refused by name`() throws {
+    @Test func `ALC-46 VAL-18 rejects a port conflict and names the other service`() throws {
         var swarm = try WorldDriver()
         try swarm.create(
             plain("one") {
@@ -124,7 +125,7 @@ import Testing
         )
     }
 
-    @Test func `ALC-20 networks get subnets from the pool, services a virtual address`() throws {
+    @Test func `ALC-20 networks get subnets from the pool, and services get a virtual IP`() throws {
         var swarm = try WorldDriver()
         let created = try swarm.perform(.createNetwork(NetworkSpec(name: "app")))
         let id = try #require(created.createdID.flatMap { NetworkID($0) })
@@ -149,7 +150,7 @@ import Testing
         )
     }
 
-    @Test func `VAL-40 VAL-42 names are unique and modes stay`() throws {
+    @Test func `VAL-40 VAL-42 service names are unique, and the mode cannot change`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("web"))
         #expect(
@@ -175,7 +176,7 @@ import Testing
         ("a.b", "name must be valid as a DNS name component"),
         (String(repeating: "a", count: 64), "name must be 63 characters or fewer"),
     ])
-    func `VAL-2 names of services`(name: String, text: String) throws {
+    func `VAL-2 rejects invalid service names`(name: String, text: String) throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         #expect(
             swarm.refusal(of: .createService(plain(name))) == code("InvalidArgument", text)
@@ -199,7 +200,7 @@ import Testing
         #expect(swarm.store.volumes.isEmpty)
     }
 
-    @Test func `a request is all or nothing`() throws {
+    @Test func `a request is atomic`() throws {
         var swarm = try WorldDriver()
         let version = swarm.store.version
         _ = swarm.refusal(of: .createService(plain("-")))

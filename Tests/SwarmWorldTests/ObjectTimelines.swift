@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Secrets, history, endpoints and what is refused, told again to a World.
+/// Reproduces in a World the recorded behavior of secrets, task history, endpoints and errors.
 @Suite struct ObjectTimelines {
     private func code(_ code: String, _ text: String) -> String {
         "rpc error: code = \(code) desc = \(text)"
@@ -35,7 +35,7 @@ import Testing
 
     // MARK: - Secrets
 
-    @Test func `(p) SEC-8 a secret is rotated by an update; a rollback finds it gone and pauses`()
+    @Test func `(p) SEC-8 a rollback pauses if the rotated secret no longer exists`()
         throws
     {
         var swarm = try WorldDriver()
@@ -80,7 +80,8 @@ import Testing
         )
     }
 
-    @Test func `(p) in use by two, twice there, unknown, wrong name, wrong size`() throws {
+    @Test func `(p) rejects in-use, duplicate, unknown, misnamed and wrongly sized secrets`() throws
+    {
         var swarm = try WorldDriver()
         let secret = try addSecret("s1", to: &swarm)
         for name in ["a", "b"] {
@@ -163,7 +164,8 @@ import Testing
 
     // MARK: - Endpoints and ports
 
-    @Test func `(r) ALC-33 vip has an address for each network, dnsrr has none`() throws {
+    @Test func `(r) ALC-33 vip mode has a virtual IP for each network, and dnsrr has none`() throws
+    {
         var swarm = try WorldDriver()
         let created = try swarm.perform(.createNetwork(NetworkSpec(name: "nn", attachable: true)))
         let network = try #require(created.createdID.flatMap { NetworkID($0) })
@@ -213,7 +215,7 @@ import Testing
         )
     }
 
-    @Test func `(r) an automatic port moves when another port is added`() throws {
+    @Test func `(r) an automatic port is reassigned when another port is added`() throws {
         var swarm = try WorldDriver()
         let open = PortConfig(targetPort: 80)
         try swarm.create(plain("e7") { $0.endpoint = EndpointSpec(ports: [open]) })
@@ -232,7 +234,9 @@ import Testing
         )
     }
 
-    @Test func `(r) ports of others are refused, in either mode, by name and kind`() throws {
+    @Test func `(r) rejects port conflicts in either mode, naming the service and port kind`()
+        throws
+    {
         var swarm = try WorldDriver()
         func publishing(_ name: String, _ port: UInt32, _ mode: PortConfig.PublishMode)
             -> ServiceSpec
@@ -269,7 +273,7 @@ import Testing
         )
     }
 
-    @Test func `(r) names, images, networks and specs that are refused`() throws {
+    @Test func `(r) rejects invalid names, images, networks and specs`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("v"))
         let id = try swarm.service("v").id
@@ -314,7 +318,7 @@ import Testing
         )
     }
 
-    @Test func `(r) a service may use a predefined network of its nodes`() throws {
+    @Test func `(r) a service can use a predefined node-local network`() throws {
         var swarm = try WorldDriver()
         let bridge = try #require(swarm.store.network(named: "bridge")).id
         try swarm.create(

@@ -5,11 +5,12 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Names and connections in a whole World, where the containers come and go by themselves.
+/// Tests name resolution and connections in a complete World, where the swarm manages the
+/// containers.
 struct OverlayWorldTests {
     static let port = PortConfig(targetPort: 80, publishedPort: 8_010)
 
-    /// A swarm with a network `front` and on it `web`, its tasks behind port 8010.
+    /// Returns a swarm with a network `front` and a service `web` on it that publishes port 8010.
     static func swarm(image: String = "plain:1.0", replicas: UInt64 = 3) throws -> WorldDriver {
         var driver = try WorldDriver()
         try driver.perform(.createNetwork(NetworkSpec(name: "front")))
@@ -23,7 +24,8 @@ struct OverlayWorldTests {
         return driver
     }
 
-    @Test func `requests to any node go round the tasks, and are counted`() throws {
+    @Test func `balances requests to any node round-robin across the tasks and counts them`() throws
+    {
         var driver = try Self.swarm()
         let node = try driver.node("node5").id
         let report = try driver.request(.published(node: node, port: 8_010), 7)
@@ -38,12 +40,14 @@ struct OverlayWorldTests {
                 == driver.world.loadBalancers[node, try driver.network("ingress")]
                 .map { String($0.prefix { $0 != "/" }) }
         )
-        // The next command goes on where this one ended.
+        // The next command continues the rotation where this one ended.
         let next = try driver.request(.published(node: node, port: 8_010), 1)
         #expect(next.traces.map(\.task) == [tasks[1]])
     }
 
-    @Test func `AGT-29 a task leaves the mesh and the names while it is still running`() throws {
+    @Test func `AGT-29 a stopping task leaves the routing mesh and DNS while it is still running`()
+        throws
+    {
         var driver = try Self.swarm()
         let node = try driver.node("node1").id
         let asker = try #require(driver.running("web").first { $0.slot == 1 })
@@ -62,7 +66,7 @@ struct OverlayWorldTests {
         #expect(report.shares.map(\.task) == [asker.id])
     }
 
-    @Test func `the mesh and the names need no manager`() throws {
+    @Test func `the routing mesh and DNS work without a manager`() throws {
         var driver = try Self.swarm(replicas: 5)
         for name in ["node1", "node2", "node3"] {
             try driver.perform(.fault(.powerOff(driver.node(name).id)))
@@ -79,7 +83,7 @@ struct OverlayWorldTests {
         #expect(dead.failure == .noRoute("node1 is down or not in the swarm"))
     }
 
-    @Test func `a request wears the numbers application out, and it answers 500 from then on`()
+    @Test func `the numbers application responds with 500 after too many requests`()
         throws
     {
         var driver = try Self.swarm(image: "diamol/numbers-api:v5")
@@ -89,7 +93,7 @@ struct OverlayWorldTests {
         #expect(report.path == "/rng")
         #expect(report.shares.allSatisfy { $0.failed >= 7 })
         #expect(report.traces.suffix(3).allSatisfy { $0.status == 500 })
-        // Its health check finds it, and the swarm replaces it.
+        // The health check detects the failure, and the swarm replaces the tasks.
         #expect(
             driver.run(atMost: .seconds(300)) {
                 Set($0.running("web").map(\.id)).isDisjoint(with: before)
@@ -97,7 +101,7 @@ struct OverlayWorldTests {
         )
     }
 
-    @Test func `a service is reached over its virtual address from a task`() throws {
+    @Test func `a task reaches a service through its virtual IP`() throws {
         var driver = try Self.swarm()
         let asker = try #require(driver.running("web").first)
         let report = try driver.request(.name("site", port: nil, from: asker.id), 3)
@@ -109,7 +113,7 @@ struct OverlayWorldTests {
         #expect(virtual?.contains(report.entryAddress) == true)
     }
 
-    @Test func `a port on which the image does not listen is refused`() throws {
+    @Test func `refuses a connection to a port on which the image does not listen`() throws {
         var driver = try Self.swarm(image: "nginx:1.27")
         let asker = try #require(driver.running("web").first)
         let report = try driver.request(.name("web", port: 8_080, from: asker.id), 3)
@@ -120,7 +124,7 @@ struct OverlayWorldTests {
         #expect(report.traces.isEmpty)
     }
 
-    @Test func `whose turn it is survives saving`() throws {
+    @Test func `the round-robin position survives save and restore`() throws {
         var driver = try Self.swarm()
         let target = RequestTarget.published(node: try driver.node("node1").id, port: 8_010)
         _ = try driver.request(target, 2)
@@ -138,7 +142,8 @@ struct OverlayWorldTests {
         )
     }
 
-    @Test func `the mesh follows the links between the machines, not those to the managers`() throws
+    @Test func `the routing mesh uses the links between nodes, not the links to the managers`()
+        throws
     {
         var driver = try Self.swarm(replicas: 5)
         let nodes = try ["node1", "node5"].map { try driver.node($0).id }
@@ -160,7 +165,7 @@ struct OverlayWorldTests {
     }
 
     @Test(arguments: [0, 100_001])
-    func `the number of requests has its limits`(count: Int) throws {
+    func `rejects a request count that is out of range`(count: Int) throws {
         var driver = try Self.swarm()
         let target = RequestTarget.published(node: try driver.node("node1").id, port: 8_010)
         #expect(

@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Where tasks go and why they wait, told again to a World.
+/// Reproduces in a World where tasks were placed and why they stayed pending.
 @Suite struct PlacementTimelines {
     private static let label = "no suitable node (scheduling constraints not satisfied on 5 nodes)"
 
@@ -14,7 +14,7 @@ import Testing
         return spec
     }
 
-    @Test func `(m2) a node that joins gets its global task at once and no replicated ones`()
+    @Test func `(m2) a new node immediately gets its global task but no replicated tasks`()
         throws
     {
         var swarm = try WorldDriver(managers: 3, workers: 1)
@@ -34,7 +34,8 @@ import Testing
         #expect(Set(swarm.running("web").map(\.id)) == before)
     }
 
-    @Test func `(m2) a node that is lost reads 5 of 4, and on return has a new task at once`()
+    @Test
+    func `(m2) the count is 5/4 while a node is lost, and the node gets a new task on return`()
         throws
     {
         var swarm = try WorldDriver()
@@ -54,7 +55,7 @@ import Testing
         #expect(try #require(ran) < .seconds(4.3), "no restart delay")
     }
 
-    @Test func `(n) a label that goes: rejected, waiting, and placed once another node has it`()
+    @Test func `(n) removing a label rejects the task, which stays pending until a node matches`()
         throws
     {
         var swarm = try WorldDriver()
@@ -110,7 +111,7 @@ import Testing
     }
 
     @Test(arguments: Waiting.all)
-    func `(o) the reason is there within 0.2 s`(example: Waiting) throws {
+    func `(o) the pending reason appears within 0.2s`(example: Waiting) throws {
         var swarm = try WorldDriver()
         if example.isDrained {
             for number in 1...5 {
@@ -134,7 +135,9 @@ import Testing
         }
     }
 
-    @Test func `(o) seven of at most one a node: five run, two say why not`() throws {
+    @Test func `(o) with 7 replicas and max 1 per node, five run and two report why they wait`()
+        throws
+    {
         var swarm = try WorldDriver()
         try swarm.perform(
             .createService(plain("web", replicas: 7) { $0.task.placement.maxReplicas = 1 })
@@ -154,7 +157,7 @@ import Testing
         #expect(swarm.tasks("web").count { $0.state == .pending } == 1)
     }
 
-    @Test func `(m) a paused node keeps its task and its image through an update`() throws {
+    @Test func `(m) a paused node keeps its task and image during an update`() throws {
         var swarm = try WorldDriver()
         try swarm.create(global("all"))
         try swarm.update(node: "node4") { $0.availability = .pause }

@@ -5,15 +5,15 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// How managers agree: each rule on a World whose managers talk over simulated links.
+/// Tests the consensus rules in a World whose managers communicate over simulated links.
 @Suite struct RaftRules {
-    /// A tenth of a second there and back.
+    /// Links with a round-trip time of 100 ms.
     private static let slow = LinkDefaults(
         withinZone: LinkQuality(latency: .milliseconds(50)),
         betweenZones: LinkQuality(latency: .milliseconds(50))
     )
 
-    @Test func `STO-4 STO-6 nobody sees a change before a majority has it`() throws {
+    @Test func `STO-4 STO-6 a change is not visible until a majority has stored it`() throws {
         var swarm = try WorldDriver(links: Self.slow)
         let request = swarm.send(.createNetwork(NetworkSpec(name: "later")))
         let second = swarm.send(.createNetwork(NetworkSpec(name: "second")))
@@ -31,7 +31,7 @@ import Testing
         #expect(swarm.world.store(seenBy: follower)?.network(named: "second") != nil)
     }
 
-    @Test func `STO-6 what a lost leader had sent out may still be agreed on`() throws {
+    @Test func `STO-6 a write that a lost leader had replicated can still commit`() throws {
         var swarm = try WorldDriver(links: Self.slow)
         let leader = try swarm.leader()
         let request = swarm.send(.createNetwork(NetworkSpec(name: "kept")))
@@ -47,7 +47,7 @@ import Testing
         #expect(swarm.store.network(named: "kept") != nil)
     }
 
-    @Test func `STO-6 what a lost leader could not send out is gone`() throws {
+    @Test func `STO-6 a write that a lost leader could not replicate is discarded`() throws {
         var swarm = try WorldDriver(links: Self.slow)
         let leader = try swarm.leader()
         try swarm.perform(.fault(.isolate(leader)))
@@ -69,8 +69,7 @@ import Testing
         }
     }
 
-    @Test func `RFT-2 a message that takes longer than two seconds there and back is lost`() throws
-    {
+    @Test func `RFT-2 a message with a round trip of over two seconds is lost`() throws {
         var swarm = try WorldDriver(workers: 0)
         let within = LinkEnd.zone(NewNode.standardZone)
         try swarm.perform(
@@ -90,7 +89,7 @@ import Testing
         #expect(swarm.run(atMost: .seconds(300)) { $0.world.managers.leader != nil } == nil)
     }
 
-    @Test func `RFT-2 loss makes a link slow, as what is lost is sent again`() throws {
+    @Test func `RFT-2 packet loss slows a link because lost messages are resent`() throws {
         var swarm = try WorldDriver(workers: 1)
         let within = LinkEnd.zone(NewNode.standardZone)
         let quality = LinkQuality(
@@ -113,7 +112,7 @@ import Testing
         #expect(Set(indexes).count == 1)
     }
 
-    @Test func `RFT-3 a call to another manager is passed on to the leader`() throws {
+    @Test func `RFT-3 a follower forwards requests to the leader`() throws {
         var swarm = try WorldDriver(links: Self.slow)
         let follower = try #require(swarm.followers.first)
         let request = swarm.send(.createNetwork(NetworkSpec(name: "n")), via: follower)
@@ -122,7 +121,7 @@ import Testing
         #expect(swarm.store.network(named: "n") != nil)
     }
 
-    @Test func `RFT-4 LDR-1 a new leader begins with all that was agreed on`() throws {
+    @Test func `RFT-4 LDR-1 a new leader starts with all committed writes`() throws {
         var swarm = try WorldDriver(links: Self.slow)
         let request = swarm.send(.createService(plain("web", replicas: 4)))
         swarm.run(atMost: .seconds(1)) { $0.answer(to: request) != nil }
@@ -135,7 +134,9 @@ import Testing
         #expect(try swarm.leader() != old)
     }
 
-    @Test func `RFT-6 without a leader calls wait, and after a while are refused at once`() throws {
+    @Test func `RFT-6 without a leader, requests first wait and are later rejected immediately`()
+        throws
+    {
         var swarm = try WorldDriver(managers: 2, workers: 0)
         let follower = try #require(swarm.followers.first)
         try swarm.perform(.fault(.powerOff(swarm.leader())))
@@ -152,7 +153,7 @@ import Testing
         #expect(swarm.world.readingRefusal(by: follower) == .noLeader)
     }
 
-    @Test func `RFT-7 a forced new cluster keeps everything but the other managers`() throws {
+    @Test func `RFT-7 force-new-cluster keeps everything except the other managers`() throws {
         var swarm = try WorldDriver()
         try swarm.create(
             plain("web", replicas: 4) { $0.task.placement.constraints = ["node.role == worker"] }
@@ -181,7 +182,9 @@ import Testing
         #expect(swarm.world.managers.voters == [survivor], "nobody comes back by himself")
     }
 
-    @Test func `RFT-8 ROL-8 a removed member disturbs nobody, and comes back as another`() throws {
+    @Test func `RFT-8 ROL-8 a removed member causes no disruption and rejoins as a new member`()
+        throws
+    {
         var swarm = try WorldDriver()
         let gone = try #require(swarm.followers.last)
         let name = try #require(swarm.store.node(gone)).description.hostname
@@ -201,7 +204,7 @@ import Testing
         #expect(try #require(swarm.member(gone)).appliedIndex > index)
     }
 
-    @Test func `RFT-20 RFT-21 without a quorum the last state can be read`() throws {
+    @Test func `RFT-20 RFT-21 the last state stays readable without a quorum`() throws {
         var swarm = try WorldDriver()
         try swarm.create(
             plain("web", replicas: 4) { $0.task.placement.constraints = ["node.role == worker"] }
@@ -222,7 +225,7 @@ import Testing
         #expect(swarm.store.nodes.allSatisfy { $0.status.state == .ready }, "nobody is missed")
     }
 
-    @Test func `STO-9 a manager that was away for long comes back by a snapshot`() throws {
+    @Test func `STO-9 a manager that was down for a long time catches up from a snapshot`() throws {
         var swarm = try WorldDriver(workers: 0)
         let away = try #require(swarm.followers.first)
         try swarm.perform(.fault(.powerOff(away)))
@@ -238,7 +241,7 @@ import Testing
         #expect(Set(members.map(\.lastIndex)).count == 1)
     }
 
-    @Test func `OBJ-34 a manager's standing is what managers see, not a version of the node`()
+    @Test func `OBJ-34 a change in manager reachability does not change the node's version`()
         throws
     {
         var swarm = try WorldDriver(workers: 0)
@@ -253,8 +256,7 @@ import Testing
         #expect(swarm.store.differences(from: copy).nodes.count == 1, "readers see it all the same")
     }
 
-    @Test func `a story with links, cut and healed, is the same twice, and after a restart`() throws
-    {
+    @Test func `a partition scenario is deterministic, with or without restarts`() throws {
         func tell(_ restarts: Bool) throws -> [UInt8] {
             var swarm = try WorldDriver(links: .ordinary, zones: ["a", "b", "c"])
             let request = swarm.send(.createService(plain("web", replicas: 6)))
@@ -281,7 +283,7 @@ import Testing
 }
 
 extension EngineError {
-    /// What is said when a leader gives up.
+    /// The error message when a leader steps down during a request.
     static let lostLeaderText =
         "rpc error: code = Unknown desc = raft: failed to process the request: node lost leader "
         + "status"

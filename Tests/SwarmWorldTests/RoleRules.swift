@@ -5,9 +5,10 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Roles, locks and removals.
+/// Tests node roles, autolock and node removal.
 @Suite struct RoleRules {
-    @Test func `LDR-2 the first manager leads at once and makes what every swarm has`() throws {
+    @Test func `LDR-2 the first manager leads immediately and creates the default objects`() throws
+    {
         let swarm = try WorldDriver(managers: 1, workers: 0)
         #expect(try swarm.leader() == swarm.node("node1").id)
         #expect(swarm.store.networks.map(\.name) == ["bridge", "host", "ingress"])
@@ -15,7 +16,8 @@ import Testing
         #expect(swarm.store.cluster.spec.name == "default")
     }
 
-    @Test func `ROL-1 ROL-5 a promoted node has the role at once, and votes a second later`() throws
+    @Test func `ROL-1 ROL-5 a promoted node has the role immediately and votes a second later`()
+        throws
     {
         var swarm = try WorldDriver()
         let node = try swarm.node("node4").id
@@ -27,7 +29,7 @@ import Testing
         #expect(try swarm.node("node4").manager?.reachability == .reachable)
     }
 
-    @Test func `ROL-1 ROL-6 a demoted manager leaves raft first, and is a worker then`() throws {
+    @Test func `ROL-1 ROL-6 a demoted manager leaves Raft before it becomes a worker`() throws {
         var swarm = try WorldDriver(links: .ordinary)
         let node = try #require(swarm.followers.first)
         let name = try #require(swarm.store.node(node)).description.hostname
@@ -42,13 +44,13 @@ import Testing
         #expect(swarm.world.store(seenBy: node) == nil, "its raft data is gone")
     }
 
-    @Test func `ROL-1 a demotion that cannot be carried out yet is tried again`() throws {
+    @Test func `ROL-1 retries a demotion that cannot be carried out yet`() throws {
         var swarm = try WorldDriver(managers: 5, workers: 0)
         let leader = try swarm.leader()
         let node = try #require(swarm.followers.first)
         let name = try #require(swarm.store.node(node)).description.hostname
         try swarm.update(node: name) { $0.role = .worker }
-        // Before the role manager comes to it, two others die: three of five is all that is left.
+        // Two other managers fail before the role manager acts, which leaves only three of five.
         for id in swarm.followers.suffix(2) { try swarm.perform(.fault(.powerOff(id))) }
         swarm.run(.seconds(12))
         #expect(try swarm.leader() == leader)
@@ -60,7 +62,9 @@ import Testing
         )
     }
 
-    @Test func `ROL-3 ROL-4 a demoted leader hands over to the one that served longest`() throws {
+    @Test func `ROL-3 ROL-4 a demoted leader transfers leadership to the longest-serving manager`()
+        throws
+    {
         var swarm = try WorldDriver(managers: 5, workers: 0)
         let leader = try swarm.leader()
         let longest = try #require(swarm.followers.first)
@@ -73,7 +77,7 @@ import Testing
         #expect(swarm.world.managers.voters.count == 4)
     }
 
-    @Test func `ROL-7 ROL-23 one that is to be a worker can be removed, and loses its vote`() throws
+    @Test func `ROL-7 ROL-23 a manager pending demotion can be removed and loses its vote`() throws
     {
         var swarm = try WorldDriver()
         let node = try #require(swarm.followers.first)
@@ -88,7 +92,7 @@ import Testing
         #expect(!swarm.world.managers.voters.contains(node))
     }
 
-    @Test func `ROL-21 an unknown node can be removed without force`() throws {
+    @Test func `ROL-21 a node in state unknown can be removed without force`() throws {
         var swarm = try WorldDriver(workers: 3)
         try swarm.perform(.fault(.powerOff(swarm.leader())))
         let node = try swarm.node("node6").id
@@ -98,7 +102,7 @@ import Testing
         #expect(swarm.store.node(node) == nil)
     }
 
-    @Test func `ROL-22 with a node go its tasks, in the same moment`() throws {
+    @Test func `ROL-22 removing a node orphans its tasks at the same moment`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 2)
         try swarm.create(
             plain("web", replicas: 4) { $0.task.placement.constraints = ["node.role == worker"] }
@@ -112,7 +116,7 @@ import Testing
         #expect(swarm.world.networkTopology.zone(of: node) == nil)
     }
 
-    @Test func `TOK-6 a manager that the leader cannot call does not get its vote`() throws {
+    @Test func `TOK-6 a manager that the leader cannot reach does not become a voter`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         try swarm.perform(.fault(.cut(.zone("dc1"), .zone("dc2"))))
         try swarm.perform(.addNode(NewNode(hostname: "far", role: .manager, zone: "dc2")))
@@ -126,7 +130,8 @@ import Testing
         #expect(try swarm.node("far").manager?.reachability == .reachable)
     }
 
-    @Test func `LCK-3 a locked manager waits for its key, and the others go on`() throws {
+    @Test func `LCK-3 a locked manager waits for its key while the other managers continue`() throws
+    {
         var swarm = try WorldDriver()
         try swarm.lockManagers(true)
         let key = try #require(swarm.store.cluster.unlockKey)
@@ -155,7 +160,9 @@ import Testing
         #expect(swarm.refusal(of: .unlockSwarm(node, key: key)) == "swarm is not locked")
     }
 
-    @Test func `LCK-2 LCK-3 one that was away when the key changed needs the key it knew`() throws {
+    @Test func `LCK-2 LCK-3 a manager that was down during a key rotation needs the old key`()
+        throws
+    {
         var swarm = try WorldDriver()
         try swarm.lockManagers(true)
         let old = try #require(swarm.store.cluster.unlockKey)

@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Updates that go well, told again to a World: what is first and what is next.
+/// Reproduces in a World the order of events in recorded successful updates.
 @Suite struct RolloutTimelines {
     private func swarm(replicas: UInt64, _ update: UpdateConfig? = nil) throws -> WorldDriver {
         var swarm = try WorldDriver()
@@ -12,7 +12,7 @@ import Testing
         return swarm
     }
 
-    /// The old and the new task of each slot, in the order in which the new ones were made.
+    /// Returns the old and new task of each slot, in the order in which the new tasks were created.
     private func pairs(_ timeline: Timeline, new: String) -> [(old: TaskID, new: TaskID)] {
         timeline.tasks.compactMap { id in
             guard let made = timeline.rows.first(where: { $0.task.id == id })?.task,
@@ -25,7 +25,7 @@ import Testing
         }
     }
 
-    @Test func `(a) each slot in turn: stop, prepare meanwhile, start, then the next at once`()
+    @Test func `(a) each slot stops its old task while preparing the new task, then starts it`()
         throws
     {
         var swarm = try swarm(replicas: 6)
@@ -62,7 +62,9 @@ import Testing
         #expect(try swarm.service("web").updateStatus == nil, "there is nothing to update")
     }
 
-    @Test func `(a) a manual rollback goes at the same pace, a second one forward again`() throws {
+    @Test func `(a) a manual rollback has the same pace, and a second rollback rolls forward`()
+        throws
+    {
         var swarm = try swarm(replicas: 6)
         try swarm.update("web") { $0.task.container.image = "plain:2.0" }
         swarm.run(.seconds(40))
@@ -82,7 +84,7 @@ import Testing
         #expect(swarm.running("web").map(\.image) == Array(repeating: "plain:2.0", count: 6))
     }
 
-    @Test func `(b) start-first: the old one goes when its successor runs, the worker goes on`()
+    @Test func `(b) start-first stops the old task and moves on when its replacement runs`()
         throws
     {
         let config = UpdateConfig(parallelism: 3, monitor: .seconds(10), order: .startFirst)
@@ -104,7 +106,7 @@ import Testing
             #expect(timeline.first(old, desired: .shutdown) == up)
             ran.append(up)
         }
-        // The three workers take their second slots the moment their first tasks run.
+        // The three workers start their second slots as soon as their first tasks run.
         #expect(Array(made.suffix(3)) == ran.prefix(3).sorted())
         let last = try #require(ran.max())
         #expect((Duration.seconds(1.5)...Duration.seconds(8)).contains(last))
@@ -113,7 +115,9 @@ import Testing
         #expect(stops.count == 6)
     }
 
-    @Test func `(b2) each of two workers waits 4 s after its task runs, the last one too`() throws {
+    @Test func `(b2) each of two workers waits 4s after its task runs, including the last task`()
+        throws
+    {
         var swarm = try swarm(replicas: 5, UpdateConfig(parallelism: 2, delay: .seconds(4)))
         try swarm.update("web") { $0.task.container.image = "plain:2.0" }
         let timeline = try swarm.record("web", for: .seconds(60))
@@ -131,7 +135,7 @@ import Testing
         #expect((completed - ran[4]).isAbout(9), "the delay and the monitor period")
     }
 
-    @Test func `UPD-16 (b2) parallelism 0 is all slots at once`() throws {
+    @Test func `UPD-16 (b2) parallelism 0 updates all slots at once`() throws {
         var swarm = try swarm(replicas: 5, UpdateConfig(parallelism: 0))
         try swarm.update("web") { $0.task.container.image = "plain:2.0" }
         let timeline = try swarm.record("web", for: .seconds(20))

@@ -4,14 +4,14 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Scaling and what holds of every service, told again to a World.
+/// Reproduces in a World the recorded scaling behavior and the rules common to all services.
 @Suite struct ScaleTimelines {
     private func slots(_ swarm: WorldDriver, on name: String) throws -> [Int] {
         let node = try swarm.node(name).id
         return swarm.running("web").filter { $0.nodeID == node }.map(\.slot)
     }
 
-    @Test func `(l2) with an uneven spread the fullest nodes lose their highest slots first`()
+    @Test func `(l2) an unbalanced scale-down removes the highest slots of the fullest nodes`()
         throws
     {
         var swarm = try WorldDriver()
@@ -35,7 +35,8 @@ import Testing
         #expect(swarm.tasks("web").map(\.slot) == lowest.sorted(), "one of each node, no history")
     }
 
-    @Test func `(l2) new slots take the lowest free numbers, and one that fails goes first`() throws
+    @Test func `(l2) new slots take the lowest free numbers, and a failing slot is removed first`()
+        throws
     {
         var swarm = try WorldDriver()
         try swarm.create(plain("web", replicas: 5))
@@ -62,7 +63,7 @@ import Testing
         #expect(Set(swarm.running("web").compactMap(\.nodeID)).count == 4)
     }
 
-    @Test func `(l) what is scaled away is wanted gone at once and is gone within 2.4 s`() throws {
+    @Test func `(l) scaled-down tasks are marked for removal and deleted within 2.4s`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("web", replicas: 10))
         try swarm.update("web") { $0.mode = .replicated(replicas: 2) }
@@ -76,7 +77,7 @@ import Testing
         #expect(timeline.updateStates == [nil])
     }
 
-    @Test func `scaling clears an update's status, and no status comes of it`() throws {
+    @Test func `scaling clears the update status and does not set a new status`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("web", replicas: 2))
         #expect(try swarm.service("web").updateStatus == nil)
@@ -88,7 +89,9 @@ import Testing
         #expect(try swarm.service("web").updateStatus == nil)
     }
 
-    @Test func `(l) first tasks start wanted running and say each step in its words`() throws {
+    @Test func `(l) initial tasks have desired state running and report a message for each state`()
+        throws
+    {
         var swarm = try WorldDriver()
         try swarm.perform(.createService(plain("web", replicas: 3)))
         let timeline = try swarm.record("web", for: .seconds(6))
@@ -107,7 +110,7 @@ import Testing
         }
     }
 
-    @Test func `removing a service: gone at once, its tasks stop, its network can go`() throws {
+    @Test func `removing a service is immediate, stops its tasks and frees its network`() throws {
         var swarm = try WorldDriver()
         let created = try swarm.perform(.createNetwork(NetworkSpec(name: "net")))
         let network = try #require(created.createdID.flatMap { NetworkID($0) })

@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// What the calls about services do and refuse, and in which order they look.
+/// Tests the effects and errors of service requests, and the order of their checks.
 @Suite struct ServiceCallRules {
     private var swarm: WorldDriver
     private var random = SeededGenerator(seed: 77)
@@ -32,7 +32,7 @@ import Testing
         )
     }
 
-    @Test mutating func `OBJ-12 a new service has spec version 0 and no past`() throws {
+    @Test mutating func `OBJ-12 a new service has spec version 0 and no previous spec`() throws {
         try swarm.perform(.createService(plain("web")))
         try swarm.perform(.createService(plain("job") { $0.mode = .globalJob }))
         let web = try swarm.service("web")
@@ -45,7 +45,7 @@ import Testing
         #expect(swarm.tasks("job").allSatisfy { $0.jobIteration == 0 })
     }
 
-    @Test mutating func `OBJ-13 OBJ-14 every update keeps the last spec, be it of labels only`()
+    @Test mutating func `OBJ-13 OBJ-14 every update saves the previous spec, even a label change`()
         throws
     {
         try swarm.create(plain("web"))
@@ -67,7 +67,7 @@ import Testing
         #expect(back.previousSpec == third.spec)
     }
 
-    @Test mutating func `OBJ-7 VAL-1 a stale version is refused in the store's words`() throws {
+    @Test mutating func `OBJ-7 VAL-1 rejects a stale version with the store's message`() throws {
         let stale = code("Unknown", "update out of sequence")
         try swarm.create(plain("web"))
         #expect(try refusal(updating: "web", version: 3) { $0.labels = ["a": "1"] } == stale)
@@ -82,7 +82,7 @@ import Testing
         #expect(try swarm.service("web").spec.labels.isEmpty, "nothing was written")
     }
 
-    @Test mutating func `VAL-1 what is not there is not found`() {
+    @Test mutating func `VAL-1 reports missing objects as not found`() {
         let service = ServiceID(using: &random)
         let node = NodeID(using: &random)
         let network = NetworkID(using: &random)
@@ -150,7 +150,7 @@ import Testing
     }
 
     @Test
-    mutating func `VAL-41 a rollback without a past is refused before the version is looked at`()
+    mutating func `VAL-41 rejects a rollback without a previous spec before checking the version`()
         throws
     {
         try swarm.create(plain("web"))
@@ -169,7 +169,7 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-29 unknown networks are not refused, the ingress network is`() throws {
+    @Test mutating func `VAL-29 accepts unknown networks but rejects the ingress network`() throws {
         let unknown = NetworkID(using: &random)
         try swarm.perform(
             .createService(
@@ -191,7 +191,7 @@ import Testing
     }
 
     @Test
-    mutating func `VAL-30 an update skips its own ports and looks only at a changed endpoint`()
+    mutating func `VAL-30 an update checks ports only if the endpoint changed, and skips its own`()
         throws
     {
         func published(_ port: UInt32, _ mode: PortConfig.PublishMode = .ingress) -> EndpointSpec {
@@ -219,7 +219,7 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-31 ingress ports need the ingress network`() throws {
+    @Test mutating func `VAL-31 ingress ports require the ingress network`() throws {
         let ingress = try #require(swarm.store.ingressNetwork)
         try swarm.perform(.removeNetwork(ingress.id))
         let words = code(
@@ -238,7 +238,9 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-43 a removed service is gone at once, and its name is free`() throws {
+    @Test mutating func `VAL-43 a removed service disappears immediately and frees its name`()
+        throws
+    {
         try swarm.create(plain("web", replicas: 2))
         let old = try swarm.service("web").id
         try swarm.perform(.removeService(old))
@@ -249,7 +251,10 @@ import Testing
         #expect(try swarm.service("web").id != old)
     }
 
-    @Test mutating func `OBJ-20 OBJ-24 a task is a snapshot of the spec it was made from`() throws {
+    @Test
+    mutating func `OBJ-20 OBJ-24 a task keeps a snapshot of the spec that it was created from`()
+        throws
+    {
         try swarm.create(plain("web") { $0.labels = ["tier": "a"] })
         let old = try #require(swarm.running("web").first)
         try swarm.update("web") {
@@ -297,7 +302,7 @@ import Testing
         )
     }
 
-    @Test mutating func `VAL-80 a task that is removed by hand is made anew`() throws {
+    @Test mutating func `VAL-80 recreates a manually removed task`() throws {
         try swarm.create(plain("web"))
         let old = try #require(swarm.running("web").first)
         try swarm.perform(.removeTask(old.id))

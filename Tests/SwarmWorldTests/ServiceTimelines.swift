@@ -4,9 +4,9 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Scaling, global services, placement, pending texts and history on a World of five nodes.
+/// Tests scaling, global services, placement, pending reasons and history in a five-node World.
 @Suite struct ServiceTimelines {
-    @Test func `create to running takes 0.6 to 4.3 s for a local image`() throws {
+    @Test func `a task with a local image runs 0.6 to 4.3s after creation`() throws {
         var swarm = try WorldDriver()
         try swarm.perform(.createService(plain("web", replicas: 10)))
         let took = swarm.run(atMost: .seconds(30)) { $0.running("web").count == 10 }
@@ -16,7 +16,7 @@ import Testing
         }
     }
 
-    @Test func `(l) scaling down keeps low slots, scaling up uses the numbers again`() throws {
+    @Test func `(l) scaling down keeps the low slots, and scaling up reuses slot numbers`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("web", replicas: 3))
         try swarm.update("web") { $0.mode = .replicated(replicas: 10) }
@@ -69,7 +69,7 @@ import Testing
         #expect(swarm.running("all").count == 2)
     }
 
-    @Test func `(m) a node that joins gets its global task`() throws {
+    @Test func `(m) a new node gets its global task`() throws {
         var swarm = try WorldDriver()
         var spec = plain("all")
         spec.mode = .global
@@ -79,7 +79,7 @@ import Testing
         #expect(took != nil)
     }
 
-    @Test func `(n) a label that goes takes the task with it until another node has it`() throws {
+    @Test func `(n) removing a label stops the task until another node has the label`() throws {
         var swarm = try WorldDriver()
         try swarm.update(node: "node3") { $0.labels["storage"] = "raid" }
         try swarm.create(
@@ -102,7 +102,7 @@ import Testing
     }
 
     @Test(arguments: PendingCase.all)
-    func `(o) pending texts`(example: PendingCase) throws {
+    func `(o) pending tasks report why no node is suitable`(example: PendingCase) throws {
         var swarm = try WorldDriver()
         if example.drainsFour {
             for name in ["node1", "node2", "node3", "node4"] {
@@ -154,7 +154,7 @@ import Testing
         ]
     }
 
-    @Test func `(q) five tasks are kept per slot after seven updates`() throws {
+    @Test func `(q) keeps five tasks per slot after seven updates`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("web"))
         for number in 2...8 {
@@ -166,7 +166,7 @@ import Testing
         #expect(swarm.running("web").map(\.image) == ["plain:8.0"])
     }
 
-    @Test func `(f) on-failure with two attempts gives three tasks and then nothing`() throws {
+    @Test func `(f) on-failure with two attempts creates three tasks and then stops`() throws {
         var swarm = try WorldDriver()
         try swarm.perform(
             .createService(
@@ -185,7 +185,7 @@ import Testing
         #expect(swarm.tasks("web").allSatisfy { $0.state == .failed })
     }
 
-    @Test func `removing a service takes its tasks away within seconds`() throws {
+    @Test func `removing a service deletes its tasks within seconds`() throws {
         var swarm = try WorldDriver()
         try swarm.create(plain("web", replicas: 4))
         let id = try swarm.service("web").id

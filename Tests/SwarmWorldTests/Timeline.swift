@@ -3,13 +3,13 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// What was seen of one service's tasks and update, change by change, as a recording has it.
+/// The observed changes to one service's tasks and update status, in the form of a recording.
 struct Timeline {
-    /// A task as it was at some time after the start.
+    /// A task's state at a given time after the start.
     struct Row {
         let at: Duration
         let task: SwarmTask
-        /// Whether it was deleted then.
+        /// Whether the task was deleted at that time.
         var isGone = false
 
         var slot: Int { task.slot }
@@ -24,7 +24,7 @@ struct Timeline {
         if updates.last?.status != status || updates.isEmpty { updates.append((moment, status)) }
     }
 
-    /// When a task was first seen like that.
+    /// Returns the time at which a task first matched the predicate.
     func first(_ isLike: (SwarmTask) -> Bool) -> Duration? {
         rows.first { isLike($0.task) }?.at
     }
@@ -37,7 +37,7 @@ struct Timeline {
         first { $0.id == id && $0.desiredState == state }
     }
 
-    /// When a task was deleted.
+    /// Returns the time at which a task was deleted.
     func gone(_ id: TaskID) -> Duration? { rows.first { $0.isGone && $0.task.id == id }?.at }
 
     /// The tasks in the order in which they were first seen.
@@ -46,7 +46,7 @@ struct Timeline {
         return rows.map(\.task.id).filter { seen.insert($0).inserted }
     }
 
-    /// The states of the update in order.
+    /// The update states in order.
     var updateStates: [UpdateStatus.State?] { updates.map(\.status?.state) }
 
     func update(_ state: UpdateStatus.State) -> Duration? {
@@ -55,7 +55,7 @@ struct Timeline {
 }
 
 extension WorldDriver {
-    /// Lets time pass and notes each change of a service's tasks.
+    /// Advances time and records each change to a service's tasks.
     mutating func record(_ name: String, for duration: Duration) throws -> Timeline {
         let service = try service(name).id
         let start = now
@@ -92,7 +92,7 @@ extension WorldDriver {
         timeline.record(store.service(service)?.updateStatus, at: at)
     }
 
-    /// Asks for a rollback of a service as it is now.
+    /// Requests a rollback of a service at its current version.
     mutating func rollBack(_ name: String) throws {
         let service = try service(name)
         try perform(.rollbackService(service.id, version: service.meta.version))
@@ -100,7 +100,7 @@ extension WorldDriver {
 }
 
 extension Duration {
-    /// Whether it is as long as in a recording, give or take.
+    /// Returns whether the duration matches a recorded duration within a tolerance.
     func isAbout(_ seconds: Double, within tolerance: Double = 0.2) -> Bool {
         (.seconds(seconds - tolerance)...Duration.seconds(seconds + tolerance)).contains(self)
     }

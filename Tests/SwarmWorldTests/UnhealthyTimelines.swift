@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Updates to an application that is not well; told again to a World.
+/// Reproduces in a World the recorded updates to an unhealthy application.
 @Suite struct UnhealthyTimelines {
     private static let old = "diamol/numbers-api:v3"
     private static let broken = "diamol/numbers-api:v5"
@@ -44,7 +44,9 @@ import Testing
             order: .startFirst
         ),
     ])
-    func `(d) never healthy - rolled back before any old task was stopped`(rollback: UpdateConfig?)
+    func `(d) an image that is never healthy rolls back before any old task stops`(
+        rollback: UpdateConfig?
+    )
         throws
     {
         var swarm = try swarm(image: "plain:healthy", rollback: rollback)
@@ -84,7 +86,7 @@ import Testing
         #expect(Set(swarm.running("api").map(\.id)) == before, "nothing was restarted")
     }
 
-    @Test func `(d2) healthy at first - restarts and rollback race, the surplus goes in the end`()
+    @Test func `(d2) if tasks turn unhealthy, restarts race with the rollback until it completes`()
         throws
     {
         let rollback = UpdateConfig(
@@ -120,7 +122,8 @@ import Testing
         #expect(try swarm.service("api").updateStatus?.state == .rollbackCompleted)
     }
 
-    @Test func `(d4) told not to break it is completed 60 s after the last one ran`() throws {
+    @Test func `(d4) with Broken=false, the update completes 60s after the last task runs`() throws
+    {
         var swarm = try swarm()
         try swarm.update("api") {
             $0.task.container.image = Self.broken

@@ -4,7 +4,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// What a real five-node swarm was seen to do on updates, told again to a World.
+/// Reproduces in a World how a real five-node swarm performed updates.
 @Suite struct UpdateTimelines {
     private static let missing = "plain:no-such-tag"
 
@@ -14,7 +14,7 @@ import Testing
         return swarm
     }
 
-    @Test func `(a) a default update goes slot by slot and completes 5 s after the last ran`()
+    @Test func `(a) a default update goes slot by slot and completes 5s after the last task runs`()
         throws
     {
         var swarm = try swarm()
@@ -36,7 +36,7 @@ import Testing
         #expect(end.completedAt == swarm.now)
     }
 
-    @Test func `(a) never fewer than five of six are wanted during a default update`() throws {
+    @Test func `(a) at least five of six tasks are running throughout a default update`() throws {
         var swarm = try swarm()
         try swarm.update("web") { $0.task.container.image = "plain:2.0" }
         while swarm.updateState("web") != .completed {
@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `(a) a manual rollback and a second one toggle between the two specs`() throws {
+    @Test func `(a) successive manual rollbacks toggle between the two specs`() throws {
         var swarm = try swarm()
         try swarm.update("web") { $0.task.container.image = "plain:2.0" }
         swarm.run(atMost: .seconds(60)) { $0.updateState("web") == .completed }
@@ -64,7 +64,7 @@ import Testing
         #expect(swarm.running("web").count { $0.image == "plain:2.0" } == 6)
     }
 
-    @Test func `(b) start-first never has fewer than the wanted replicas`() throws {
+    @Test func `(b) start-first never runs fewer than the desired replicas`() throws {
         var swarm = try WorldDriver()
         try swarm.create(
             plain("web", replicas: 6) {
@@ -84,7 +84,7 @@ import Testing
         #expect(swarm.updateState("web") == .completed)
     }
 
-    @Test func `(c) pause - the first rejected task pauses the update and the rest is untouched`()
+    @Test func `(c) pause: the first rejected task pauses the update and spares the other slots`()
         throws
     {
         var swarm = try swarm()
@@ -103,7 +103,7 @@ import Testing
         #expect(swarm.running("web").allSatisfy { $0.image == "plain:1.0" })
     }
 
-    @Test func `(c) continue - every slot is handled and the update completes with none running`()
+    @Test func `(c) continue: updates every slot and completes with no running tasks`()
         throws
     {
         var swarm = try WorldDriver()
@@ -116,7 +116,7 @@ import Testing
         #expect(swarm.running("web").isEmpty)
     }
 
-    @Test func `(c) rollback - one bad task brings the previous spec back and clears the previous`()
+    @Test func `(c) rollback: one failed task restores the previous spec and then clears it`()
         throws
     {
         var swarm = try WorldDriver()
@@ -145,7 +145,7 @@ import Testing
         )
     }
 
-    @Test func `(d) an api that turns unhealthy rolls itself back, Broken=false makes it good`()
+    @Test func `(d) an API that turns unhealthy rolls back, and succeeds with Broken=false`()
         throws
     {
         var swarm = try WorldDriver()
@@ -182,7 +182,7 @@ import Testing
         #expect(swarm.running("api").count { $0.image == "diamol/numbers-api:v5" } == 6)
     }
 
-    @Test func `OBJ-4 a stale version is out of sequence`() throws {
+    @Test func `OBJ-4 rejects a stale version as out of sequence`() throws {
         var swarm = try swarm(replicas: 1)
         let service = try swarm.service("web")
         try swarm.update("web") { $0.labels["a"] = "b" }
@@ -206,7 +206,7 @@ import Testing
         #expect(try swarm.service("web").updateStatus == nil)
     }
 
-    @Test func `(d) a monitor of zero acts as the five seconds that are the default`() throws {
+    @Test func `(d) a monitor period of zero means the default of five seconds`() throws {
         var swarm = try WorldDriver()
         try swarm.create(
             plain("web", replicas: 2) { $0.update = UpdateConfig(parallelism: 0, monitor: .zero) }

@@ -7,21 +7,22 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Drives a World through a story: requests, time, and waiting for a condition in virtual time.
+/// Drives a World through a scenario: sends requests, advances virtual time and waits for
+/// conditions.
 struct WorldDriver {
     private(set) var world: World
     private var requests: RequestID = 0
     private var answers: [RequestID: Result<CommandOutcome, EngineError>] = [:]
 
-    /// A swarm of that many machines, node1 and so on, settled for a minute.
+    /// Creates a swarm with nodes named node1, node2 and so on, and lets it settle for a minute.
     ///
     /// - Parameters:
-    ///   - managers: how many of them are managers.
-    ///   - workers: how many are not.
-    ///   - seed: decides every matter of chance.
-    ///   - links: how healthy links are.
-    ///   - zones: where the machines stand, in turn; empty = all in one.
-    /// - Throws: the refusal of a machine.
+    ///   - managers: The number of managers.
+    ///   - workers: The number of workers.
+    ///   - seed: The random seed.
+    ///   - links: The quality of healthy links.
+    ///   - zones: The zones, which are assigned round-robin. If empty, all nodes share one zone.
+    /// - Throws: An error if a node cannot be added.
     init(
         managers: Int = 3,
         workers: Int = 2,
@@ -53,7 +54,7 @@ struct WorldDriver {
     var store: Store { world.store }
     var now: Moment { world.now }
 
-    /// Sends a request; the answer may be outstanding for a while.
+    /// Sends a request without waiting for the response.
     mutating func send(_ command: ClusterCommand, via node: NodeID? = nil) -> RequestID {
         requests += 1
         take(world.apply(.request(requests, command, via: node), at: world.now))
@@ -62,13 +63,13 @@ struct WorldDriver {
 
     func answer(to request: RequestID) -> Result<CommandOutcome, EngineError>? { answers[request] }
 
-    /// Sends a request that is answered at once, or as soon as the managers agree.
+    /// Sends a request and waits until it completes, which may require a Raft commit.
     @discardableResult
     mutating func perform(_ command: ClusterCommand) throws -> CommandOutcome {
         try #require(soonAnswer(to: command), "the request hangs").get()
     }
 
-    /// The refusal of a request; `nil` if it was accepted.
+    /// Sends a request and returns its error message, or `nil` if it was accepted.
     mutating func refusal(of command: ClusterCommand) -> String? {
         guard case .failure(let error)? = soonAnswer(to: command) else { return nil }
         return error.message
@@ -82,12 +83,12 @@ struct WorldDriver {
         return answers[request]
     }
 
-    /// Goes on with what a snapshot keeps of the World.
+    /// Replaces the World with a saved and restored copy.
     mutating func restart() throws {
         world = try BinaryCoder.decode(World.self, from: BinaryCoder.encode(world))
     }
 
-    /// Has the cluster live by other rules from now on.
+    /// Switches the cluster to another rule set.
     mutating func live(by rules: RuleEdition) { world.rules = rules }
 
     mutating func run(_ duration: Duration) {
@@ -96,7 +97,7 @@ struct WorldDriver {
 
     /// Runs from deadline to deadline until a condition holds.
     ///
-    /// - Returns: how long it took; `nil` if it did not come true within `limit`.
+    /// - Returns: The elapsed time, or `nil` if the condition did not hold within `limit`.
     @discardableResult
     mutating func run(
         atMost limit: Duration,
@@ -114,7 +115,7 @@ struct WorldDriver {
         for case .answer(let id, let result) in effects { answers[id] = result }
     }
 
-    // MARK: - Looking
+    // MARK: - Queries
 
     func service(_ name: String) throws -> Service { try #require(store.service(named: name)) }
 
@@ -124,14 +125,15 @@ struct WorldDriver {
 
     func leader() throws -> NodeID { try #require(world.managers.leader) }
 
-    /// The voters that do not lead, in the order of joining.
+    /// The voters other than the leader, in join order.
     var followers: [NodeID] { world.managers.voters.filter { $0 != world.managers.leader } }
 
     func member(_ node: NodeID) -> RaftMember? {
         world.managersSummary.members.first { $0.node == node }
     }
 
-    /// Whether a task's process runs, whatever the managers think.
+    /// Returns whether a task's container is running, regardless of the state that the managers
+    /// have.
     func isContainerRunning(of task: TaskID) -> Bool {
         world.agents.container(of: task, now: now)?.startedAt != nil
     }
@@ -152,7 +154,7 @@ struct WorldDriver {
         task.nodeID.flatMap { store.node($0)?.description.hostname } ?? "-"
     }
 
-    // MARK: - Acting
+    // MARK: - Actions
 
     /// Creates a service and waits until all its replicas run.
     mutating func create(_ spec: ServiceSpec) throws {
@@ -182,7 +184,7 @@ struct WorldDriver {
     }
 }
 
-/// A replicated service of a plain image that the catalogue does not know.
+/// Returns a replicated service with a plain image that is not in the catalog.
 func plain(
     _ name: String,
     replicas: UInt64 = 1,

@@ -5,7 +5,7 @@ import ProgramKit
 import TLS
 import Testing
 
-/// Two ends of one connection, on sockets of loopback.
+/// Tests both ends of a TLS connection over loopback sockets.
 @Suite(
     .serialized,
     .enabled(if: Installed.path(of: "openssl") != nil, "SKIPPED: openssl is not installed")
@@ -24,7 +24,7 @@ struct TLSHandlerTests {
         )
     }
 
-    /// What comes back from a server that returns all it gets.
+    /// Sends data to an echo server and returns the response.
     private func echo(
         _ texts: [[UInt8]],
         server: String? = "server",
@@ -58,7 +58,7 @@ struct TLSHandlerTests {
             }
             .connect(to: try #require(listener.localAddress)).get()
         for text in texts { channel.writeAndFlush(ByteBuffer(bytes: text), promise: nil) }
-        // Somebody waits for the end, also where there never is a beginning.
+        // Do not await the close, because the handshake may never complete.
         if closesFirst { _ = channel.close(mode: .output) as EventLoopFuture<Void> }
         defer {
             channel.close(promise: nil)
@@ -67,7 +67,7 @@ struct TLSHandlerTests {
         return try await end.futureResult.get()
     }
 
-    @Test func `what is sent arrives, whatever its length`() async throws {
+    @Test func `transfers data of any length`() async throws {
         var random = SeededGenerator(seed: 7)
         for lengths in [[1], [16_384, 16_385], [0, 3, 0], [700_000, 5, 90_000]] {
             let texts = lengths.map { count in
@@ -77,12 +77,12 @@ struct TLSHandlerTests {
         }
     }
 
-    @Test func `who has said all still gets the answer`() async throws {
+    @Test func `a client still receives the response after closing its write side`() async throws {
         let text = [UInt8](repeating: 7, count: 300_000)
         #expect(try await echo([text], closesFirst: true) == text)
     }
 
-    @Test(arguments: ["localhost", "127.0.0.1"]) func `names and addresses are proved`(
+    @Test(arguments: ["localhost", "127.0.0.1"]) func `verifies hostnames and IP addresses`(
         host: String
     ) async throws {
         #expect(try await echo([[1]], host: host) == [1])
@@ -92,7 +92,7 @@ struct TLSHandlerTests {
         #expect(try await echo([[1]], server: "elsewhere", host: host, verifies: false) == [1])
     }
 
-    @Test func `each refusal has its reason`() async throws {
+    @Test func `reports a specific reason for each handshake failure`() async throws {
         await #expect {
             try await echo([[1]], server: "stranger")
         } throws: { error in
@@ -107,7 +107,8 @@ struct TLSHandlerTests {
         }
     }
 
-    @Test(arguments: ["nothing", "locked-key", "ca"]) func `a key that is of no use is named`(
+    @Test(arguments: ["nothing", "locked-key", "ca"])
+    func `the error for an unusable key names its file`(
         name: String
     ) throws {
         let path = authority.file(name)
@@ -124,8 +125,9 @@ struct TLSHandlerTests {
     }
 }
 
-/// Returns all it gets, and closes when the other side has said all; a plain one speaks as a web server that
-/// does not understand.
+/// Echoes all input and closes when the peer stops writing.
+///
+/// In plain mode, it responds like an HTTP server that received a bad request.
 private final class EchoHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
@@ -156,7 +158,7 @@ private final class EchoHandler: ChannelInboundHandler {
     }
 }
 
-/// Takes so many bytes, or what there is when the other side has said all.
+/// Collects the given number of bytes, or all bytes received when the peer stops writing.
 private final class CollectingHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 

@@ -1,17 +1,20 @@
-/// One thing that a stream of bytes tells a terminal.
+/// A token of a terminal's input stream.
 enum TerminalToken: Hashable {
     case print(Unicode.Scalar)
-    /// A control character, C1 in its one-character form included.
+    /// A control character, including single-character C1 controls.
     case control(UInt8)
-    /// `ESC`, intermediates, final.
+    /// An escape sequence: `ESC`, intermediates and a final byte.
     case escape(intermediates: [UInt8], final: UInt8)
-    /// `CSI`, a private mark or none, parameters with their sub-parameters, intermediates, final.
+    /// A control sequence: `CSI`, an optional private marker, parameters with subparameters,
+    /// intermediates and a final byte.
     case sequence(mark: UInt8?, parameters: [[Int]], intermediates: [UInt8], final: UInt8)
-    /// An operating system command's text.
+    /// The text of an operating system command (OSC).
     case command(String)
 }
 
-/// Takes bytes apart as terminals do; a sequence may be cut anywhere between two calls.
+/// Tokenizes bytes as a terminal does.
+///
+/// A sequence may be split anywhere between two calls.
 struct EscapeParser {
     private enum State {
         case ground, escape, sequence, text(isCommand: Bool), textEscape(isCommand: Bool)
@@ -24,7 +27,7 @@ struct EscapeParser {
     private var decoder = ScalarDecoder()
     private var collected: [UInt8] = []
 
-    /// Feeds one byte; hands over what it completes.
+    /// Consumes one byte and emits the tokens that it completes.
     mutating func feed(_ byte: UInt8, _ emit: (TerminalToken) -> Void) {
         switch state {
         case .ground: ground(byte, emit)
@@ -130,15 +133,16 @@ struct EscapeParser {
     }
 }
 
-/// Decodes UTF-8 byte by byte; what is no UTF-8 becomes U+FFFD.
+/// Decodes UTF-8 byte by byte and replaces invalid sequences with U+FFFD.
 struct ScalarDecoder {
     private static let replacement: Unicode.Scalar = "\u{FFFD}"
 
     private var pending: [UInt8] = []
 
-    /// Feeds a byte.
+    /// Consumes one byte.
     ///
-    /// - Returns: what it completes; two scalars when it ends a broken sequence and is one itself.
+    /// - Returns: The completed scalars. There are two if the byte ends an invalid sequence and is
+    ///   a scalar itself.
     mutating func feed(_ byte: UInt8) -> [Unicode.Scalar] {
         if byte < 0x80 {
             let broken: [Unicode.Scalar] = pending.isEmpty ? [] : [Self.replacement]

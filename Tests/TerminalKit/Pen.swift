@@ -1,7 +1,7 @@
-/// How a cell was written.
+/// The colors and attributes of a cell.
 package struct Pen: Hashable, Sendable {
     package enum Color: Hashable, Sendable {
-        /// One of the 256 that terminals number.
+        /// An index into the 256-color palette.
         case palette(Int)
         case rgb(Int, Int, Int)
     }
@@ -18,16 +18,16 @@ package struct Pen: Hashable, Sendable {
 
     package init() {}
 
-    /// What erased cells look like: they keep the background (`bce`).
+    /// The pen of erased cells, which keep the background color (`bce`).
     var erased: Pen {
         var pen = Pen()
         pen.background = background
         return pen
     }
 
-    /// Carries out `CSI … m`.
+    /// Applies an SGR sequence (`CSI … m`).
     ///
-    /// - Returns: whether every parameter was known.
+    /// - Returns: Whether all parameters were recognized.
     mutating func apply(_ parameters: [[Int]]) -> Bool {
         var rest = parameters[...]
         var isKnown = true
@@ -68,7 +68,7 @@ package struct Pen: Hashable, Sendable {
         return true
     }
 
-    /// Reads `38;5;n`, `38;2;r;g;b` and their forms with colons.
+    /// Parses `38;5;n`, `38;2;r;g;b` and their colon-separated forms.
     private static func color(_ first: [Int], _ rest: inout ArraySlice<[Int]>) -> Color? {
         if first.count > 1 {
             if first[1] == 5, first.count > 2 { return .palette(first[2]) }
@@ -90,6 +90,6 @@ package struct Pen: Hashable, Sendable {
         }
     }
 
-    /// Whether it asks for any colour.
+    /// Whether the pen has a foreground or background color.
     package var isColored: Bool { foreground != nil || background != nil }
 }

@@ -5,15 +5,15 @@ import Darwin
 #endif
 
 extension PseudoTerminal {
-    /// What to run, and with what.
+    /// A program to run, with its arguments and environment.
     package struct Program: Sendable {
         package var path: String
         package var arguments: [String]
         package var environment: [String: String]
         package var directory: String?
-        /// A file to take instead of the terminal as standard input.
+        /// A file to use as stdin instead of the terminal.
         package var input: String?
-        /// A file to write instead of the terminal as standard output.
+        /// A file to use as stdout instead of the terminal.
         package var output: String?
 
         package init(
@@ -34,11 +34,13 @@ extension PseudoTerminal {
     }
 }
 
-/// What goes wrong in a terminal under test.
+/// An error from a terminal under test.
 package enum TerminalFault: Error, CustomStringConvertible {
     case cannotStart(_ path: String, _ reason: String)
     case unknownKeys(String)
-    /// What was awaited did not come; with the last screen.
+    /// The expected output never appeared.
+    ///
+    /// Includes the last screen.
     case neverSeen(what: String, reason: String, screen: String)
 
     package var description: String {
@@ -51,7 +53,7 @@ package enum TerminalFault: Error, CustomStringConvertible {
     }
 }
 
-/// Strings as C wants them: a list that ends with a null pointer.
+/// A null-terminated array of C strings.
 final class CStrings {
     let pointers: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>
     private let count: Int

@@ -6,21 +6,21 @@ import Glibc
 import Darwin
 #endif
 
-/// A program that runs in a pseudo-terminal of its own.
+/// A program that runs in its own pseudo-terminal.
 ///
-/// The near side of the terminal stays open after the program's end, as a shell keeps it, so that
-/// its settings can be looked at then. Whoever drops the object ends the program.
+/// The terminal stays open after the program exits, as it does under a shell, so that tests can
+/// inspect its settings. Releasing the object terminates the program.
 package final class PseudoTerminal {
     private static let chunk = 65_536
 
     package let processID: Int32
-    /// The terminal's settings before the program began.
+    /// The terminal's settings before the program started.
     package let attributesBefore: TerminalAttributes
     private let leader: Int32
     private let follower: Int32
     private var isLeaderOpen = true
     private var buffer = [UInt8](repeating: 0, count: chunk)
-    /// How the program ended, once ``hasEnded()`` has seen it.
+    /// The program's exit status, after ``hasEnded()`` has observed it.
     package private(set) var ending: Ending?
 
     /// Starts a program.
@@ -71,12 +71,12 @@ package final class PseudoTerminal {
     private static func words(_ error: Int32) -> String { String(cString: strerror(error)) }
 }
 
-// MARK: - Bytes
+// MARK: - Input and output
 
 extension PseudoTerminal {
-    /// Reads what the program wrote; waits for it no longer than told.
+    /// Reads the program's output, waiting at most for the given time.
     ///
-    /// - Returns: nothing if nothing came.
+    /// - Returns: An empty slice if no output arrived.
     package func read(within wait: Duration) -> ArraySlice<UInt8> {
         guard isReady(POLLIN, within: wait) else { return [] }
         let count = buffer.withUnsafeMutableBytes {
@@ -85,8 +85,9 @@ extension PseudoTerminal {
         return count > 0 ? buffer[..<count] : []
     }
 
-    /// Writes keys; `received` gets what the program writes meanwhile, so that neither waits for
-    /// the other.
+    /// Writes input to the program.
+    ///
+    /// Output is passed to `received` in the meantime, which prevents a deadlock.
     package func write(_ bytes: [UInt8], received: (ArraySlice<UInt8>) -> Void = { _ in }) {
         var rest = bytes[...]
         while !rest.isEmpty, isLeaderOpen, !hasEnded() {
@@ -108,21 +109,21 @@ extension PseudoTerminal {
     }
 }
 
-// MARK: - The terminal and the process
+// MARK: - Terminal and process control
 
 extension PseudoTerminal {
-    /// How a program ended.
+    /// The exit status of a program.
     package enum Ending: Hashable, Sendable {
         case exited(Int)
         case killed(signal: Int)
     }
 
-    /// Gives the terminal another size; the kernel tells the program (SIGWINCH).
+    /// Resizes the terminal, which makes the kernel send SIGWINCH to the program.
     package func resize(columns: Int, rows: Int) {
         _ = cpt_resize(leader, Int32(columns), Int32(rows))
     }
 
-    /// Closes the terminal as a closed window does: the program gets SIGHUP.
+    /// Closes the terminal like a closed window, which sends SIGHUP to the program.
     package func hangUp() {
         guard isLeaderOpen else { return }
         isLeaderOpen = false
@@ -131,7 +132,7 @@ extension PseudoTerminal {
 
     package func send(signal: Int32) { kill(processID, signal) }
 
-    /// Whether the program has ended; never waits.
+    /// Returns whether the program has exited, without blocking.
     package func hasEnded() -> Bool {
         guard ending == nil else { return true }
         var status: Int32 = 0
@@ -141,11 +142,11 @@ extension PseudoTerminal {
         return true
     }
 
-    /// The terminal's settings now, also after the program's end.
+    /// The terminal's current settings, which remain available after the program exits.
     package var attributes: TerminalAttributes { TerminalAttributes(descriptor: follower) }
 }
 
-// The members of the same names hide the C functions.
+// Wraps the C functions, which the members of the same names shadow.
 private func readBytes(_ file: Int32, _ address: UnsafeMutableRawPointer?, _ count: Int) -> Int {
     read(file, address, count)
 }

@@ -6,7 +6,7 @@ import Glibc
 import Darwin
 #endif
 
-/// A terminal's settings (`termios`), to compare before and after.
+/// A terminal's settings (`termios`), for before and after comparisons.
 package struct TerminalAttributes: Hashable, Sendable, CustomStringConvertible {
     private let input: UInt64
     private let output: UInt64
@@ -14,7 +14,7 @@ package struct TerminalAttributes: Hashable, Sendable, CustomStringConvertible {
     private let local: UInt64
     private let characters: [UInt8]
 
-    /// Reads them from a terminal.
+    /// Reads the settings of a terminal.
     init(descriptor: Int32) {
         var settings = termios()
         tcgetattr(descriptor, &settings)
@@ -29,9 +29,9 @@ package struct TerminalAttributes: Hashable, Sendable, CustomStringConvertible {
         characters = withUnsafeBytes(of: settings.c_cc) { Array($0) }
     }
 
-    /// Whether the terminal echoes what is typed.
+    /// Whether the terminal echoes input.
     package var echoes: Bool { local & UInt64(ECHO) != 0 }
-    /// Whether it hands out whole lines only.
+    /// Whether the terminal is in canonical (line-buffered) mode.
     package var isCanonical: Bool { local & UInt64(ICANON) != 0 }
 
     package var description: String {

@@ -62,7 +62,7 @@ extension TerminalPicture {
         setColumn(0)
     }
 
-    /// Moves the rows of a part up (or down, when `count` is negative); blank ones follow.
+    /// Scrolls a range of rows up, or down if `count` is negative, and fills in blank rows.
     mutating func scroll(_ part: Range<Int>, by count: Int) {
         let moved = min(abs(count), part.count)
         let blanks = Array(
@@ -78,7 +78,7 @@ extension TerminalPicture {
         }
     }
 
-    /// Gives the screen another size, as xterm does: what stood left and above stays.
+    /// Resizes the screen as xterm does, keeping the top-left content.
     package mutating func resize(columns newColumns: Int, rows newRows: Int) {
         let dropped = max(0, cursor.row - (newRows - 1))
         screen = Self.resized(screen, columns: newColumns, rows: newRows, dropping: dropped)

@@ -1,7 +1,7 @@
 import CPseudoTerminal
 
 extension TerminalPicture {
-    /// Puts a character where the cursor stands, and moves on.
+    /// Prints a character at the cursor and advances the cursor.
     mutating func print(_ scalar: Unicode.Scalar) {
         let drawn = translated(scalar)
         let width = drawn.value < 0x7F ? 1 : Int(cpt_width(drawn.value))
@@ -12,7 +12,7 @@ extension TerminalPicture {
         put(String(Character(drawn)), width: width)
     }
 
-    /// A line-drawing letter as the line it stands for.
+    /// Maps a letter to its line character if the line-drawing character set is active.
     private func translated(_ scalar: Unicode.Scalar) -> Unicode.Scalar {
         guard cursor.charsets[cursor.activeCharset] == .lineDrawing,
             (0x60..<0x7F).contains(scalar.value)
@@ -50,7 +50,7 @@ extension TerminalPicture {
         }
     }
 
-    /// A mark joins the character before it.
+    /// Attaches a combining mark to the preceding character.
     private mutating func attach(_ mark: Unicode.Scalar) {
         var column = cursor.wrapsNext ? cursor.column : cursor.column - 1
         while column > 0, screen[cursor.row][column].text.isEmpty { column -= 1 }
@@ -58,7 +58,7 @@ extension TerminalPicture {
         screen[cursor.row][column].text.unicodeScalars.append(mark)
     }
 
-    /// Blanks both halves of the wide character that an edit at `column` would cut.
+    /// Blanks both halves of a wide character that an edit at `column` would split.
     mutating func cutWide(row: Int, at column: Int) {
         guard column > 0, column < columns, screen[row][column].text.isEmpty else { return }
         screen[row][column].text = " "
@@ -66,7 +66,7 @@ extension TerminalPicture {
     }
 }
 
-// MARK: - Moves
+// MARK: - Cursor movement
 
 extension TerminalPicture {
     mutating func setColumn(_ column: Int) {
@@ -78,7 +78,9 @@ extension TerminalPicture {
         setColumn(cursor.column - 1)
     }
 
-    /// Moves up or down; stops at the region's edge if it begins inside.
+    /// Moves the cursor up or down.
+    ///
+    /// A cursor inside the scroll region stops at its edge.
     mutating func moveRow(by count: Int) {
         let top = cursor.row >= region.lowerBound ? region.lowerBound : 0
         let bottom = cursor.row < region.upperBound ? region.upperBound - 1 : rows - 1
@@ -112,7 +114,7 @@ extension TerminalPicture {
         setColumn(0)
     }
 
-    /// One line down; at the region's last line the region scrolls instead.
+    /// Moves the cursor down one line, or scrolls if it is on the last line of the scroll region.
     mutating func index() {
         cursor.wrapsNext = false
         if cursor.row == region.upperBound - 1 {

@@ -1,7 +1,7 @@
 extension TerminalPicture {
-    /// Carries a control sequence out.
+    /// Executes a control sequence.
     ///
-    /// - Returns: whether it is one that a terminal knows.
+    /// - Returns: Whether the sequence was recognized.
     mutating func run(_ sequence: ControlSequence) -> Bool {
         if let intermediate = sequence.intermediates.first {
             return runIntermediate(intermediate, sequence)

@@ -68,7 +68,7 @@ extension TerminalPicture {
         }
     }
 
-    /// `RIS`: as if just switched on.
+    /// Resets the terminal to its initial state (`RIS`).
     private mutating func reset() {
         var fresh = TerminalPicture(columns: columns, rows: rows)
         fresh.hasUsedColor = hasUsedColor
@@ -77,7 +77,7 @@ extension TerminalPicture {
         self = fresh
     }
 
-    /// `DECALN`, by which terminals are tested.
+    /// Draws the screen alignment test pattern (`DECALN`).
     private mutating func fillWithE() {
         screen = Array(
             repeating: Array(repeating: Cell(text: "E", pen: Pen()), count: columns),
@@ -105,7 +105,7 @@ extension TerminalPicture {
         let intermediates: [UInt8]
         let final: UInt8
 
-        /// A parameter, or what it means when it is left out or 0.
+        /// Returns a parameter, or the default if the parameter is omitted or 0.
         func count(_ index: Int = 0, or standard: Int = 1) -> Int {
             guard parameters.indices.contains(index), parameters[index][0] > 0 else {
                 return standard
@@ -113,7 +113,7 @@ extension TerminalPicture {
             return parameters[index][0]
         }
 
-        /// A parameter as it stands; 0 when left out.
+        /// Returns a parameter's raw value, or 0 if it is omitted.
         func value(_ index: Int = 0) -> Int {
             parameters.indices.contains(index) ? parameters[index][0] : 0
         }

@@ -1,20 +1,22 @@
-/// What a terminal shows: the screen of an xterm with 256 colours, fed with a program's output.
+/// An emulated 256-color xterm screen that displays a program's output.
 ///
-/// A value: keep a copy to compare with later. Understands what programs for `xterm-256color` send,
-/// and notes what it does not understand in ``unknown``.
+/// This is a value type, so a test can keep a copy for later comparison. It supports the sequences
+/// that programs send to `xterm-256color` and records any others in ``unknown``.
 package struct TerminalPicture: Sendable {
-    /// One place on the screen.
+    /// One cell of the screen.
     package struct Cell: Hashable, Sendable {
-        /// A character with its marks; empty in the right half of a wide one.
+        /// A character with its combining marks.
+        ///
+        /// The right half of a wide character is empty.
         package var text: String
         package var pen: Pen
     }
 
-    /// Where the next character goes, and how.
+    /// The position and attributes of the next character.
     struct Cursor: Hashable, Sendable {
         var row = 0
         var column = 0
-        /// The last column was written: the next character begins a new line first.
+        /// Whether the last column was written, so that the next character wraps to a new line.
         var wrapsNext = false
         var pen = Pen()
         var charsets: [Charset] = [.ascii, .ascii]
@@ -24,41 +26,41 @@ package struct TerminalPicture: Sendable {
 
     enum Charset: Hashable, Sendable {
         case ascii
-        /// DEC's special graphics, as curses draws lines with.
+        /// The DEC Special Graphics set, which curses uses to draw lines.
         case lineDrawing
     }
 
     package internal(set) var columns: Int
     package internal(set) var rows: Int
     var screen: [[Cell]]
-    /// The normal screen while the alternate one is shown.
+    /// The normal screen, while the alternate screen is shown.
     var hiddenScreen: [[Cell]]?
     var cursor = Cursor()
     var savedCursor = Cursor()
     var normalCursor = Cursor()
-    /// The scroll region, the last row excluded.
+    /// The scroll region, as a half-open range of rows.
     var region: Range<Int>
     var tabStops: Set<Int>
     var lastPrinted: Unicode.Scalar?
     var wraps = true
     var inserts = false
     var newlineReturns = false
-    /// Bytes that a terminal would send back: answers to the program's questions.
+    /// The terminal's pending responses to the program's queries.
     var replies: [UInt8] = []
     var parser = EscapeParser()
 
     package internal(set) var isAlternate = false
     package internal(set) var isCursorVisible = true
-    /// Arrow keys send `ESC O` instead of `ESC [`.
+    /// Whether arrow keys send `ESC O` instead of `ESC [`.
     package internal(set) var hasApplicationCursor = false
     package internal(set) var hasApplicationKeypad = false
     package internal(set) var hasBracketedPaste = false
     package internal(set) var hasMouse = false
     package internal(set) var title = ""
     package internal(set) var bells = 0
-    /// Whether a colour was ever asked for.
+    /// Whether the program ever set a color.
     package internal(set) var hasUsedColor = false
-    /// Sequences that were not understood, the first hundred of them.
+    /// The first 100 unrecognized sequences.
     package internal(set) var unknown: [String] = []
 
     package init(columns: Int, rows: Int) {
@@ -76,7 +78,7 @@ package struct TerminalPicture: Sendable {
         )
     }
 
-    /// Takes a program's output.
+    /// Processes a program's output.
     package mutating func feed(_ bytes: some Sequence<UInt8>) {
         var tokens: [TerminalToken] = []
         for byte in bytes {
@@ -88,20 +90,20 @@ package struct TerminalPicture: Sendable {
 
     package mutating func feed(_ text: String) { feed(text.utf8) }
 
-    /// Takes the answers that the program waits for.
+    /// Removes and returns the pending responses to the program's queries.
     package mutating func takeReplies() -> [UInt8] {
         defer { replies.removeAll() }
         return replies
     }
 }
 
-// MARK: - What it shows
+// MARK: - Screen contents
 
 extension TerminalPicture {
-    /// Where the cursor stands.
+    /// The cursor position.
     package var position: (row: Int, column: Int) { (cursor.row, cursor.column) }
 
-    /// A row's text without the blanks at its end.
+    /// Returns a row's text without trailing spaces.
     package func text(ofRow row: Int) -> String {
         guard screen.indices.contains(row) else { return "" }
         let text = screen[row].reduce(into: "") { $0 += $1.text }
@@ -109,27 +111,28 @@ extension TerminalPicture {
         return end.map { String(text[...$0]) } ?? ""
     }
 
-    /// All rows' texts, top to bottom.
+    /// The text of all rows, from top to bottom.
     package var lines: [String] { (0..<rows).map { text(ofRow: $0) } }
 
-    /// The cell there; `nil` outside of the screen.
+    /// Returns the cell at a position, or `nil` if the position is off the screen.
     package func cell(row: Int, column: Int) -> Cell? {
         guard screen.indices.contains(row), screen[row].indices.contains(column) else { return nil }
         return screen[row][column]
     }
 
-    /// The same, with the frame where a list marks the row of its cursor: who looks for a row by how it
-    /// begins means that one, too.
+    /// The text of all rows, with a list's cursor marker replaced by the border.
+    ///
+    /// A search for a row by its prefix then also matches the selected row.
     package var framedLines: [String] { lines.map { $0.replacing("▌", with: "│") } }
 
     package func contains(_ text: String) -> Bool { framedLines.contains { $0.contains(text) } }
 
-    /// The first row that contains all the words, in any order.
+    /// Returns the first row that contains all the words, in any order.
     package func row(with words: [String]) -> Int? {
         framedLines.firstIndex { line in words.allSatisfy { line.contains($0) } }
     }
 
-    /// The screen with a frame around it, for messages.
+    /// The screen inside a border, for failure messages.
     package var framed: String {
         let edge = "+" + String(repeating: "-", count: columns) + "+"
         let body = (0..<rows).map { row in

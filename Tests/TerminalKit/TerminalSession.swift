@@ -1,19 +1,19 @@
 import CPseudoTerminal
 
-/// A program in a pseudo-terminal, with somebody who looks at its screen and types.
+/// Runs a program in a pseudo-terminal, so that a test can read its screen and type keys.
 ///
-/// Every wait is for something that can be seen, with a deadline; none is for time to pass.
+/// Every wait is for an observable condition and has a timeout. There are no fixed sleeps.
 package final class TerminalSession {
-    /// Generous: a busy machine is slow.
+    /// The default timeout, which is long to allow for a busy machine.
     package static let patience = Duration.seconds(60)
     private static let slice = Duration.milliseconds(50)
     private static let transcriptMaximum = 4 << 20
 
     package let terminal: PseudoTerminal
     package private(set) var picture: TerminalPicture
-    /// The newest few megabytes of what the program wrote.
+    /// The most recent few megabytes of the program's output.
     package private(set) var transcript: [UInt8] = []
-    /// Is told what the program writes, as it comes.
+    /// Called with the program's output as it arrives.
     package var listener: ((ArraySlice<UInt8>) -> Void)?
 
     package init(
@@ -25,9 +25,9 @@ package final class TerminalSession {
         picture = TerminalPicture(columns: columns, rows: rows)
     }
 
-    /// Takes what the program wrote; waits a moment for it if there is nothing.
+    /// Reads the program's output, waiting briefly if there is none.
     ///
-    /// - Returns: whether anything came.
+    /// - Returns: Whether any output arrived.
     @discardableResult
     package func look(within wait: Duration = slice) -> Bool {
         let bytes = terminal.read(within: wait)
@@ -47,20 +47,20 @@ package final class TerminalSession {
         if !replies.isEmpty { terminal.write(replies) { bytes in picture.feed(bytes) } }
     }
 
-    /// Forgets what was written so far; the picture stays.
+    /// Clears the transcript without changing the screen.
     package func clearTranscript() { transcript.removeAll() }
 }
 
-// MARK: - Doing
+// MARK: - Input
 
 extension TerminalSession {
-    /// Types keys, written as ``TypedKeys`` reads them.
+    /// Types keys given in ``TypedKeys`` notation.
     package func type(_ keys: String) throws(TerminalFault) {
         let bytes = try TypedKeys.bytes(keys, inApplicationMode: picture.hasApplicationCursor)
         send(bytes.flatMap { $0 })
     }
 
-    /// Pastes a text, as a terminal does with bracketed paste or without.
+    /// Pastes text, using bracketed paste if the program enabled it.
     package func paste(_ text: String) {
         let marks = picture.hasBracketedPaste ? ("\u{1B}[200~", "\u{1B}[201~") : ("", "")
         send(Array((marks.0 + text + marks.1).utf8))
@@ -70,7 +70,7 @@ extension TerminalSession {
         terminal.write(bytes) { take($0) }
     }
 
-    /// Gives the terminal another size, as a user who drags the window's corner.
+    /// Resizes the terminal, as when a user resizes the window.
     package func resize(columns: Int, rows: Int) {
         picture.resize(columns: columns, rows: rows)
         terminal.resize(columns: columns, rows: rows)
@@ -80,13 +80,13 @@ extension TerminalSession {
 // MARK: - Waiting
 
 extension TerminalSession {
-    /// Waits until something is true of the screen, and then for the rest of that frame.
+    /// Waits until the screen meets a condition, and then for the rest of that frame.
     ///
     /// - Parameters:
-    ///   - what: said when it never comes.
-    ///   - limit: how long to wait at most.
-    ///   - settling: whether to wait for the rest of the frame, too.
-    ///   - isSeen: looks at the screen.
+    ///   - what: A description of the condition for the timeout error.
+    ///   - limit: The timeout.
+    ///   - settling: Whether to also wait for the rest of the frame.
+    ///   - isSeen: The condition to check on the screen.
     /// - Throws: ``TerminalFault/neverSeen(what:reason:screen:)`` with the last screen.
     package func wait(
         for what: String,
@@ -106,7 +106,7 @@ extension TerminalSession {
         if settling { settle(quiet: .milliseconds(10), within: .seconds(1)) }
     }
 
-    /// Waits until a row contains all these words.
+    /// Waits until a row contains all the given words.
     package func see(
         _ words: String...,
         within limit: Duration = patience
@@ -115,7 +115,7 @@ extension TerminalSession {
         try wait(for: what, within: limit) { $0.row(with: words) != nil }
     }
 
-    /// Waits until no row contains all these words.
+    /// Waits until no row contains all the given words.
     package func seeNo(
         _ words: String...,
         within limit: Duration = patience
@@ -124,7 +124,7 @@ extension TerminalSession {
         try wait(for: "the end of \(what)", within: limit) { $0.row(with: words) == nil }
     }
 
-    /// Waits until the program has ended, and takes all it wrote.
+    /// Waits until the program exits, and reads its remaining output.
     package func waitForEnd(
         within limit: Duration = patience
     ) throws(TerminalFault) -> PseudoTerminal.Ending {
@@ -137,7 +137,7 @@ extension TerminalSession {
         return terminal.ending ?? .exited(0)
     }
 
-    /// Waits until the program has written nothing for a while.
+    /// Waits until the program has produced no output for a while.
     package func settle(
         quiet: Duration = .milliseconds(100),
         within limit: Duration = patience
@@ -146,7 +146,9 @@ extension TerminalSession {
         while look(within: quiet), cpt_now() < deadline {}
     }
 
-    /// Takes what the program writes for a while; for measurements, where the time itself matters.
+    /// Reads the program's output for a fixed time.
+    ///
+    /// Use this only for measurements.
     package func watch(for time: Duration) {
         let end = cpt_now() + Self.nanoseconds(time)
         while case let left = end - cpt_now(), left > 0 { look(within: .nanoseconds(left)) }

@@ -1,7 +1,7 @@
-/// Turns keys written as text into what a terminal sends.
+/// Converts a textual key notation to the bytes that a terminal sends.
 ///
-/// `jj<enter>^d:q<esc>` means two j, enter, control-d, colon, q, escape. `<lt>` is the key `<`,
-/// `<^>` the key `^`.
+/// `jj<enter>^d:q<esc>` means j twice, Enter, Ctrl-D, colon, q and Escape. `<lt>` is the `<` key,
+/// and `<^>` is the `^` key.
 package enum TypedKeys {
     private static let plain: [String: String] = [
         "enter": "\r", "tab": "\t", "esc": "\u{1B}", "space": " ", "lt": "<", "gt": ">", "^": "^",
@@ -20,12 +20,12 @@ package enum TypedKeys {
         "up": "A", "down": "B", "right": "C", "left": "D", "home": "H", "end": "F",
     ]
 
-    /// Looks the keys up.
+    /// Converts keys to bytes.
     ///
     /// - Parameters:
-    ///   - text: keys as text.
-    ///   - inApplicationMode: whether the program switched the arrow keys over.
-    /// - Returns: the bytes of each key.
+    ///   - text: The keys in textual notation.
+    ///   - inApplicationMode: Whether the program enabled application cursor mode.
+    /// - Returns: The bytes of each key.
     /// - Throws: ``TerminalFault/unknownKeys(_:)``.
     package static func bytes(
         _ text: String,

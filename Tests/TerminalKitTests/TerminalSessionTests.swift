@@ -7,7 +7,7 @@ import Glibc
 import Darwin
 #endif
 
-/// Real programs in a real pseudo-terminal.
+/// Runs real programs in a real pseudo-terminal.
 @Suite(.serialized) struct TerminalSessionTests {
     private static let environment = [
         "PATH": "/usr/local/bin:/usr/bin:/bin", "TERM": "xterm-256color", "LANG": "C.UTF-8",
@@ -27,13 +27,13 @@ import Darwin
         return try TerminalSession(program, columns: columns, rows: rows)
     }
 
-    @Test func `a program's words are seen and its exit code is kept`() throws {
+    @Test func `captures a program's output and exit code`() throws {
         let session = try shell("echo hello; exit 7")
         try session.see("hello")
         #expect(try session.waitForEnd() == .exited(7))
     }
 
-    @Test func `a program is told its size, also a new one`() throws {
+    @Test func `a program sees the initial terminal size and resizes`() throws {
         let session = try shell(
             "trap 'stty size' WINCH; stty size; while :; do read -r line; done",
             columns: 33,
@@ -44,20 +44,20 @@ import Darwin
         try session.see("12 51")
     }
 
-    @Test func `keys arrive`() throws {
+    @Test func `typed keys reach the program`() throws {
         let session = try shell("read -r line; echo got $line")
         try session.type("abc<enter>")
         try session.see("got abc")
     }
 
-    @Test func `more keys than the terminal holds neither block nor get lost`() throws {
+    @Test func `input larger than the terminal buffer neither blocks nor is lost`() throws {
         let session = try shell("stty raw -echo; echo go; head -c 300000 | wc -c")
         try session.see("go")
         session.send(Array(repeating: UInt8(ascii: "x"), count: 300_000))
         try session.see("300000")
     }
 
-    @Test func `a wait that is in vain shows the last screen`() throws {
+    @Test func `a timeout error includes the last screen`() throws {
         let session = try shell("echo something else; sleep 600")
         try session.see("something")
         let fault = #expect(throws: TerminalFault.self) {
@@ -68,27 +68,27 @@ import Darwin
         #expect(words.contains("something else"))
     }
 
-    @Test func `a wait ends with the program`() throws {
+    @Test func `a wait fails when the program exits`() throws {
         let session = try shell("exit 3")
         let fault = #expect(throws: TerminalFault.self) { try session.see("never") }
         #expect(try #require(fault).description.contains("exit code 3"))
     }
 
-    @Test func `signals arrive and the ending names them`() throws {
+    @Test func `delivers signals and reports them in the exit status`() throws {
         let session = try shell("echo up; exec sleep 600")
         try session.see("up")
         session.terminal.send(signal: SIGTERM)
         #expect(try session.waitForEnd() == .killed(signal: Int(SIGTERM)))
     }
 
-    @Test func `closing the terminal hangs the program up`() throws {
+    @Test func `closing the terminal sends SIGHUP to the program`() throws {
         let session = try shell("echo up; exec sleep 600")
         try session.see("up")
         session.terminal.hangUp()
         #expect(try session.waitForEnd() == .killed(signal: Int(SIGHUP)))
     }
 
-    @Test func `the terminal's settings are seen before, during and after`() throws {
+    @Test func `reads the terminal settings before, during and after the program`() throws {
         let session = try shell(
             "before=$(stty -g); stty raw -echo; echo raw; read -r x; stty $before"
         )
@@ -101,20 +101,20 @@ import Darwin
         #expect(session.terminal.attributes == session.terminal.attributesBefore)
     }
 
-    @Test func `a broken terminal is seen to be broken`() throws {
+    @Test func `detects terminal settings that the program did not restore`() throws {
         let session = try shell("stty -echo")
         #expect(try session.waitForEnd() == .exited(0))
         #expect(session.terminal.attributes != session.terminal.attributesBefore)
     }
 
-    @Test func `a program that is not there is named`() {
+    @Test func `the error for a missing program names its path`() {
         let fault = #expect(throws: TerminalFault.self) {
             try TerminalSession(PseudoTerminal.Program(path: "/no/such/program"))
         }
         #expect(fault?.description.contains("/no/such/program: No such file") == true)
     }
 
-    @Test func `standard input can be a file`() throws {
+    @Test func `stdin can be a file`() throws {
         let program = PseudoTerminal.Program(
             path: "/bin/sh",
             arguments: ["-c", "test -t 0 && echo terminal || echo file"],
@@ -124,12 +124,12 @@ import Darwin
         try TerminalSession(program).see("file")
     }
 
-    @Test func `what tput draws stands where it drew it`() throws {
+    @Test func `renders the output of tput at the correct positions`() throws {
         let session = try shell(
             "tput clear; tput cup 3 5; printf here; tput sc; tput cup 0 0; tput smso; printf top; "
                 + "tput rmso; tput rc; printf +; tput cup 3 7; tput dch 1; tput ich 2; tput el1"
         )
-        // The "r" before it is there only until tput takes it away, which may come in the same read.
+        // Do not wait for the preceding "r", because tput may delete it within the same read.
         try session.see("e+")
         #expect(try session.waitForEnd() == .exited(0))
         #expect(session.picture.lines[0] == "top")

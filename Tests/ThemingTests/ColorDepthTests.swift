@@ -19,7 +19,7 @@ import Theming
             (["NO_COLOR": "1", "COLORTERM": "truecolor"], 256, .mono),
         ] as [([String: String], Int, ColorDepth)]
     )
-    func `the depth follows NO_COLOR, terminfo and COLORTERM`(
+    func `detects the color depth from NO_COLOR, terminfo and COLORTERM`(
         environment: [String: String],
         colors: Int,
         depth: ColorDepth
@@ -34,7 +34,7 @@ import Theming
             ("#00cd00", 40, 2, 2), ("#0000ee", 21, 4, 4), ("#ffff00", 226, 11, 3),
         ] as [(String, UInt8, UInt8, UInt8)]
     )
-    func `a colour comes down to 256, 16 and 8`(
+    func `reduces a color to the 256, 16 and 8 color palettes`(
         hex: String,
         in256: UInt8,
         in16: UInt8,
@@ -48,7 +48,7 @@ import Theming
         #expect(ColorDepth.mono.nearest(to: color) == .standard)
     }
 
-    @Test func `the terminal's own colours stay what they are`() {
+    @Test func `preserves the terminal's default and palette colors`() {
         for depth in ColorDepth.allCases { #expect(depth.nearest(to: .standard) == .standard) }
         for index in UInt8(0)..<16 {
             #expect(ColorDepth.sixteen.nearest(to: .palette(index)) == .palette(index))
@@ -61,7 +61,7 @@ import Theming
         }
     }
 
-    @Test func `each of the 256 is its own nearest, but for the 16 the user owns`() {
+    @Test func `each palette color maps to itself, except the 16 user-defined colors`() {
         for index in UInt8(16)...255 {
             let color = ColorValue.rgb(RGB(palette: index))
             guard case .palette(let found) = ColorDepth.palette256.nearest(to: color) else {
@@ -72,7 +72,7 @@ import Theming
         }
     }
 
-    @Test func `hex reads back`() {
+    @Test func `parses and formats hex colors`() {
         #expect(RGB(hex: "#0a0B0c") == RGB(10, 11, 12))
         #expect(RGB(10, 11, 12).hex == "#0a0b0c")
         for bad in ["", "#", "#12345", "#1234567", "123456", "#12345g", "#+12345", "#é1234"] {
@@ -80,12 +80,12 @@ import Theming
         }
     }
 
-    @Test func `depths are named as users know them`() {
+    @Test func `color depths round-trip through their user-facing names`() {
         for depth in ColorDepth.allCases { #expect(ColorDepth(name: depth.label) == depth) }
         #expect(ColorDepth(name: "lots") == nil)
     }
 
-    @Test func `contrast is that of WCAG`() {
+    @Test func `computes the WCAG contrast ratio`() {
         #expect(Int(RGB(0, 0, 0).contrast(with: RGB(255, 255, 255)) * 100) == 2_100)
         #expect(Int(RGB(0x77, 0x77, 0x77).contrast(with: RGB(255, 255, 255)) * 100) == 447)
         #expect(RGB(9, 9, 9).contrast(with: RGB(9, 9, 9)) == 1)

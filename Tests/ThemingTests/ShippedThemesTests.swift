@@ -4,7 +4,7 @@ import Testing
 import Theming
 
 @Suite struct ShippedThemesTests {
-    @Test func `the folder holds the themes we know of, and the template`() throws {
+    @Test func `the themes directory contains exactly the known themes and the template`() throws {
         let files = try FileManager.default.contentsOfDirectory(atPath: ThemeFiles.folder)
         let themes = files.filter { $0.hasSuffix(".toml") }.sorted()
         #expect(themes == (["TEMPLATE"] + ThemeFiles.names).map { $0 + ".toml" }.sorted())
@@ -12,12 +12,12 @@ import Theming
     }
 
     @Test(arguments: ThemeFiles.names)
-    func `nothing is wrong with a shipped theme`(name: String) {
+    func `a shipped theme has no problems`(name: String) {
         let problems = ThemeFiles.library.problems(ofThemeNamed: name)
         #expect(problems.isEmpty, "\(problems.map(\.description).joined(separator: "\n"))")
     }
 
-    @Test func `nothing is wrong with the template, and it speaks of every slot`() throws {
+    @Test func `the template has no problems and lists every slot`() throws {
         let path = ThemeFiles.folder + "/TEMPLATE.toml"
         #expect(ThemeFiles.library.problems(ofThemeNamed: path).isEmpty)
         let text = try #require(ThemeFiles.text(path))
@@ -30,18 +30,18 @@ import Theming
     }
 
     @Test(arguments: ThemeFiles.names)
-    func `a theme is called like its file`(name: String) throws {
+    func `a theme's name matches its file name`(name: String) throws {
         let theme = try ThemeFiles.library.theme(named: name)
         #expect(theme.name == name)
     }
 
     @Test(arguments: ThemeFiles.names)
-    func `a theme looks as on its golden card`(name: String) throws {
+    func `a theme matches its golden card`(name: String) throws {
         let card = ThemeCard.text(of: try ThemeFiles.library.theme(named: name))
         #expect(ThemeFiles.golden("\(name).card", actual: card) == card)
     }
 
-    @Test func `the themes compiled in are the files`() {
+    @Test func `the embedded themes match the theme files`() {
         #expect(BuiltInThemes.all.map(\.name).sorted() == ThemeFiles.names)
         for theme in BuiltInThemes.all {
             let file = ThemeFiles.text("\(ThemeFiles.folder)/\(theme.name).toml")
@@ -49,7 +49,7 @@ import Theming
         }
     }
 
-    @Test func `every base works without any file`() throws {
+    @Test func `every built-in theme works without theme files`() throws {
         let library = ThemeLibrary()
         for name in library.names { #expect(library.problems(ofThemeNamed: name).isEmpty) }
         let light = try library.theme(named: "light")
@@ -57,7 +57,7 @@ import Theming
     }
 
     @Test(arguments: ["high-contrast", "high-contrast-light"])
-    func `high contrast is high`(name: String) throws {
+    func `high-contrast themes have a contrast of at least 7 to 1`(name: String) throws {
         let theme = try ThemeFiles.library.theme(named: name)
         for slot in StyleRole.allCases { #expect(ThemeCheck.contrast(of: slot, in: theme) >= 7) }
     }
@@ -65,7 +65,7 @@ import Theming
     @Test(arguments: [
         ("deuteranopia", [ColorVision.protanopia, .deuteranopia]), ("tritanopia", [.tritanopia]),
     ])
-    func `states are far apart for the eyes that a theme is made for`(
+    func `state colors are distinguishable with the theme's target color vision`(
         name: String,
         visions: [ColorVision]
     ) throws {
@@ -81,7 +81,7 @@ import Theming
         }
     }
 
-    @Test func `red and green of one lightness are found out`() throws {
+    @Test func `detects red and green of equal lightness`() throws {
         let text = """
             base = "dark"
             [slots]
@@ -97,12 +97,12 @@ import Theming
         #expect(ThemeFiles.names.count >= 12)
     }
 
-    @Test func `the template that the program prints is the file`() {
+    @Test func `the embedded template matches the template file`() {
         let file = ThemeFiles.text(ThemeFiles.folder + "/TEMPLATE.toml")
         #expect(file == BuiltInThemes.template, "run themes/embed.sh")
     }
 
-    @Test func `mono has no colour at any depth`() throws {
+    @Test func `mono has no color at any depth`() throws {
         let theme = try ThemeFiles.library.theme(named: "mono")
         for depth in ColorDepth.allCases {
             for slot in StyleRole.allCases {

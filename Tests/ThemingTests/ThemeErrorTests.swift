@@ -13,7 +13,7 @@ import Theming
         }
     }
 
-    @Test func `every mistake is told with its line and the nearest valid word`() {
+    @Test func `reports every error with its line and the nearest valid word`() {
         let text = """
             nmae = "mine"
             base = "dark"
@@ -53,7 +53,7 @@ import Theming
         )
     }
 
-    @Test func `a syntax error is told with its line`() throws {
+    @Test func `reports a syntax error with its line`() throws {
         let found = problems("name = \"x\"\n\n[slots\ntext = 1\n")
         #expect(found.count == 1)
         let first = try #require(found.first)
@@ -61,20 +61,20 @@ import Theming
         #expect(problems("a = 1\na = 2\n").first?.hasPrefix("mine.toml:2: ") == true)
     }
 
-    @Test func `slots that nobody sets are missing`() {
+    @Test func `reports unset slots as missing`() {
         let found = problems("[slots]\ntext = { fg = \"red\" }\n")
         #expect(found.count == StyleRole.allCases.count - 1)
         #expect(found.first == #"mine.toml: slot "dim" is missing and has no base"#)
     }
 
-    @Test func `a base must exist`() {
+    @Test func `rejects an unknown base theme`() {
         #expect(
             problems("name = \"x\"\nbase = \"drak\"\n")
                 == [#"mine.toml:2: there is no theme "drak"; did you mean "dark"?"#]
         )
     }
 
-    @Test func `themes cannot inherit in a circle`() throws {
+    @Test func `rejects circular inheritance`() throws {
         let files = [
             "one.toml": "base = \"two\"\n", "two.toml": "# two\nbase = \"one\"\n",
             "self.toml": "base = \"self\"\n",
@@ -90,7 +90,7 @@ import Theming
         }
     }
 
-    @Test func `a mistake in a base is told with the base's file`() throws {
+    @Test func `reports an error in a base theme with the base's file`() throws {
         let files = ["one.toml": "base = \"two\"\n", "two.toml": "base = \"dark\"\nx = 1\n"]
         try ThemeFiles.withLibrary(files) { library, folder in
             let found = library.problems(ofThemeNamed: "one")
@@ -99,7 +99,7 @@ import Theming
         }
     }
 
-    @Test func `an unknown theme is told with the nearest name`() {
+    @Test func `suggests the nearest name for an unknown theme`() {
         let found = ThemeLibrary().problems(ofThemeNamed: "lihgt")
         #expect(
             found.map(\.description) == [
@@ -108,7 +108,7 @@ import Theming
         )
     }
 
-    @Test func `weak contrast, invisible text and equal states are found`() throws {
+    @Test func `detects low contrast, invisible text and indistinguishable states`() throws {
         let text = """
             base = "dark"
             [slots]
@@ -134,7 +134,7 @@ import Theming
         }
     }
 
-    @Test func `a word that is like no other gets no hint`() {
+    @Test func `makes no suggestion if no word is similar`() {
         #expect(NearestWord.nearest(to: "xyzzy", among: ["bold", "dim"]) == nil)
         #expect(NearestWord.nearest(to: "bld", among: ["dim", "bold"]) == "bold")
         #expect(NearestWord.nearest(to: "", among: []) == nil)

@@ -1,7 +1,7 @@
 import FoundationEssentials
 import Theming
 
-/// The themes that are shipped, and the files that tests compare with.
+/// The shipped themes and the golden files of the tests.
 enum ThemeFiles {
     static let names = [
         "dark", "deuteranopia", "dracula", "gruvbox", "high-contrast", "high-contrast-light",
@@ -9,7 +9,7 @@ enum ThemeFiles {
         "tritanopia",
     ]
 
-    /// The root of the sources, from where this file lies.
+    /// The repository root, derived from this file's path.
     static let root = #filePath.split(separator: "/").dropLast(3).reduce("") { "\($0)/\($1)" }
     static let folder = root + "/themes"
     static let library = ThemeLibrary(folders: [folder])
@@ -18,7 +18,9 @@ enum ThemeFiles {
         FileManager.default.contents(atPath: path).map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// The golden file's text; with `SKEP_WRITE_GOLDENS` set, it is written anew first.
+    /// Returns a golden file's text.
+    ///
+    /// If `SKEP_WRITE_GOLDENS` is set, the file is rewritten first.
     static func golden(_ name: String, actual: String) -> String? {
         let path = root + "/Tests/ThemingTests/Cards/" + name
         if let wish = ProcessInfo.processInfo.environment["SKEP_WRITE_GOLDENS"], !wish.isEmpty {
@@ -27,7 +29,7 @@ enum ThemeFiles {
         return text(path)
     }
 
-    /// A library over a fresh folder that holds `files`, and is gone afterwards.
+    /// Runs the body with a library over a temporary directory that contains `files`.
     static func withLibrary(
         _ files: [String: String],
         _ body: (ThemeLibrary, String) throws -> Void

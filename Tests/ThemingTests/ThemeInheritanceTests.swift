@@ -10,7 +10,7 @@ import Theming
 
     private let snow = ColorValue.rgb(RGB(0xEE, 0xEE, 0xEE))
 
-    @Test func `what a theme does not set comes from its base`() throws {
+    @Test func `a theme inherits unset slots from its base`() throws {
         let dark = try ThemeLibrary().theme(named: "dark")
         let mine = try theme("dim = { fg = \"snow\" }")
         #expect(mine.name == "mine")
@@ -22,7 +22,7 @@ import Theming
         #expect(mine.style(for: .dim, depth: .mono).attributes == .dim)
     }
 
-    @Test func `a slot without colours takes those of text`() throws {
+    @Test func `a slot without colors inherits them from the text slot`() throws {
         let mine = try theme("text = { bg = \"#101010\" }")
         for slot in [StyleRole.ok, .border, .logA, .title] {
             #expect(mine.declared(slot).background == .rgb(RGB(16, 16, 16)), "\(slot)")
@@ -37,26 +37,26 @@ import Theming
         #expect(both.declared(.borderFocus).foreground == .palette(1))
     }
 
-    @Test func `a bare dotted name means the same as a quoted one`() throws {
+    @Test func `a bare dotted name is equivalent to a quoted name`() throws {
         let mine = try theme("border.focus = { fg = \"snow\" }\nlog.a.fg = \"red\"")
         #expect(mine.declared(.borderFocus).foreground == snow)
         #expect(mine.declared(.logA).foreground == .palette(1))
     }
 
-    @Test func `a new colour does not keep the stand-in of the old one`() throws {
+    @Test func `overriding a color discards the base's 16-color fallback`() throws {
         let mine = try theme("ok = { fg = \"#0000ee\" }\nwarn = { fg16 = \"cyan\" }")
         #expect(mine.style(for: .ok, depth: .sixteen).foreground == .palette(4))
         #expect(mine.style(for: .warn, depth: .sixteen).foreground == .palette(6))
     }
 
-    @Test func `text that would vanish with few colours is written in black or white`() throws {
+    @Test func `uses black or white for text that a low color depth would hide`() throws {
         let mine = try theme("ok = { fg = \"#101010\", bg = \"#000000\", bg16 = \"black\" }")
         let style = mine.style(for: .ok, depth: .eight)
         #expect(style.foreground == .palette(7))
         #expect(style.background == .palette(0))
     }
 
-    @Test func `with eight colours bold makes a colour bright`() throws {
+    @Test func `with eight colors, bold represents a bright color`() throws {
         let mine = try theme("ok = { fg16 = \"bright-green\" }\ndim = { fg16 = \"bright-black\" }")
         let ok = mine.style(for: .ok, depth: .eight)
         #expect(ok.foreground == .palette(2))
@@ -65,7 +65,7 @@ import Theming
         #expect(mine.style(for: .dim, depth: .eight).attributes == [])
     }
 
-    @Test func `a folder's theme goes before the one that is built in`() throws {
+    @Test func `a theme in a directory overrides the built-in theme`() throws {
         try ThemeFiles.withLibrary(["light.toml": "base = \"dark\"\nkind = \"dark\"\n"]) {
             library,
             folder in
@@ -77,7 +77,7 @@ import Theming
         }
     }
 
-    @Test func `the usual folders are the user's, the installed and the program's`() {
+    @Test func `the default directories are the user's, the installed and the executable's`() {
         let folders = ThemeLibrary.usualFolders(
             executable: "/opt/skep/bin",
             environment: ["HOME": "/home/ada", "XDG_DATA_HOME": "rel"]
@@ -96,7 +96,7 @@ import Theming
         #expect(other == ["/c/skep/themes", "/h/.local/share/skep/themes"])
     }
 
-    @Test func `where a theme's files lie, or would be found first, is told, circles included`()
+    @Test func `lists the existing and potential paths of a theme's files, even with a cycle`()
         throws
     {
         let files = [
@@ -104,7 +104,7 @@ import Theming
             "two.toml": "base = \"one\"\n",
         ]
         try ThemeFiles.withLibrary(files) { library, folder in
-            // A file named as a built-in theme, or as its base, would hide that.
+            // A file named after a built-in theme or its base would override that theme.
             let nord = ["\(folder)/nord.toml", "\(folder)/dark.toml"]
             #expect(library.places(ofThemeNamed: "nord") == nord)
             #expect(library.places(ofThemeNamed: "mine") == ["\(folder)/mine.toml"] + nord)

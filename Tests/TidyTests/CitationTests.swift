@@ -1,14 +1,14 @@
 import Foundation
 import Testing
 
-/// Whoever reads a citation can open what it names.
+/// Checks that every citation refers to something that a reader can open.
 @Suite struct CitationTests {
-    /// The rules and scenarios that the register has a row for: `UPD-33`, `(b2)`.
+    /// The rules and scenarios that have a row in the register, such as `UPD-33` and `(b2)`.
     private let keys: Set<String>
-    /// What rules' ids begin with: `UPD`.
+    /// The prefixes of rule IDs, such as `UPD`.
     private let prefixes: Set<String>
 
-    /// - Throws: When the register cannot be read.
+    /// - Throws: An error if the register cannot be read.
     init() throws {
         let file = TidyTests.root.appending(path: "docs/dev/fidelity.md")
         let page = FidelityPage(try String(contentsOf: file, encoding: .utf8))
@@ -16,7 +16,8 @@ import Testing
         prefixes = Set(page.rows.map { row in String(row.key.prefix { $0 != "-" }) })
     }
 
-    /// Every file of some kind below a folder, by the folder and its own name.
+    /// Returns all files with the given extensions below a directory, named by that directory and
+    /// their file name.
     private static func files(
         in folder: String,
         endings: [String]
@@ -30,7 +31,9 @@ import Testing
         }
     }
 
-    /// The rules that a text cites; what comes first as a source is one, however it begins.
+    /// Returns the rules that a text cites.
+    ///
+    /// The first ID after `Source:` counts even if its prefix is unknown.
     private func citedRules(in text: String) -> [String] {
         var rules: [String] = []
         for line in text.split(separator: "\n") where line.utf8.contains(UInt8(ascii: "-")) {
@@ -49,12 +52,12 @@ import Testing
         ("/// - Source: UDP-16.", ["UDP-16"]),
         ("/// Text is UTF-8, sums are SHA-256.", []),
     ])
-    func `rules are told from other words`(line: String, rules: [String]) {
+    func `distinguishes rule IDs from other words`(line: String, rules: [String]) {
         #expect(citedRules(in: line) == rules)
     }
 
     @Test(arguments: [("Sources", "swift"), ("docs/dev/rules", "md")])
-    func `every rule that is cited has its row`(folder: String, ending: String) throws {
+    func `every cited rule has a row in the register`(folder: String, ending: String) throws {
         var count = 0
         for (file, text) in try Self.files(in: folder, endings: [ending]) {
             for rule in citedRules(in: text) {
@@ -65,7 +68,7 @@ import Testing
         #expect(count > 100)
     }
 
-    @Test func `every entry of the rule book has its row`() throws {
+    @Test func `every entry of the rule book has a row in the register`() throws {
         var count = 0
         for (file, text) in try Self.files(in: "docs/dev/rules", endings: ["md"]) {
             for line in text.split(separator: "\n") where line.hasPrefix("## ") {
@@ -77,7 +80,7 @@ import Testing
         #expect(count > 50)
     }
 
-    @Test func `every timeline that is cited is told`() throws {
+    @Test func `every cited timeline is documented`() throws {
         let page = TidyTests.root.appending(path: "docs/dev/rules/timelines.md")
         let lines = try String(contentsOf: page, encoding: .utf8).split(separator: "\n")
         var cited: Set<String> = []
@@ -97,9 +100,11 @@ import Testing
         #expect(cited.contains("(i)"))
     }
 
-    /// Sections of pages that are not in the repository; what stands in quotes is data.
+    /// Looks for references to pages that are not in the repository.
+    ///
+    /// Quoted text is data and is ignored.
     @Test(arguments: ["Sources", "Tests", "docs"])
-    func `nothing is cited that only its author can open`(folder: String) throws {
+    func `no citation refers to a document outside the repository`(folder: String) throws {
         let files = try Self.files(in: folder, endings: ["swift", "md", "yaml"])
         #expect(!files.isEmpty)
         for (file, text) in files {

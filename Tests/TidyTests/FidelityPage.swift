@@ -1,21 +1,21 @@
 import Foundation
 
-/// The register of rules, `docs/dev/fidelity.md`, read row by row.
+/// The parsed rows of the rule register, `docs/dev/fidelity.md`.
 ///
-/// A row whose first cell is a rule's id (`UPD-33`) or a scenario (`(b2)`) has four cells: key,
-/// statement, tests, otherwise. The third is written from the names of the tests.
+/// A row whose first cell is a rule ID (`UPD-33`) or a scenario (`(b2)`) has four cells: key,
+/// statement, tests and otherwise. The tests cell is generated from the test names.
 struct FidelityPage {
-    /// What a rule says that nobody has proved or excused yet.
+    /// The placeholder for a rule that has neither a test nor a reason.
     static let noTest = "no test yet"
 
-    /// A rule or scenario and what the page says of it.
+    /// The row of one rule or scenario.
     struct Row {
         let key: String
         let statement: String
         var tests: String
         var otherwise: String
 
-        /// The row of a table, if this line is one.
+        /// Parses a table row, or returns `nil` if the line is not a row.
         init?(line: String) {
             let cells = line.split(separator: "|", omittingEmptySubsequences: false)
                 .map { $0.trimmingCharacters(in: .whitespaces) }
@@ -25,7 +25,8 @@ struct FidelityPage {
             (key, statement, tests, otherwise) = (cells[1], cells[2], cells[3], cells[4])
         }
 
-        /// Sets the generated cells: which files prove this, and whether anything is left to prove.
+        /// Sets the generated cells: the files that test this rule, and the placeholder if there
+        /// are none.
         mutating func state(_ files: [String]) {
             tests = files.joined(separator: ", ")
             if files.isEmpty, otherwise.isEmpty { otherwise = FidelityPage.noTest }
@@ -37,7 +38,7 @@ struct FidelityPage {
         }
     }
 
-    /// The page's lines, with the rows among them.
+    /// The page's lines, each with its parsed row if it has one.
     private var lines: [(text: String, row: Row?)]
 
     var rows: [Row] { lines.compactMap(\.row) }
@@ -49,7 +50,7 @@ struct FidelityPage {
             .map { (String($0), Row(line: String($0))) }
     }
 
-    /// The page as the tests' names make it.
+    /// Returns the page with its generated cells updated from the test names.
     func updated(with tests: [ProvingTest]) -> FidelityPage {
         var files: [String: Set<String>] = [:]
         for test in tests {
@@ -63,7 +64,7 @@ struct FidelityPage {
         }
         return page
     }
-    /// Makes one row of those that a merge left twice; a reason wins over none.
+    /// Combines duplicate rows left by a merge, preferring the row that has a reason.
     private mutating func dropDoubles() {
         var places: [String: Int] = [:]
         var kept: [(text: String, row: Row?)] = []

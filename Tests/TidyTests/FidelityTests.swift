@@ -1,9 +1,11 @@
 import Foundation
 import Testing
 
-/// Every rule has its proof or its reason, and the register says the truth.
+/// Checks that every rule has a test or a reason, and that the register is accurate.
 @Suite struct FidelityTests {
-    /// How many rules may still lack both; goes down, never up.
+    /// The number of rules that may lack both a test and a reason.
+    ///
+    /// Never increase it.
     static let tolerated = 0
 
     private static let root = URL(filePath: #filePath)
@@ -13,7 +15,7 @@ import Testing
     private let page: FidelityPage
     private let tests: [ProvingTest]
 
-    /// - Throws: When the page or the tests cannot be read.
+    /// - Throws: An error if the page or the tests cannot be read.
     init() throws {
         tests = try ProvingTest.all(below: Self.root.appending(path: "Tests"))
         var page = FidelityPage(try String(contentsOf: Self.file, encoding: .utf8))
@@ -42,7 +44,7 @@ import Testing
         )
     }
 
-    @Test func `no test names a rule that is not listed`() {
+    @Test func `no test name cites an unlisted rule`() {
         let known = Set(page.rows.map(\.key))
         for test in tests {
             for key in test.keys where !known.contains(key) {
@@ -51,7 +53,7 @@ import Testing
         }
     }
 
-    @Test func `the columns of tests are up to date`() {
+    @Test func `the tests column is up to date`() {
         let wanted = page.updated(with: tests)
         for (row, truth) in zip(page.rows, wanted.rows) where row.line != truth.line {
             Issue.record("\(row.key) is proved in: \(truth.tests); run `make fidelity`")
@@ -66,7 +68,7 @@ import Testing
         ("(d2) (d4) told to be well", ["(d2)", "(d4)"]),
         ("what UPD-33 says is not proved here", []),
     ])
-    func `a test proves what its name begins with`(name: String, keys: [String]) {
+    func `a test covers the rules at the start of its name`(name: String, keys: [String]) {
         #expect(ProvingTest(file: "", name: name).keys == keys)
     }
 }

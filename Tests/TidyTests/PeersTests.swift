@@ -1,14 +1,14 @@
 import Foundation
 import Testing
 
-/// `docs/dev/peers.md` says what the peers have and skep has; what it names must be there.
+/// Checks `docs/dev/peers.md`, which compares skep with similar tools and cites tests.
 @Suite struct PeersTests {
     private static let root = URL(filePath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
     private struct Row {
         let number: Int
-        /// The test's name, or why skep has it not.
+        /// The name of the feature's test, or the reason that skep lacks the feature.
         let proof: String
 
         var test: String? {
@@ -31,12 +31,12 @@ import Testing
         }
     }
 
-    @Test func `every feature of the peers is answered once`() throws {
+    @Test func `every peer feature is addressed once`() throws {
         #expect(try Self.rows().map(\.number) == Array(1...183))
         #expect(try Self.rows().allSatisfy { $0.proof.count > 4 })
     }
 
-    @Test func `the tests that the page about the peers names exist`() throws {
+    @Test func `every test that the peers page cites exists`() throws {
         let tests = try ProvingTest.all(below: Self.root.appending(path: "Tests")).map(\.name)
         let known = Set(tests)
         let rows = try Self.rows()

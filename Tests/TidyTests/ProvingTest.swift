@@ -1,19 +1,19 @@
 import Foundation
 
-/// A test whose name begins with the rules, or the observed scenarios, that it proves.
+/// A test whose name starts with the rules or observed scenarios that it covers.
 ///
-/// `UPD-33 RST-2 the third …`, `(b2) each worker waits …`, `NOD-1 e: a drain …` are such names.
+/// Examples are `UPD-33 RST-2 the third …`, `(b2) each worker waits …` and `NOD-1 e: a drain …`.
 struct ProvingTest {
-    /// `UPD-33`, or `(b2)`.
+    /// Matches a key such as `UPD-33` or `(b2)`.
     static nonisolated(unsafe) let key = /[A-Z]{2,3}-[0-9]+b?|\([a-r][0-9]?\)/
-    /// `UPD-33` as `key`, or a scenario's bare letter with a colon.
+    /// Matches a `key`, or a scenario's bare letter followed by a colon.
     private static nonisolated(unsafe) let word = /[A-Z]{2,3}-[0-9]+b?|\([a-r][0-9]?\)|[a-r][0-9]?:/
     private static nonisolated(unsafe) let name = /func `([^`]+)`/
 
-    /// Target and file, without ending: `OrchestrationTests/UpdaterTests`.
+    /// The target and file name without its extension, such as `OrchestrationTests/UpdaterTests`.
     let file: String
     let name: String
-    /// The rules and scenarios the name begins with.
+    /// The rules and scenarios at the start of the name.
     let keys: [String]
 
     init(file: String, name: String) {
@@ -29,7 +29,7 @@ struct ProvingTest {
         self.keys = keys
     }
 
-    /// Every test below a folder of test targets.
+    /// Returns every test below a directory of test targets.
     static func all(below folder: URL) throws -> [ProvingTest] {
         guard let walk = FileManager.default.enumerator(at: folder, includingPropertiesForKeys: nil)
         else { return [] }

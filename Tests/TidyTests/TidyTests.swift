@@ -1,14 +1,14 @@
 import Foundation
 import Testing
 
-/// Rules of the house that the compiler does not keep.
+/// Enforces project conventions that the compiler does not check.
 @Suite struct TidyTests {
     static let root = URL(filePath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-    /// Which modules each target may import.
+    /// The modules that each target may import.
     ///
-    /// A new edge is a change here, with its reason in the commit.
+    /// To add a dependency, change this table and give the reason in the commit message.
     static let allowed: [String: Set<String>] = {
         let model: Set<String> = ["Basics", "SwarmModel"]
         let core = model.union(["SwarmStore"])
@@ -23,53 +23,54 @@ import Testing
             "SwarmStore": model.union(["HashTreeCollections"]),
             "ClusterSession": core,
             "Replicas": model,
-            // Makes sockets of its own; which thread a connection comes in on is the system's choice.
+            // Opens its own sockets. The system chooses the thread on which a connection arrives.
             "PortBalancing": core.union([
                 "NIOCore", "NIOPosix", "FoundationEssentials", "Glibc", "Musl", "Darwin",
                 "Synchronization",
             ]),
-            // Dispatch wakes it when a pipe has something; Synchronization: followers of logs are
-            // told from there.
+            // Dispatch signals when a pipe is readable. Synchronization is needed because log
+            // followers are notified from that handler.
             "ProcessReplicas": model.union([
                 "Replicas", "ReplicaFiles", "CReplicaShim", "Dispatch", "Glibc", "Synchronization",
             ]),
             "ReplicaFiles": ["Basics", "CReplicaShim", "Glibc"],
-            // ContainerShell writes the archive in which secrets go to the engine.
+            // ContainerShell writes the archive that delivers secrets to the engine.
             "ContainerReplicas": model.union([
                 "Replicas", "ReplicaFiles", "EngineClient", "ContainerShell", "Glibc",
             ]),
-            // The protocol knows nothing of what it agrees on.
+            // The protocol is independent of the data that it replicates.
             "RaftCore": ["Basics"],
             "Scheduling": core,
             "Allocation": core,
             "Orchestration": core,
             "Overlay": core,
             "Ciphers": ["COpenSSL"],
-            // Glibc: which files of certificates there are.
+            // Glibc finds the certificate files.
             "TLS": ["COpenSSL", "Ciphers", "NIOCore", "Glibc", "Musl", "Darwin"],
             "YAMLText": ["CYAML"],
-            // Commands of containers are carried out.
-            // What a runtime is to do comes of what the containers are to be.
+            // ContainerShell runs the commands of containers. The requests to a runtime are derived
+            // from the containers' desired state.
             "Agents": ports.union(["GoTemplate", "ContainerShell", "Replicas"]),
             "SwarmWorld": world.union(["ContainerShell"]),
             "ClusterFuzzer": ports.union([
                 "SwarmWorld", "Agents", "Compose", "StackDeployment", "Operations", "MirrorKit",
             ]),
             "Operations": ports.union(["HashTreeCollections"]),
-            // Runs Worlds ahead, and makes them of what is known of other clusters.
+            // Simulates Worlds forward in time, and builds them from the known state of other
+            // clusters.
             "Forecasting": ports.union(["SwarmWorld", "Scheduling", "Agents"]),
             "ImageCatalogFile": model.union(["Agents", "YAMLText"]),
             "Compose": model.union(["YAMLText"]),
             "StackDeployment": ports.union(["Compose", "Operations"]),
             "DockerCommands": ports.union(["GoTemplate"]),
-            // Names and pages are decided as the containers see them.
+            // Overlay resolves names and pages as the containers see them.
             "Lessons": ports.union(["Overlay"]),
-            // Lines of docker's and keys are looked into when a lesson is read.
+            // Docker command lines and keys are validated when a lesson is loaded.
             "LessonFile": model.union(["Lessons", "DockerCommands", "Cells", "YAMLText"]),
             "Hosting": ports.union([
-                // The engines of machines are the cluster's to keep and to run.
+                // The cluster stores and runs the engines of its machines.
                 "Machines", "ContainerShell",
-                // Real replicas are told what to be, with their templates expanded.
+                // Real replicas receive their desired state with templates expanded.
                 "Replicas", "GoTemplate",
                 "SwarmWorld", "Forecasting", "Agents", "CSQLite", "Ciphers", "Foundation",
                 "FoundationEssentials",
@@ -77,43 +78,44 @@ import Testing
             ]),
             "EngineClient": ports.union([
                 "Forecasting", "NIOCore", "NIOPosix", "NIOHTTP1", "TLS",
-                // Synchronization: the relay to ssh is shared with the thread that serves it.
+                // Synchronization: the ssh relay is shared with the thread that serves it.
                 "Ciphers", "FoundationEssentials", "Glibc", "Synchronization",
             ]),
-            // Synchronization: requests share what they remember of lists, a memo and no more.
+            // Synchronization: requests share a cache of list results and no other state.
             "EngineAPI": ports.union(["Machines", "ContainerShell", "Synchronization"]),
             "ContainerShell": model,
-            // Images of the catalogue come through the session's port.
+            // Catalog images are loaded through the session interface.
             "Machines": model.union(["ContainerShell", "ClusterSession"]),
-            // NIO has the sockets; the system's own calls are for the file of a socket;
-            // Synchronization counts connections, which several threads may accept; Ciphers signs
-            // the certificate of the swarm's root.
+            // NIO provides the sockets, and system calls manage the socket file. Synchronization
+            // counts connections, which several threads may accept. Ciphers signs the swarm's root
+            // certificate.
             "EngineServer": ports.union([
                 "EngineAPI", "Machines", "ContainerShell", "NIOCore", "NIOPosix", "NIOHTTP1", "TLS",
                 "Synchronization", "Ciphers",
-                // What is inside of real containers is asked of their engine.
+                // The contents of real containers are queried from their engine.
                 "Replicas",
                 "Glibc", "Musl", "Darwin",
             ]),
-            // Synchronization: the recording screen of the tests is a class that tests share.
+            // Synchronization: the recording screen is a class that tests share.
             "Cells": ["Basics", "Synchronization"],
-            // Synchronization: built-in themes are parsed once for the whole program.
+            // Synchronization: built-in themes are parsed once per process.
             "Theming": [
                 "Basics", "Cells", "TOMLKit", "Foundation", "FoundationEssentials", "Glibc",
                 "Darwin", "Synchronization",
             ],
-            // Synchronization: texts without words are collected by tests that run side by side.
+            // Synchronization: tests that run in parallel collect the untranslated texts.
             "Localization": ["Synchronization"],
             "Console": ports.union([
                 "Cells", "Localization", "HashTreeCollections", "Operations",
-                // Docker lines at the prompt, and their completion.
+                // Docker command lines at the prompt, and their completion.
                 "DockerCommands",
-                // The goals that a learner is about to reach.
+                // The learner's current lesson goals.
                 "Lessons",
             ]),
-            // Decides from what the console finds and has words for.
+            // Bases its decisions on the console's findings and messages.
             "Upkeep": ports.union(["Console"]),
-            // The nearest word is the themes' own; the text knows the lines; addresses are engines'.
+            // Theming suggests the nearest word, YAMLText provides line numbers, and EngineClient
+            // parses engine addresses.
             "ConfigFile": [
                 "Basics", "Cells", "Console", "EngineClient", "Localization", "Theming", "YAMLText",
             ],
@@ -121,38 +123,40 @@ import Testing
                 "Basics", "Cells", "Theming", "CNcurses", "Foundation", "FoundationEssentials",
                 "Glibc", "Darwin", "Synchronization",
             ],
-            // What terminals are written, for recordings of them.
+            // Encodes terminal output for recordings.
             "Asciicasts": ["Cells", "Theming"],
             "Recording": ports.union(["Cells"]),
-            // Writes beside the screen's thread, and reads files where they lie.
+            // Writes off the screen's thread and reads files in place.
             "RecordingFiles": ports.union([
                 "Recording", "Asciicasts", "Theming", "Cells", "Glibc", "Synchronization",
-                // What a recording shows is looked ahead of, as a cluster that is attached to.
+                // Forecasts work on a recording as they do on an attached cluster.
                 "Forecasting",
             ]),
-            // Makes sockets of its own, and serves a simulated node's engine to itself.
+            // Opens its own sockets and serves a simulated node's engine to itself.
             "Reach": ports.union([
                 "Console", "EngineAPI", "EngineClient", "EngineServer", "NIOCore", "NIOPosix",
                 "FoundationEssentials", "Glibc", "Musl", "Darwin", "Synchronization",
-                // Where an engine is out of reach, a task pulls its image.
+                // A task pulls the image if a node's engine is unreachable.
                 "StackDeployment",
-                // Published ports of simulated services are opened as those of real ones.
+                // Published ports of simulated services are opened like those of real services.
                 "PortBalancing",
             ]),
-            // Makes connections of its own, and keeps a class's key; the board has the learners' form.
+            // Opens its own connections and stores the class key. The board uses the learners' data
+            // format.
             "Classroom": model.union([
                 "ConsoleLoop", "EngineServer", "NIOCore", "NIOPosix", "Ciphers", "TLS",
                 "FoundationEssentials", "Glibc", "Musl", "Darwin", "Synchronization",
             ]),
             "ConsoleLoop": ports.union([
                 "Cells", "Console", "Localization", "Glibc", "Synchronization",
-                // Rotations are works of several steps as deployments are, called off in one way.
+                // Rotations are multistep operations like deployments, and are canceled in the same
+                // way.
                 "StackDeployment", "DockerCommands",
             ]),
         ]
     }()
 
-    /// Targets that decide and never do.
+    /// Targets that contain only logic and have no side effects.
     static let pure = [
         "Basics", "SwarmModel", "SwarmStore", "ClusterSession", "RaftCore", "Scheduling",
         "Allocation", "Orchestration", "Overlay", "Agents", "SwarmWorld", "Forecasting",
@@ -162,7 +166,7 @@ import Testing
         "ContainerShell", "Machines", "Lessons", "LessonFile",
     ]
 
-    /// Every Swift file of a target, by its path below the project's root.
+    /// Returns every Swift file of a target, with its path below the project root.
     static func sources(of target: String) throws -> [(path: String, text: String)] {
         let walks = ["Sources", "Tools"].compactMap {
             FileManager.default.enumerator(
@@ -185,7 +189,7 @@ import Testing
     }
 
     @Test(arguments: allowed.keys.sorted())
-    func `imports point down`(target: String) throws {
+    func `targets import only their allowed modules`(target: String) throws {
         let allowed = try #require(Self.allowed[target])
         let files = try Self.sources(of: target)
         #expect(!files.isEmpty, "no sources found for \(target)")
@@ -202,7 +206,7 @@ import Testing
     }
 
     @Test(arguments: pure)
-    func `pure targets read no clock, dice or disk`(target: String) throws {
+    func `pure targets use no clock, system randomness or I/O`(target: String) throws {
         let banned = [
             "Date()", "ContinuousClock", "SystemRandomNumberGenerator", ".random(in:",
             ".shuffled()",
@@ -212,7 +216,8 @@ import Testing
             for line in text.split(separator: "\n") {
                 let code = line.trimmingCharacters(in: .whitespaces)
                 if code.hasPrefix("//") || code.contains("using: &") { continue }
-                // Protocols of the ports may describe waiting, or name one way by another.
+                // The session protocols may declare async methods, or implement one method by
+                // calling another.
                 if target == "ClusterSession" {
                     let ways = ["try await perform(command)", "try await resolveImage(image)"]
                     if code.contains("func ") || ways.contains(code) { continue }
@@ -224,7 +229,7 @@ import Testing
         }
     }
 
-    @Test func `no file is too long to hold one idea`() throws {
+    @Test func `no source file exceeds 500 lines`() throws {
         for target in try Self.targets() {
             for (file, text) in try Self.sources(of: target) {
                 let lines = text.split(separator: "\n", omittingEmptySubsequences: false).count
@@ -233,7 +238,9 @@ import Testing
         }
     }
 
-    @Test func `nothing traps, lies or waits for later`() throws {
+    @Test func `sources have no forced traps, unchecked Sendable conformances or to-do markers`()
+        throws
+    {
         let banned = ["try!", " as! ", "TODO", "FIXME", "@unchecked Sendable", "fatalError("]
         for target in try Self.targets() {
             for (file, text) in try Self.sources(of: target) {
@@ -244,7 +251,7 @@ import Testing
         }
     }
 
-    @Test func `names say what a thing is`() throws {
+    @Test func `no type has a vague name such as Manager, Helper or Utils`() throws {
         for target in try Self.targets() {
             for (file, text) in try Self.sources(of: target) {
                 for word in ["Manager", "Helper", "Utils"] {
@@ -257,8 +264,8 @@ import Testing
         }
     }
 
-    /// A test that does not get where it wants has failed, and is not to say that it passed.
-    @Test func `no test ends in silence`() throws {
+    /// A test whose guard fails must record a failure instead of passing.
+    @Test func `no test returns early without recording an issue`() throws {
         let tests = Self.root.appending(path: "Tests")
         let walk = try #require(
             FileManager.default.enumerator(at: tests, includingPropertiesForKeys: nil)

@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// One word for one thing.
+/// Checks that the code uses one name for each concept.
 @Suite struct VocabularyTests {
-    @Test func `the files that the architecture page leads to are there`() throws {
+    @Test func `every file that the architecture page cites exists`() throws {
         let page = TidyTests.root.appending(path: "docs/dev/architecture.md")
         let text = try String(contentsOf: page, encoding: .utf8)
         let paths = text.matches(of: /\| `(\w+\/[\w+]+\.swift)` \|/).map { String($0.output.1) }
@@ -15,7 +15,7 @@ import Testing
         #expect(gone == [])
     }
 
-    /// The types that each target declares outside of other types, but for private ones.
+    /// Returns the non-private top-level types that each target declares.
     private static func types() throws -> [String: Set<String>] {
         let form =
             /(package |public |final |indirect |@main )*(struct|class|enum|actor|protocol|typealias) (\w+).*/
@@ -31,14 +31,14 @@ import Testing
         return found
     }
 
-    @Test func `no two targets have a type of one name`() throws {
+    @Test func `no two targets declare a type with the same name`() throws {
         let types = try Self.types()
         #expect(types.count > 1_000)
         #expect(types.filter { $0.value.count > 1 } == [:])
     }
 
-    /// Words that only those who wrote the program understood; the field has its own.
-    @Test func `retired names stay retired`() throws {
+    /// These names were project jargon and have been replaced with the field's terms.
+    @Test func `retired type names are not reused`() throws {
         let types = try Self.types()
         let back = Self.retired.split(whereSeparator: \.isWhitespace).filter {
             types[String($0)] != nil

@@ -3,14 +3,14 @@ import Console
 import SwarmModel
 import Testing
 
-/// What `skep status` finds, on good days and bad ones.
+/// Tests the findings of `skep status` for healthy and unhealthy clusters.
 struct ClusterFindingsTests {
-    /// `failure replicas web: 0/2 running, down`.
+    /// Formats the findings as in `failure replicas web: 0/2 running, down`.
     private func lines(_ swarm: TestSwarm) -> [String] {
         swarm.findings.all.map { "\($0.severity) \($0.kind) \($0.name): \($0.words)" }
     }
 
-    @Test func `a cluster that is well has nothing to tell`() throws {
+    @Test func `a healthy cluster has no findings`() throws {
         var swarm = try TestSwarm(managers: 3, workers: 2)
         try swarm.create("web", replicas: 4)
         try swarm.create("agent", replicas: nil)
@@ -24,7 +24,7 @@ struct ClusterFindingsTests {
         )
     }
 
-    @Test func `a service that finds no room says why`() throws {
+    @Test func `reports why a service cannot be scheduled`() throws {
         var swarm = try TestSwarm()
         try swarm.create("big", replicas: 2) {
             $0.task.resources.reservations.memoryBytes = 1 << 50
@@ -36,7 +36,7 @@ struct ClusterFindingsTests {
         )
     }
 
-    @Test func `a lost manager is the worst, then what is left of the quorum`() throws {
+    @Test func `reports a lost manager first, then the remaining fault tolerance`() throws {
         var swarm = try TestSwarm(managers: 3, workers: 2)
         try swarm.power(false, "node3")
         swarm.run(.seconds(60))
@@ -55,7 +55,7 @@ struct ClusterFindingsTests {
         )
     }
 
-    @Test func `what somebody wants so is only noted`() throws {
+    @Test func `reports an intentional drain only as a note`() throws {
         var swarm = try TestSwarm()
         try swarm.create("web", replicas: 2)
         try swarm.set(.drain, of: "node4")
@@ -66,7 +66,7 @@ struct ClusterFindingsTests {
         #expect(lines(swarm) == ["note node node4: down, and drained before"])
     }
 
-    @Test func `a manager is missed although it was drained before`() throws {
+    @Test func `a down manager is a failure even if it was drained`() throws {
         var swarm = try TestSwarm(managers: 3, workers: 1)
         try swarm.set(.drain, of: "node3")
         try swarm.power(false, "node3")
@@ -74,7 +74,7 @@ struct ClusterFindingsTests {
         #expect(lines(swarm).first == "failure node node3: down")
     }
 
-    @Test func `an update that stops is told with the task that stopped it`() throws {
+    @Test func `reports a paused update with the task that caused it`() throws {
         var swarm = try TestSwarm()
         try swarm.create("web", replicas: 3)
         try swarm.update("web") { $0.task.container.image = "plain:crash" }

@@ -5,7 +5,7 @@ import ProgramKit
 import SwarmModel
 import Testing
 
-/// What the commands print, with their exit codes: scripts rely on it.
+/// Tests the output and exit codes of commands, which scripts rely on.
 struct CommandFormTests {
     private func keys(_ value: JSONValue?) -> [String] {
         guard case .object(let members)? = value else { return [] }
@@ -17,7 +17,9 @@ struct CommandFormTests {
         return elements.first
     }
 
-    @Test func `answers have their documented keys, and refusals their exit code`() async throws {
+    @Test func `output has the documented keys, and errors have the documented exit codes`()
+        async throws
+    {
         let swarm = try await ServedSwarm(nodes: 3, managers: 1)
         let drained = try await swarm.skep("drain", "node3", "--wait")
         #expect(drained.code == 0 && drained.output == "")
@@ -44,7 +46,7 @@ struct CommandFormTests {
         #expect(demotion.code == 1)
         #expect(demotion.errors.contains("it is the last manager of the swarm"))
 
-        // Without its only manager the swarm could decide nothing.
+        // The swarm would lose its quorum without its only manager.
         let drain = try await swarm.skep("drain", "node1", "--safe")
         #expect(
             drain.code == 1 && drain.errors.contains("--accept quorum:node1 drains it all the same")
@@ -55,7 +57,7 @@ struct CommandFormTests {
         #expect(try await swarm.skep("status", "--quiet", "--exit-code").output == "")
     }
 
-    @Test func `checks and a rebalance have their documented keys`() async throws {
+    @Test func `checks and rebalance output have the documented keys`() async throws {
         let swarm = try await ServedSwarm(nodes: 3, managers: 2)
         let file = try swarm.write(
             """
@@ -92,7 +94,7 @@ struct CommandFormTests {
         #expect(try await swarm.skep("rebalance", "nothing").code == 1)
     }
 
-    @Test func `a watch tells a webhook once, also if it is started again`() async throws {
+    @Test func `watch notifies a webhook once, even after a restart`() async throws {
         let swarm = try await ServedSwarm(nodes: 1, managers: 1)
         let file = try swarm.write(
             """
@@ -110,7 +112,7 @@ struct CommandFormTests {
             "--template", "{{.Status}}: {{.Text}}",
         ]
         let watch = try swarm.start(words)
-        // The first answer is a refusal: the notice comes again.
+        // The first response is an error, so the notice is sent again.
         for _ in 0..<600 where server.calls.count < 2 {
             try await Task.sleep(for: .milliseconds(50))
         }
@@ -121,19 +123,20 @@ struct CommandFormTests {
         #expect(server.calls.map(\.body) == [text, text])
         let other = try swarm.start(words)
         #expect(try await swarm.skep("scale", "shop_big=0").code == 0)
-        // It has to be well for half a minute.
+        // The service must be healthy for 30 seconds.
         let end = "well: service shop_big: all replicas run again"
         for _ in 0..<1_800 where server.calls.last?.body != end {
             try await Task.sleep(for: .milliseconds(50))
         }
         other.end()
         #expect(server.calls.last?.body == end)
-        // One that was ended before it had the answer tells once more.
+        // A watch that was stopped before it received the response sends the notice once more.
         #expect(server.calls.count <= 4)
         try await server.close()
     }
 
-    @Test func `a maintenance stops at a failing command and goes on where it was`() async throws {
+    @Test func `maintenance stops at a failing command and resumes where it stopped`() async throws
+    {
         let swarm = try await ServedSwarm(nodes: 3, managers: 1)
         let script = "test {} = node2 && echo $SKEP_NODE"
         let first = try await swarm.skep(
@@ -168,10 +171,10 @@ struct CommandFormTests {
         #expect(try await swarm.skep("maintenance", "--resume").code == 1)
     }
 
-    @Test func `a node that was drained before a maintenance stays so`() async throws {
+    @Test func `a node that was drained before maintenance stays drained`() async throws {
         let swarm = try await ServedSwarm(nodes: 3, managers: 1)
         #expect(try await swarm.skep("drain", "node3", "--wait").code == 0)
-        // Some parents leave it ignored that a child ends, and its exit code would be lost.
+        // Some parent processes ignore SIGCHLD, which could lose the command's exit code.
         let first = try await swarm.skep(
             ["maintenance", "node3", "--steady", "1s", "--", "false"],
             by: ["env", "--ignore-signal=CHLD"]
@@ -184,7 +187,7 @@ struct CommandFormTests {
         #expect(try await swarm.skep("status", "--quiet").output == "node3\n")
     }
 
-    @Test func `a maintenance goes on with the risk that it was refused for`() async throws {
+    @Test func `maintenance resumes after the risk that blocked it is accepted`() async throws {
         let swarm = try await ServedSwarm(nodes: 2, managers: 1)
         let first = try await swarm.skep(
             "maintenance",
@@ -200,7 +203,7 @@ struct CommandFormTests {
         #expect(second.errors.contains("the command failed for node1, which stays drained"))
     }
 
-    @Test func `events end when their reader has gone`() async throws {
+    @Test func `events exits when its reader closes the pipe`() async throws {
         let swarm = try await ServedSwarm(nodes: 2, managers: 1)
         let answer = try await withThrowingTaskGroup(of: Command.Answer?.self) { group in
             group.addTask {
@@ -219,7 +222,7 @@ struct CommandFormTests {
         #expect(answer?.code == 0 && answer?.output.split(separator: "\n").count == 1)
     }
 
-    @Test func `a stack is meant before a service whose id begins so`() async throws {
+    @Test func `a stack name takes precedence over a service ID prefix`() async throws {
         let swarm = try await ServedSwarm(nodes: 1, managers: 1)
         let file = try swarm.write("services: {web: {image: 'plain:1.0'}}", to: "shop.yml")
         let first = try await swarm.skep("deploy", "-c", file, "shop", "--format", "{{.ID}}")

@@ -8,16 +8,16 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// What a safe drain refuses beforehand, and what it does.
+/// Tests the risks that block a safe drain, and the drain itself.
 struct DrainRiskTests {
-    @Test func `where everything can move nothing suffers`() throws {
+    @Test func `reports no risks if all tasks can move`() throws {
         var swarm = try TestSwarm(managers: 3, workers: 1)
         try swarm.create("web", replicas: 4)
         try swarm.create("agent", replicas: nil)
         for name in ["node1", "node4"] { #expect(try swarm.risks(of: name) == []) }
     }
 
-    @Test func `constraints, data and the quorum are in the way`() throws {
+    @Test func `reports constraints, local data and quorum as risks`() throws {
         var swarm = try TestSwarm(managers: 2, workers: 2)
         try swarm.create("db") {
             $0.task.placement.constraints = ["node.hostname == node1"]
@@ -44,7 +44,7 @@ struct DrainRiskTests {
         #expect(try swarm.risks(of: "node3") == [])
     }
 
-    @Test func `data that another machine keeps goes along`() throws {
+    @Test func `a network volume is not a data risk`() throws {
         var swarm = try TestSwarm()
         try swarm.create("files", replicas: 4) {
             var mount = Mount(source: "share", target: "/data")
@@ -54,9 +54,9 @@ struct DrainRiskTests {
         #expect(try swarm.risks(of: "node2").map(\.kind) == [.downtime])
     }
 
-    @Test func `room that only a look ahead finds to be missing`() throws {
+    @Test func `the forecast detects a capacity shortage that the static checks miss`() throws {
         var swarm = try TestSwarm(managers: 1, workers: 1)
-        // A node has room for three of them: for one more of either service, but not of both.
+        // A node fits three of these tasks, so it can take one more of either service but not both.
         for name in ["big", "large"] {
             try swarm.create(name, replicas: 2) {
                 $0.task.resources.reservations.memoryBytes = 2_500 << 20
@@ -81,7 +81,7 @@ struct DrainRiskTests {
         )
     }
 
-    @Test func `a service whose update is held would never leave the node`() throws {
+    @Test func `a paused update is a risk because its tasks would never leave the node`() throws {
         var swarm = try TestSwarm(managers: 1, workers: 2)
         try swarm.create("web", replicas: 6)
         try swarm.update("web") {
@@ -107,7 +107,7 @@ struct DrainRiskTests {
                 DrainRisk(.service, "web: its update is paused by an operator")
             ]
         )
-        // One that goes on is waited for.
+        // The drain waits for an update that is in progress.
         var drain = SafeDrain(try swarm.node("node2"), parallelism: 1, in: swarm.world.store)
         let resume = ServiceChange(.resume, of: service.id, in: swarm.snapshot)
         try swarm.perform(try #require(resume.command))
@@ -117,13 +117,13 @@ struct DrainRiskTests {
         #expect(drain.summary == "waiting for the update of web")
     }
 
-    @Test func `what is left half done can be taken back by another program`() throws {
+    @Test func `another process can undo an interrupted drain`() throws {
         var swarm = try TestSwarm()
         try swarm.create("web", replicas: 4)
         let specs = swarm.world.store.services.map(\.spec)
         let node = try swarm.node("node2")
         var drain = SafeDrain(node, parallelism: 1, in: swarm.world.store)
-        // It ends in the middle of a service.
+        // Interrupt the drain in the middle of a service.
         while drain.moved == 0 { try step(&drain, &swarm) }
         #expect(!MarkerCleanup(of: try swarm.node("node2"), in: swarm.world.store).isEmpty)
         var other = SafeDrain(try swarm.node("node2"), parallelism: 1, in: swarm.world.store)

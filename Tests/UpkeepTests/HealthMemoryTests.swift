@@ -5,7 +5,9 @@ import Testing
 
 @testable import Upkeep
 
-/// What a watch tells, and when: once each, together, and once more when it is over.
+/// Tests the notices of a watch.
+///
+/// Each problem is reported once, batched with others, and again when it is resolved.
 struct HealthMemoryTests {
     private static let short = ClusterFinding(
         .replicas,
@@ -21,7 +23,7 @@ struct HealthMemoryTests {
         words: "the cluster does not answer"
     )
 
-    /// Lets a memory look every second, and notes what it tells when.
+    /// Feeds findings to a `HealthMemory` every second and records each notice with its time.
     private struct Story {
         var memory = HealthMemory()
         var second = 0
@@ -42,7 +44,7 @@ struct HealthMemoryTests {
         }
     }
 
-    @Test func `a service may be short for a while, and is told of once if it stays so`() {
+    @Test func `tolerates a brief replica shortage and reports a lasting shortage once`() {
         var story = Story()
         story.pass(59, Self.short)
         story.pass(10)
@@ -51,7 +53,7 @@ struct HealthMemoryTests {
         #expect(story.told == ["134: service web: 2/3 running, 1 missing"])
     }
 
-    @Test func `what goes wrong together is told together`() {
+    @Test func `batches simultaneous problems into one notice`() {
         var story = Story()
         story.pass(3, Self.lost)
         let update = ClusterFinding(
@@ -68,7 +70,7 @@ struct HealthMemoryTests {
         )
     }
 
-    @Test func `the end is told once it has lasted, not at every flicker`() {
+    @Test func `reports a recovery only after it has stopped flapping`() {
         var story = Story()
         story.pass(10, Self.lost)
         for _ in 0..<5 {
@@ -81,7 +83,7 @@ struct HealthMemoryTests {
         #expect(story.memory.troubles == [])
     }
 
-    @Test func `a watch that starts again knows what it has told`() throws {
+    @Test func `a restarted watch does not repeat earlier notices`() throws {
         var story = Story()
         story.pass(10, Self.lost)
         #expect(story.told.count == 1)
@@ -93,7 +95,7 @@ struct HealthMemoryTests {
         #expect(story.told.count == 2)
     }
 
-    @Test func `of a cluster that does not answer nothing else is told`() {
+    @Test func `reports no other problems while the cluster is unreachable`() {
         var story = Story()
         story.pass(10, Self.lost)
         story.pass(100, Self.silent, Self.short)
@@ -103,7 +105,7 @@ struct HealthMemoryTests {
         #expect(story.told.count == 3)
     }
 
-    @Test func `nobody is told how a service is while the cluster does not answer`() {
+    @Test func `defers service notices while the cluster is unreachable`() {
         var story = Story()
         story.pass(30, Self.short)
         story.pass(100, Self.silent)
@@ -112,7 +114,7 @@ struct HealthMemoryTests {
         #expect(story.told.last == "130: service web: 2/3 running, 1 missing")
     }
 
-    @Test func `a service that is removed is not said to be well`() {
+    @Test func `reports a removed service as removed instead of healthy`() {
         var story = Story()
         story.pass(70, Self.short)
         story.objects = []
@@ -120,7 +122,7 @@ struct HealthMemoryTests {
         #expect(story.told.last == "100: service web: removed")
     }
 
-    @Test func `an update is over once it is rolled back`() {
+    @Test func `an update problem is resolved once the rollback completes`() {
         var story = Story()
         func finding(_ severity: ClusterFinding.Severity, _ words: String) -> ClusterFinding {
             ClusterFinding(.rollout, severity, id: "w", name: "web", words: words)
@@ -136,7 +138,7 @@ struct HealthMemoryTests {
         #expect(story.memory.nextWake(.init(shortage: .seconds(60))) == nil)
     }
 
-    @Test func `a lost machine of a living swarm is told, and its return`() throws {
+    @Test func `reports the loss and return of a node in a running swarm`() throws {
         var swarm = try TestSwarm(managers: 3, workers: 2)
         try swarm.create("web", replicas: 5)
         var memory = HealthMemory()
@@ -162,7 +164,7 @@ struct HealthMemoryTests {
         #expect(told.dropFirst() == ["node node5: ready again"])
     }
 
-    @Test func `the form of notices is the documented one`() throws {
+    @Test func `notices have the documented format`() throws {
         var story = Story()
         story.pass(1, Self.lost)
         let notice = story.memory.read(

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Operations
 
-/// How far a maintenance is, and how it goes on after an interruption.
+/// Tests how maintenance tracks its progress and resumes after an interruption.
 struct MaintenancePlanTests {
     private func plan(
         _ command: [String] = ["ssh", "{}", "sudo reboot # {}"]
@@ -21,7 +21,7 @@ struct MaintenancePlanTests {
         )
     }
 
-    @Test func `the command has each node's name wherever it wants it`() throws {
+    @Test func `substitutes the node name for every placeholder in the command`() throws {
         let swarm = try TestSwarm()
         let line = try NodeCommandLine(
             plan().command,
@@ -31,7 +31,7 @@ struct MaintenancePlanTests {
         #expect(line.arguments == ["ssh", "node2", "sudo reboot # node2"])
     }
 
-    @Test func `nodes are done one after the other`() throws {
+    @Test func `processes nodes one at a time`() throws {
         var plan = try plan()
         for step in [MaintenancePlan.Step.draining, .running, .returning, .settling, .done] {
             #expect(plan.current?.name == "node2")
@@ -46,11 +46,11 @@ struct MaintenancePlanTests {
     @Test(arguments: [
         (MaintenancePlan.Step.draining, false, MaintenancePlan.Step.draining),
         (.broken, false, .draining), (.broken, true, .returning),
-        // Whether it has ended is not known: it is run again, unless somebody says so.
+        // The command may not have finished, so it is rerun unless the user marks it as done.
         (.running, false, .draining), (.running, true, .returning),
         (.returning, false, .returning), (.settling, true, .settling),
     ])
-    func `it is taken up where it was left`(
+    func `resumes from the recorded step`(
         _ left: MaintenancePlan.Step,
         _ isCommandDone: Bool,
         _ next: MaintenancePlan.Step
@@ -61,7 +61,7 @@ struct MaintenancePlanTests {
         #expect(plan.current?.step == next)
     }
 
-    @Test func `its file says all that there is to know`() throws {
+    @Test func `the plan file contains the complete state`() throws {
         var plan = try plan(["true"])
         plan.record(.broken)
         let text = try OrderedJSON.compact(plan)

@@ -6,9 +6,9 @@ import SwarmStore
 import Testing
 import Upkeep
 
-/// When a node that was told to restart counts as back.
+/// Tests when a node that was asked to restart counts as back.
 struct NodeReturnTests {
-    /// Seconds until the node was back; `nil` if it was not within two minutes.
+    /// Returns the seconds until the node is back, or `nil` if that takes over two minutes.
     private func seconds(_ swarm: inout TestSwarm, _ back: inout NodeReturn) -> Int? {
         for second in 0..<120 {
             if back.read(swarm.snapshot, at: swarm.now) { return second }
@@ -17,14 +17,14 @@ struct NodeReturnTests {
         return nil
     }
 
-    @Test func `a node that was not touched is back once it would have been missed`() throws {
+    @Test func `an untouched node counts as back once an outage would have been detected`() throws {
         var swarm = try TestSwarm()
         var back = NodeReturn(try swarm.node("node2").id)
         #expect(seconds(&swarm, &back) == 30)
         #expect(!back.wasAway && !back.hasRestarted)
     }
 
-    @Test func `a machine that loses its power is not back before it is`() throws {
+    @Test func `a powered-off node does not count as back until it returns`() throws {
         var swarm = try TestSwarm()
         var back = NodeReturn(try swarm.node("node2").id)
         try swarm.power(false, "node2")
@@ -36,23 +36,23 @@ struct NodeReturnTests {
         #expect(try swarm.node("node2").status.state == .ready)
     }
 
-    @Test func `a machine that is back before it is missed has registered anew`() throws {
+    @Test func `detects a fast restart from the node's new registration`() throws {
         var swarm = try TestSwarm()
         var back = NodeReturn(try swarm.node("node2").id)
         _ = back.read(swarm.snapshot, at: swarm.now)
-        // What somebody changes meanwhile is no sign of it.
+        // A user's change to the node does not indicate a restart.
         try swarm.set(.drain, of: "node2")
         _ = back.read(swarm.snapshot, at: swarm.now)
         #expect(!back.hasRestarted)
         var snapshot = swarm.snapshot
-        // As SwarmKit's dispatcher writes a node that registers, whether anything is new or not.
+        // SwarmKit's dispatcher rewrites a node when it registers, even if nothing changed.
         snapshot.store.beginTransaction()
         snapshot.store.put(try swarm.node("node2"), isAsked: true)
         _ = back.read(snapshot, at: swarm.now)
         #expect(back.hasRestarted && !back.wasAway)
     }
 
-    @Test func `a manager is back when it takes part again`() throws {
+    @Test func `a manager is back when it is reachable again`() throws {
         var swarm = try TestSwarm(managers: 3, workers: 0)
         var back = NodeReturn(try swarm.node("node3").id)
         try swarm.power(false, "node3")
@@ -62,7 +62,7 @@ struct NodeReturnTests {
         #expect(try swarm.node("node3").manager?.reachability == .reachable)
     }
 
-    @Test func `a cluster that does not answer says nothing of the node`() throws {
+    @Test func `draws no conclusion about the node while the cluster is unreachable`() throws {
         let swarm = try TestSwarm()
         var back = NodeReturn(try swarm.node("node2").id, steadiness: .seconds(2))
         var silent = swarm.snapshot
@@ -70,7 +70,8 @@ struct NodeReturnTests {
         let looks = [(0, swarm.snapshot), (9, silent), (10, swarm.snapshot), (12, swarm.snapshot)]
         let answers = looks.map { back.read($1, at: swarm.now + .seconds($0)) }
         #expect(answers == [false, false, false, true])
-        // Nor does it say that the node has restarted: the network may be the one that failed.
+        // An unreachable cluster does not imply a restart either, because the network may have
+        // failed.
         var leader = NodeReturn(try swarm.node("node1").id)
         for (_, look) in looks { _ = leader.read(look, at: swarm.now) }
         #expect(!leader.hasRestarted)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Upkeep
 
-/// Notices reach each receiver once and in order, however long one is away.
+/// Tests that notices reach each receiver once and in order, however long a receiver is down.
 struct NoticeQueueTests {
     private func notice(_ second: Int64) throws -> HealthNotice {
         var memory = HealthMemory()
@@ -16,7 +16,8 @@ struct NoticeQueueTests {
 
     private func time(_ second: Int64) -> WallTime { WallTime(nanoseconds: second * 1_000_000_000) }
 
-    @Test func `each receiver gets all in order, and waits for no other one`() throws {
+    @Test func `each receiver gets all notices in order, independently of other receivers`() throws
+    {
         var queue = NoticeQueue()
         queue.add(try notice(0), to: ["webhook", "command"])
         queue.add(try notice(1), to: ["webhook", "command"])
@@ -35,7 +36,7 @@ struct NoticeQueueTests {
         #expect(queue.isEmpty)
     }
 
-    @Test func `tries become rarer, but not rarer than every five minutes`() throws {
+    @Test func `retries back off to at most five minutes`() throws {
         var queue = NoticeQueue()
         queue.add(try notice(0), to: ["webhook"])
         var waits: [Int] = []
@@ -49,7 +50,7 @@ struct NoticeQueueTests {
         #expect(waits == [5, 10, 20, 40, 80, 160, 300, 300, 300])
     }
 
-    @Test func `a receiver that is never there does not fill the disk`() throws {
+    @Test func `bounds the queue of a receiver that is never available`() throws {
         var queue = NoticeQueue()
         for second in 0..<130 { queue.add(try notice(Int64(second)), to: ["webhook"]) }
         #expect(queue.dropped == 30)

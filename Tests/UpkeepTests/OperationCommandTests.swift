@@ -2,7 +2,7 @@ import Foundation
 import ProgramKit
 import Testing
 
-/// Rollbacks, drains and maintenance through the real program and the served Engine API.
+/// Tests rollbacks, drains and maintenance through the real binary and the served Engine API.
 struct OperationCommandTests {
     private let swarm: ServedSwarm
 
@@ -58,7 +58,7 @@ struct OperationCommandTests {
         #expect(try await image() == "plain:1.0")
     }
 
-    @Test func `a dry run announces the downtime of a service with a bind mount`() async throws {
+    @Test func `a dry run reports the downtime of a service with a bind mount`() async throws {
         try await deploy("plain:1.0", #"volumes: ["/tmp:/data"], deploy: {replicas: 3}"#)
         let result = try await swarm.skep("drain", "node2", "--safe", "--dry-run")
         #expect(result.code == 0)

@@ -9,7 +9,7 @@ import Testing
 @testable import skep
 
 struct ReadOnlyTests {
-    /// Arguments with which each subcommand would change the test's cluster.
+    /// Arguments with which each subcommand would modify the test cluster.
     private static let writers: [String: [[String]]] = [
         "deploy": [["-c", "FILE", "other"], ["-c", "FILE", "other", "--pull-first"]],
         "scale": [["shop_web=5"]],
@@ -27,7 +27,7 @@ struct ReadOnlyTests {
         "exec": [["--", "shop_web", "true"]],
     ]
 
-    /// Subcommands that must keep working.
+    /// Subcommands that must keep working in read-only mode.
     private static let readers: [String: [String]] = [
         "status": [], "why": ["shop_web"], "what-if": ["node2 fails"], "reach": [], "top": [],
         "plan": ["-c", "FILE", "shop"], "wait": ["shop"], "rollout status": ["shop"],
@@ -55,7 +55,7 @@ struct ReadOnlyTests {
         #expect(Set(Self.paths(below: Skep.self)).symmetricDifference(classified) == [])
     }
 
-    /// Gives every writer something to change, and returns the path of a stack file.
+    /// Gives every writing subcommand something to change, and returns the path of a stack file.
     private func prepare(_ swarm: ServedSwarm) async throws -> String {
         func stack(_ replicas: Int, _ version: Int, _ update: String) throws -> String {
             let web = """
@@ -109,14 +109,14 @@ struct ReadOnlyTests {
     @Test(
         arguments: [["drain", "node2", "--safe"], ["maintenance", "node2", "--", "true"]]
     )
-    func `a safe drain fails at once in read-only mode`(words: [String]) async throws {
+    func `a safe drain fails immediately in read-only mode`(words: [String]) async throws {
         let swarm = try await ServedSwarm(nodes: 2, managers: 1)
         try swarm.configure("read-only: true")
         let result = try await swarm.skep(words)
         #expect(result.code == 1 && result.errors.contains("is read-only"))
     }
 
-    @Test func `the flag, the default and a broken setting all reject writes`() async throws {
+    @Test func `the flag, the setting and an invalid setting all reject writes`() async throws {
         let swarm = try await ServedSwarm(nodes: 2, managers: 1)
         #expect(try await swarm.skep("drain", "node2", "--read-only").errors.contains("read-only"))
         for text in ["read-only: true", "read-only: ture", "read-only: true\nkeys: ["] {

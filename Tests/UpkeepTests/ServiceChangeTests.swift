@@ -6,7 +6,7 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// Changes of services by commands, which have no box that warns first.
+/// Tests service changes made by commands, which show no warning dialog first.
 struct ServiceChangeTests {
     private func rollback(in swarm: TestSwarm) throws -> ServiceChange {
         let snapshot = swarm.snapshot
@@ -14,7 +14,7 @@ struct ServiceChangeTests {
         return ServiceChange(.rollback, of: web.id, in: snapshot)
     }
 
-    @Test func `a rollback after a safe drain restores the release before it`()
+    @Test func `a rollback after a safe drain restores the previous release`()
         throws
     {
         var swarm = try TestSwarm()

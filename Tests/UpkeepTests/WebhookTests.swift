@@ -2,9 +2,9 @@ import EngineClient
 import NIOHTTP1
 import Testing
 
-/// Notices on their way to a web server of the test's own.
+/// Tests sending notices to a web server that the test runs.
 struct WebhookTests {
-    @Test func `a webhook is told by POST, with its path and query`() async throws {
+    @Test func `posts to the webhook with its path and query`() async throws {
         let server = try await HookServer(answers: [.noContent])
         let webhook = try Webhook("http://127.0.0.1:\(server.port)/hooks/a?key=b#c")
         try await webhook.post(Array(#"{"a":1}"#.utf8), type: "application/json")
@@ -16,7 +16,7 @@ struct WebhookTests {
         try await server.close()
     }
 
-    @Test func `failures are told without the secret path`() async throws {
+    @Test func `errors omit the secret path`() async throws {
         let server = try await HookServer(answers: [.internalServerError])
         let place = "127.0.0.1:\(server.port)"
         let webhook = try Webhook("http://\(place)/secret")
@@ -28,7 +28,7 @@ struct WebhookTests {
         let silence = await #expect(throws: Webhook.Failure.self) {
             try await webhook.post([], type: "text/plain")
         }
-        // The system may still take the connection, and reset it then.
+        // The system may still accept the connection and then reset it.
         let words = silence?.description ?? ""
         #expect(words.hasPrefix("\(place) cannot be told: connection re"), "\(words)")
     }
@@ -38,7 +38,7 @@ struct WebhookTests {
         "http://u:p@example.org/",
         "http://example.org:99999/", "http://example.org/a b", "http://example.org/a\r\nX: y",
     ])
-    func `what is no address of a webhook is refused`(_ address: String) {
+    func `rejects invalid webhook URLs`(_ address: String) {
         #expect(throws: Webhook.Failure.self) { try Webhook(address) }
     }
 }

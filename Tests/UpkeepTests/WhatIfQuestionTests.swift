@@ -6,7 +6,7 @@ import Forecasting
 import SwarmModel
 import Testing
 
-/// Sentences that `skep what-if` understands.
+/// Tests the questions that `skep what-if` accepts.
 struct WhatIfQuestionTests {
     private func commands(_ line: String, _ swarm: TestSwarm) throws -> [ClusterCommand] {
         let question = try WhatIfQuestion(line, in: swarm.snapshot, at: swarm.now)
@@ -19,13 +19,13 @@ struct WhatIfQuestionTests {
         ("node2 and node3 fail", ["node2", "node3"]),
         ("node2, node3 and node4 die", ["node2", "node3", "node4"]),
     ])
-    func `machines that fail`(_ line: String, _ names: [String]) throws {
+    func `parses questions about failing nodes`(_ line: String, _ names: [String]) throws {
         let swarm = try TestSwarm()
         let nodes = try names.map { try swarm.node($0).id }
         #expect(try commands(line, swarm) == nodes.map { .fault(.powerOff($0)) })
     }
 
-    @Test func `what the console's command takes`() throws {
+    @Test func `accepts the same commands as the console`() throws {
         var swarm = try TestSwarm()
         try swarm.create("web", replicas: 2)
         #expect(try commands("scale web 5", swarm).count == 1)
@@ -40,7 +40,7 @@ struct WhatIfQuestionTests {
         }
     }
 
-    @Test func `a page for a shell names no keys of the console`() throws {
+    @Test func `command-line output does not mention console keys`() throws {
         var swarm = try TestSwarm()
         try swarm.create("big") { $0.task.resources.reservations.memoryBytes = 1 << 50 }
         let question = try WhyQuestion("big", in: swarm.snapshot, at: swarm.now)
@@ -64,7 +64,7 @@ struct WhatIfQuestionTests {
         ("deploy shop.yml shop", "a deployment is looked ahead of by its plan: skep plan"),
         ("services", "whatif looks ahead of changes only, such as whatif drain NODE"),
     ])
-    func `what is no question is refused in words`(_ line: String, _ words: String) throws {
+    func `rejects an invalid question with an explanation`(_ line: String, _ words: String) throws {
         let swarm = try TestSwarm()
         #expect(throws: CommandRefusal.self) {
             _ = try WhatIfQuestion(line, in: swarm.snapshot, at: swarm.now)

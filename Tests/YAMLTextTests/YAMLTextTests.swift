@@ -3,7 +3,7 @@ import Testing
 @testable import YAMLText
 
 @Suite struct YAMLTextTests {
-    @Test func `a document is as it is written`() throws {
+    @Test func `parses a document exactly as written`() throws {
         let text = "# first\n&x a: [1, '2', *x]\na: |\n  b\n---\nsecond: 1\n"
         let root = try #require(try YAMLElement.document(in: text, depth: 10))
         let members = try #require(root.members)
@@ -21,7 +21,7 @@ import Testing
         #expect(try YAMLElement.document(in: "# nothing", depth: 10) == nil)
     }
 
-    @Test func `aliases of settings are what they stand for`() throws {
+    @Test func `resolves aliases in settings`() throws {
         let root = try #require(try YAMLElement.settings(in: "a: &x [1]\nb: *x\nc: ~"))
         let members = try #require(root.members)
         #expect(members[1].value.items?.map(\.text) == ["1"])
@@ -36,7 +36,7 @@ import Testing
         ("a: 1\nb: \u{1}", "2:1: control characters are not allowed"),
         (String(repeating: "[", count: 100_000), "1:101: nested deeper than 100 levels"),
     ])
-    func `what is wrong has its place`(text: String, words: String) {
+    func `errors include their line and column`(text: String, words: String) {
         #expect {
             _ = try YAMLElement.settings(in: text)
         } throws: {

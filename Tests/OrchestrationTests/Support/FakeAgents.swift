@@ -2,20 +2,20 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// What the containers of an image do.
+/// The behavior of an image's containers.
 enum Behaviour: Sendable {
     case good
-    /// Cannot be made: the task is rejected while it prepares.
+    /// The container cannot be created, so the task is rejected while preparing.
     case rejected(String)
-    /// Ends with that state so long after it ran.
+    /// Ends with the given state after running for the given time.
     case ends(TaskState, after: Duration)
-    /// Stays in STARTING and ends so long after that.
+    /// Stays in STARTING and ends after the given time.
     case neverHealthy(TaskState, after: Duration)
     /// Never leaves PREPARING.
     case stuck
 }
 
-/// Allocator, scheduler and agents in one: moves tasks on as the real ones do, in virtual time.
+/// A combined allocator, scheduler and agent that advances tasks in virtual time.
 struct FakeAgents: Sendable {
     enum Deed: Sendable {
         case prepare, ready, start, run, stop
@@ -27,11 +27,13 @@ struct FakeAgents: Sendable {
     var starting = Duration.milliseconds(300)
     var stopping = Duration.milliseconds(1_300)
     var behaviours: [String: Behaviour] = [:]
-    /// Whether they do nothing, so that a test moves tasks by hand.
+    /// Whether the agents are disabled, so that a test can advance tasks manually.
     var areIdle = false
-    /// Whether nodes are used in turn instead of by load; for large clusters.
+    /// Whether to assign nodes round-robin instead of by load.
+    ///
+    /// Large clusters use this.
     var placesInTurn = false
-    /// Nodes whose agent does not answer.
+    /// Nodes whose agent does not respond.
     private(set) var dead: Set<NodeID> = []
 
     private var agenda = DeadlineQueue<(id: TaskID, action: Deed)>()
@@ -75,7 +77,7 @@ struct FakeAgents: Sendable {
         touched += ids
     }
 
-    // MARK: - The tasks' way
+    // MARK: - Task lifecycle
 
     private mutating func look(at id: TaskID, _ store: inout Store) {
         guard let task = store.task(id), task.isLive else { return }

@@ -3,7 +3,7 @@ import Orchestration
 import SwarmModel
 import SwarmStore
 
-/// A store, an orchestrator and ``FakeAgents``, in virtual time.
+/// A store, an orchestrator and ``FakeAgents`` that run in virtual time.
 struct TestSwarm: Sendable {
     struct TaskEvent: Sendable {
         let moment: Moment
@@ -16,12 +16,12 @@ struct TestSwarm: Sendable {
     var agents = FakeAgents()
     var random: SeededGenerator
     private(set) var now = Moment.zero
-    /// What happened to tasks, in order; only while ``isRecording``.
+    /// Task changes in order, recorded only while ``isRecording`` is set.
     private(set) var taskEvents: [TaskEvent] = []
-    /// Every state that a service's update passed through, in order.
+    /// Every update status that a service passed through, in order.
     private(set) var updates: [(moment: Moment, status: UpdateStatus?)] = []
     var isRecording = true
-    /// Called after every round, so that no state in between escapes.
+    /// Called after every round, so that tests can check intermediate states.
     var check: (@Sendable (TestSwarm) -> Void)?
 
     init(nodes: Int = 5, seed: UInt64 = 1) {
@@ -46,7 +46,7 @@ struct TestSwarm: Sendable {
         } while !store.changes.isEmpty
     }
 
-    /// Lets time pass.
+    /// Advances virtual time.
     mutating func advance(by duration: Duration) { advance(to: now + duration) }
 
     mutating func advance(to end: Moment) {
@@ -61,7 +61,7 @@ struct TestSwarm: Sendable {
         store.now = end
     }
 
-    /// Lets time pass until nothing waits any more, or until the limit.
+    /// Advances virtual time until no deadline is pending or the limit is reached.
     mutating func advanceToRest(limit: Duration = .seconds(100_000)) {
         let end = now + limit
         while let next = [orchestrator.nextDeadline, agents.nextDeadline].compactMap({ $0 }).min(),
@@ -88,7 +88,7 @@ struct TestSwarm: Sendable {
     }
 }
 
-// MARK: - What clients do
+// MARK: - Client requests
 
 extension TestSwarm {
     @discardableResult
@@ -121,7 +121,7 @@ extension TestSwarm {
         change(name) { $0.spec.availability = availability }
     }
 
-    /// The node stops answering and is marked down, at the same moment.
+    /// Stops the node's agent and marks the node as down in one step.
     mutating func lose(_ name: String) {
         agents.kill(node(name).id)
         change(name) { $0.status = NodeStatus(state: .down, message: "heartbeat failure") }
@@ -198,7 +198,7 @@ extension TestSwarm {
         settle()
     }
 
-    /// Reports a state of a task by hand.
+    /// Reports a task state manually.
     mutating func report(
         _ state: TaskState,
         of task: SwarmTask,
@@ -212,7 +212,7 @@ extension TestSwarm {
         if settling { settle() }
     }
 
-    /// Adds a task that someone made before.
+    /// Adds a preexisting task directly to the store.
     @discardableResult
     mutating func addTask(
         of service: Service,
@@ -236,7 +236,7 @@ extension TestSwarm {
         return task
     }
 
-    /// A new leader takes over.
+    /// Simulates a leader change.
     mutating func changeLeader() {
         _ = store.takeChanges()
         orchestrator.loseLeadership()
@@ -250,7 +250,7 @@ extension TestSwarm {
     }
 }
 
-// MARK: - What there is to see
+// MARK: - Queries
 
 extension TestSwarm {
     func service(_ id: ServiceID) -> Service {
@@ -265,14 +265,14 @@ extension TestSwarm {
         store.tasks(of: id, in: .slot(slot))
     }
 
-    /// The tasks that are wanted to run, or to be ready to.
+    /// Returns the tasks whose desired state is ready or running.
     func wanted(_ id: ServiceID) -> [SwarmTask] { tasks(id).filter { $0.desiredState <= .running } }
 
     func running(_ id: ServiceID) -> [SwarmTask] {
         tasks(id).filter { $0.state == .running && $0.desiredState == .running }
     }
 
-    /// When tasks entered a state, in order.
+    /// Returns the times at which tasks entered a state, in order.
     func moments(of state: TaskState, image: String? = nil) -> [Moment] {
         taskEvents.filter { event in
             guard let after = event.after, after.state == state else { return false }
@@ -280,7 +280,7 @@ extension TestSwarm {
         }.map(\.moment)
     }
 
-    /// When tasks were first wanted in a state, in order.
+    /// Returns the times at which tasks received a desired state, in order.
     func moments(ofDesired state: TaskState, image: String? = nil) -> [Moment] {
         taskEvents.filter { event in
             guard let after = event.after, after.desiredState == state else { return false }
@@ -289,14 +289,14 @@ extension TestSwarm {
     }
 }
 
-/// Seconds on the test's time line.
+/// Returns the moment at the given number of seconds of test time.
 func seconds(_ value: Double) -> Moment { Moment(nanoseconds: Int64((value * 1e9).rounded())) }
 
 extension Moment {
     var seconds: Double { Double(nanoseconds) / 1e9 }
 }
 
-/// A replicated service in few words.
+/// Returns the spec of a replicated service, with defaults for brevity.
 func spec(
     _ name: String = "web",
     image: String = "v1",

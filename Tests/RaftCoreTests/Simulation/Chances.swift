@@ -1,6 +1,8 @@
 import Basics
 
-/// What happens in one run and how often, drawn from the seed: each run is harsh in its own way.
+/// The event frequencies of one run.
+///
+/// They are drawn from the seed, so that each run stresses the protocol differently.
 struct Chances {
     enum Event: Int, CaseIterable {
         case tickAll, tickOne, deliver, write, propose, crash, restart, reboot, quarrel, split, heal
@@ -9,11 +11,11 @@ struct Chances {
 
     private let weights: [Int]
     private let total: Int
-    /// Messages in a thousand.
+    /// The rate per 1,000 messages.
     let lost: Int
     let repeated: Int
     let isReordering: Bool
-    /// The most messages that arrive between two other events.
+    /// The maximum number of messages delivered between two other events.
     let burst: Int
     /// Whether Readies wait in a queue before they are written.
     let hasSlowDisks: Bool
@@ -62,6 +64,6 @@ struct Chances {
 extension SeededGenerator {
     mutating func below(_ limit: Int) -> Int { Int(next() % UInt64(limit)) }
     mutating func pick<Element>(_ choices: [Element]) -> Element { choices[below(choices.count)] }
-    /// Whether something happens that does so that many times in a thousand.
+    /// Returns true with a probability of `times` in 1,000.
     mutating func happens(_ times: Int) -> Bool { times > 0 && below(1_000) < times }
 }

@@ -1,19 +1,21 @@
 import Basics
 import RaftCore
 
-/// A machine of the simulation: a peer, its disk, and the work that waits for the disk.
+/// A simulated machine with a peer, its disk and its pending writes.
 struct SimulatedMachine {
     let id: RaftID
     var peer: SimulatedPeer
     var disk = SimulatedPeer.Disk()
     private(set) var state = SimulatedState()
-    /// The voters as of the state, and those before the last change.
+    /// The voters of the applied state, and the voters before the last change.
     private(set) var voters: [RaftID] = []
     private(set) var votersBefore: [RaftID] = []
     var isUp = true
-    /// Readies that are not written yet; a crash loses them.
+    /// Readies that are not yet written.
+    ///
+    /// A crash loses them.
     var queue: [SimulatedPeer.Ready] = []
-    /// The end of the peer's log when it was last looked at as a leader, and the term of that.
+    /// The end of the peer's log and its term when it was last inspected as a leader.
     private var ledLast: RaftPosition?
     private var ledTerm: UInt64 = 0
     private var solitude = Solitude()
@@ -28,7 +30,7 @@ struct SimulatedMachine {
         )
     }
 
-    /// Whether an entry, or a snapshot that covers it, is on the disk.
+    /// Returns whether an entry, or a snapshot that covers it, is on disk.
     func hasWritten(_ position: RaftPosition) -> Bool { disk.covers(position) }
 
     mutating func crash() {
@@ -79,7 +81,7 @@ struct SimulatedMachine {
         peer.step(message)
     }
 
-    /// Looks at the peer after it did something.
+    /// Checks the peer's invariants after a step.
     mutating func inspect(_ witness: inout Witness) throws(Violation) {
         guard peer.isLeader else {
             ledLast = nil
@@ -100,16 +102,16 @@ struct SimulatedMachine {
         ledTerm = peer.term
     }
 
-    /// Takes the peer's Ready into the queue.
+    /// Queues the peer's Ready.
     mutating func collect(_ witness: inout Witness) throws(Violation) {
         try inspect(&witness)
         if peer.hasReady { queue.append(peer.takeReady()) }
     }
 
-    /// Writes the oldest Ready, and shows the log's new entries to the witness.
+    /// Writes the oldest Ready and reports the new log entries to the witness.
     ///
-    /// What never reached the disk was never in the log: a sole voter that crashes before the first
-    /// write of its term may begin the same term again.
+    /// Entries that never reached the disk do not count as part of the log. A sole voter that
+    /// crashes before the first write of its term may start the same term again.
     mutating func write(_ witness: inout Witness) throws(Violation) -> SimulatedPeer.Ready {
         let ready = queue.removeFirst()
         disk.write(ready)
@@ -127,7 +129,7 @@ extension SimulatedPeer.Disk {
     }
 }
 
-/// How long a leader has heard of no quorum, counted in its own ticks.
+/// Tracks for how many of its own ticks a leader has had no contact with a quorum.
 private struct Solitude {
     private var ticks = 0
     private var since = 0
@@ -141,7 +143,7 @@ private struct Solitude {
         lastWords.append((message.from, ticks))
     }
 
-    /// A leader gives up within two election timeouts after it heard of a quorum last.
+    /// Checks that a leader steps down within two election timeouts of losing its quorum.
     mutating func tick(_ peer: SimulatedPeer) throws(Violation) {
         guard peer.isLeader, peer.configuration.checksQuorum else { return }
         ticks += 1

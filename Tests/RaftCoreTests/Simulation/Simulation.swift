@@ -1,7 +1,7 @@
 import Basics
 import RaftCore
 
-/// Peers, disks and a network at the mercy of one seed, watched at every step.
+/// Peers, disks and a network that are driven by one seed and checked at every step.
 struct Simulation {
     let seed: UInt64
     private var random: SeededGenerator
@@ -9,7 +9,7 @@ struct Simulation {
     private let configuration: RaftConfiguration
     private(set) var machines: [SimulatedMachine] = []
     private var network: [SimulatedPeer.Message] = []
-    /// The part of the network each machine is in.
+    /// The network partition of each machine.
     private var parts: [Int] = []
     private(set) var witness = Witness()
     private var lastPayload = 0
@@ -49,7 +49,7 @@ struct Simulation {
 
     // MARK: Running
 
-    /// Runs through good and bad times, then heals everything and waits for agreement.
+    /// Runs random steps with faults, then heals all faults and waits for convergence.
     mutating func run(steps: Int) throws(Violation) {
         for _ in 0..<steps { try step() }
         try recover()
@@ -103,7 +103,7 @@ struct Simulation {
         }
     }
 
-    /// Lets a peer do something, if it is up, and looks at what came of it.
+    /// Runs an action on a peer, if it is up, and checks the result.
     private mutating func on(_ place: Int, _ body: (inout SimulatedPeer) -> Void)
         throws(Violation)
     {
@@ -177,11 +177,12 @@ struct Simulation {
         try settle(to)
     }
 
-    /// Elects a peer, lets it tell one other a little, and stops it: what makes logs part.
+    /// Makes logs diverge: elects a peer, lets it replicate briefly to one follower, and crashes
+    /// it.
     private mutating func quarrel(_ place: Int) throws(Violation) {
         restart(place)
         if random.below(2) == 0 {
-            // The others no longer hold on to the leader that they heard last.
+            // Expire the other peers' leases on their last leader.
             for place in machines.indices {
                 for _ in 0..<configuration.electionTicks { try tick(place) }
             }
@@ -200,7 +201,7 @@ struct Simulation {
         if random.below(2) == 0 { restart(place) }
     }
 
-    /// Delivers once what is on its way and chosen, and as long as votes follow on votes.
+    /// Delivers the chosen messages once, and repeats while they are vote messages.
     private mutating func deliverOnly(_ isChosen: (SimulatedPeer.Message) -> Bool)
         throws(Violation)
     {
@@ -218,7 +219,7 @@ struct Simulation {
         while machines[place].isUp, !machines[place].queue.isEmpty { try writeOne(place) }
     }
 
-    /// Does the work of a machine's oldest Ready, in the order that is asked for.
+    /// Processes a machine's oldest Ready in the required order.
     private mutating func writeOne(_ place: Int) throws(Violation) {
         guard machines[place].isUp, !machines[place].queue.isEmpty else { return }
         let ready = try machines[place].write(&witness)
@@ -239,12 +240,12 @@ struct Simulation {
         for read in ready.reads { try witness.answered(read) }
     }
 
-    /// What is applied the first time is on the disks of a quorum.
+    /// Checks that a quorum has persisted an entry when it is first applied.
     ///
-    /// The quorum is one of the voters as of the entry, or of those before the last change: what
-    /// follows on a change may be committed together with it.
+    /// The quorum can be of the voters at that entry or of the voters before the last change,
+    /// because entries that follow a change may be committed together with it.
     private func checkQuorumHas(_ entry: SimulatedPeer.Entry, _ place: Int) throws(Violation) {
-        // All first peers begin with the same entries of term 1.
+        // All initial peers start with the same entries of term 1.
         guard entry.term > 1 else { return }
         let writers = machines.filter { $0.hasWritten(entry.position) }.map(\.id)
         let electorates = [machines[place].voters, machines[place].votersBefore]
@@ -258,9 +259,9 @@ struct Simulation {
         }
     }
 
-    // MARK: Afterwards
+    // MARK: Recovery
 
-    /// All is well again: whatever was decided is still there, and more can be decided.
+    /// Heals all faults, then checks that committed entries survive and new entries can commit.
     private mutating func recover() throws(Violation) {
         let decidedBefore = witness.decided
         for place in machines.indices {
@@ -271,7 +272,8 @@ struct Simulation {
         for _ in 0..<40 * configuration.electionTicks {
             for place in machines.indices { try tick(place) }
             try deliverAll()
-            // Without a check of the quorum, one who was removed unheard may lead on for ever.
+            // Without the quorum check, a leader that never learned of its removal may lead
+            // forever.
             let leader = machines.indices.filter { machines[$0].peer.isEstablished }
                 .max { machines[$0].peer.term < machines[$1].peer.term }
             guard let leader else { continue }
@@ -301,7 +303,7 @@ struct Simulation {
         if budget <= 0 { throw Violation("Liveness: messages without end") }
     }
 
-    /// Whether all voters have applied everything up to a position.
+    /// Returns whether all voters have applied the log up to a position.
     private func hasEverywhere(_ position: RaftPosition, as leader: Int) -> Bool {
         machines[leader].peer.membership.voters.allSatisfy { voter in
             machines[Int(voter.rawValue) - 1].state.index >= position.index

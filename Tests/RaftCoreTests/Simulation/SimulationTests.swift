@@ -1,12 +1,12 @@
 import RaftCore
 import Testing
 
-/// The paper's five properties and a few more, under everything that can go wrong.
+/// Checks the Raft paper's five safety properties, and a few more, under all kinds of faults.
 @Suite struct SimulationTests {
     private static let steps = 400
     private static let seedsOfBatch: UInt64 = 50
 
-    /// What goes wrong with a seed; `nil` if nothing does.
+    /// Returns the violation that a seed produces, or `nil` if there is none.
     private static func violation(seed: UInt64, flaws: RaftFlaw = []) -> Violation? {
         do throws(Violation) {
             var simulation = try Simulation(seed: seed, flaws: flaws)
@@ -39,7 +39,7 @@ import Testing
         (.appendsWithoutCheck, "appends whatever stands before"),
         (.keepsLeadingAlone, "leads on without a quorum"),
     ])
-    func `the simulation finds a planted flaw`(flaw: RaftFlaw, name: String) {
+    func `the simulation detects an injected flaw`(flaw: RaftFlaw, name: String) {
         let limit: UInt64 = 2_000
         for seed in 0..<limit {
             guard let violation = Self.violation(seed: seed, flaws: flaw) else { continue }

@@ -1,18 +1,18 @@
 import RaftCore
 
-/// Something that raft rules out.
+/// A violation of a Raft invariant.
 struct Violation: Error, CustomStringConvertible {
     var description: String
     init(_ description: String) { self.description = description }
 }
 
-/// Sees all peers at once and remembers what none of them may contradict later.
+/// Observes all peers and records the facts that no peer may contradict later.
 struct Witness {
-    /// An entry that was applied somewhere.
+    /// An entry that at least one peer applied.
     private struct Decision {
         var term: UInt64
         var payload: Int
-        /// The state after it.
+        /// The digest of the state after the entry.
         var digest: UInt64
         /// The term of the peer that applied it first.
         var decidedIn: UInt64
@@ -20,15 +20,15 @@ struct Witness {
 
     private var decisions: [Decision] = []
     private var leaders: [UInt64: RaftID] = [:]
-    /// Of each index, the entries that were ever seen there.
+    /// The entries ever seen at each index.
     private var entries: [[(term: UInt64, before: UInt64, payload: Int)]] = []
-    /// What was decided when a read was asked.
+    /// The number of applied entries at the time each read was requested.
     private var reads: [UInt64: UInt64] = [:]
 
-    /// How many entries were applied anywhere.
+    /// The number of entries that any peer has applied.
     var decided: UInt64 { UInt64(decisions.count) }
 
-    /// Election Safety, and Leader Completeness.
+    /// Checks Election Safety and Leader Completeness.
     mutating func elected(_ peer: SimulatedPeer) throws(Violation) {
         if let other = leaders[peer.term], other != peer.id {
             throw Violation("Election safety: \(other) and \(peer.id) lead in term \(peer.term)")
@@ -44,9 +44,9 @@ struct Witness {
         }
     }
 
-    /// Log Matching: an index and a term mean the same entry, after the same one, in all logs.
+    /// Checks Log Matching: in all logs, an index and term identify the same entry and predecessor.
     ///
-    /// By induction the logs are the same up to there.
+    /// By induction, the logs are identical up to that index.
     mutating func saw(_ entry: SimulatedPeer.Entry, after before: UInt64) throws(Violation) {
         while entries.count <= entry.index { entries.append([]) }
         let payload = entry.fingerprint
@@ -59,9 +59,10 @@ struct Witness {
         }
     }
 
-    /// State Machine Safety: all apply the same entry at an index.
+    /// Checks State Machine Safety: all peers apply the same entry at an index.
     ///
-    /// - Returns: the state after it, and whether it was the first to be applied at that index.
+    /// - Returns: The state after the entry, and whether this peer was the first to apply that
+    ///   index.
     mutating func applied(
         _ entry: SimulatedPeer.Entry,
         on state: SimulatedState,
@@ -90,7 +91,7 @@ struct Witness {
         return (after, false)
     }
 
-    /// A state is the one that all decisions up to its index make.
+    /// Checks that a state matches the result of all applied entries up to its index.
     func check(_ state: SimulatedState, of peer: RaftID) throws(Violation) {
         guard state.index > 0, state.index <= decided else { return }
         if decisions[Int(state.index) - 1].digest != state.digest {
@@ -100,7 +101,7 @@ struct Witness {
 
     mutating func asked(_ token: UInt64) { reads[token] = decided }
 
-    /// Linearizable reads: nothing is missing that was applied anywhere before the question.
+    /// Checks that a read is linearizable: it sees every entry applied before it was requested.
     func answered(_ read: RaftRead) throws(Violation) {
         guard let index = read.index, let known = reads[read.token] else { return }
         if index < known {
@@ -109,7 +110,7 @@ struct Witness {
     }
 }
 
-/// What entries build: a digest of all of them.
+/// The state machine, which is a digest of all applied entries.
 struct SimulatedState: Hashable, Sendable {
     var index: UInt64 = 0
     var digest: UInt64 = 0
@@ -123,7 +124,9 @@ struct SimulatedState: Hashable, Sendable {
 typealias SimulatedPeer = RaftPeer<Int, SimulatedState>
 
 extension SimulatedPeer.Entry {
-    /// What the entry carries, as a number: payloads are positive.
+    /// The entry's content as a number.
+    ///
+    /// Payloads are positive.
     var fingerprint: Int {
         switch content {
         case .empty: 0

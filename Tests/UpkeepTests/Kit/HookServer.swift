@@ -3,7 +3,7 @@ import NIOHTTP1
 import NIOPosix
 import Synchronization
 
-/// A web server on the loopback that notes what it is told.
+/// A loopback HTTP server that records the requests it receives.
 struct HookServer: Sendable {
     struct Call: Equatable {
         let uri: String
@@ -18,8 +18,8 @@ struct HookServer: Sendable {
     private let log = Log()
     private let channel: any Channel
 
-    /// - Parameter answers: one for each call; the last one for all after it.
-    /// - Throws: that there is no port to be had.
+    /// - Parameter answers: The response status for each request. The last status repeats.
+    /// - Throws: An error if no port is available.
     init(answers: [HTTPResponseStatus]) async throws {
         let log = log
         channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)

@@ -1,23 +1,23 @@
 import Foundation
 import ProgramKit
 
-/// A simulated cluster that the program serves, and the program's commands at it.
+/// A simulated cluster served by the skep binary, with helpers that run commands against it.
 final class ServedSwarm: Sendable {
     private let folder: ScratchFolder
     private let server: ChildProcess
     private let environment: [String: String]
 
-    /// The one that was built together with these tests.
+    /// The skep binary that was built with these tests.
     private static let binary = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
         .deletingLastPathComponent().appending(path: "skep").path
 
-    /// Serves a new cluster of so many nodes; answers once it does.
+    /// Serves a new cluster with the given number of nodes, and returns once it is ready.
     init(nodes: Int, managers: Int, flags: [String] = []) async throws {
         folder = try ScratchFolder("upkeep")
         environment = [
             "HOME": folder.path, "PATH": "/usr/local/bin:/usr/bin:/bin",
             "XDG_STATE_HOME": folder.path + "/state",
-            // A misplaced --host must not send a test to this machine's own engine.
+            // A misplaced --host must not direct a test to the local Docker engine.
             "DOCKER_HOST": "unix://\(folder.path)/s",
         ]
         let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
@@ -39,7 +39,7 @@ final class ServedSwarm: Sendable {
 
     deinit { server.end() }
 
-    /// Starts a command that goes on until it is told to end.
+    /// Starts a command that runs until it is terminated.
     func start(_ words: [String]) throws -> ChildProcess {
         let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
         defer { close(nothing) }
@@ -61,17 +61,17 @@ final class ServedSwarm: Sendable {
         _ = try write(text, to: ".config/skep/config.yml")
     }
 
-    /// Writes a file beside the cluster; answers where it is.
+    /// Writes a file next to the cluster and returns its path.
     func write(_ text: String, to name: String) throws -> String {
         let path = "\(folder.path)/\(name)"
         try text.write(toFile: path, atomically: true, encoding: .utf8)
         return path
     }
 
-    /// Runs a command of the program at the cluster.
+    /// Runs a skep command against the cluster.
     func skep(_ words: String...) async throws -> Command.Answer { try await skep(words) }
 
-    /// The same, started by another program with its arguments.
+    /// Runs a skep command against the cluster, optionally through a wrapper command.
     func skep(_ words: [String], by starter: [String] = []) async throws -> Command.Answer {
         let end = words.firstIndex(of: "--") ?? words.endIndex
         let target = ["--host", "unix://\(folder.path)/s"]

@@ -8,15 +8,15 @@ import SwarmStore
 import SwarmWorld
 import Testing
 
-/// A simulated swarm whose time passes when a test says so.
+/// A simulated swarm whose time advances only under the test's control.
 struct TestSwarm {
     private(set) var world: World
     private var requests: RequestID = 0
 
-    /// The wall time of the cluster's beginning.
+    /// The real time at which the cluster starts.
     static let epoch = WallTime(nanoseconds: 1_750_000_000_000_000_000)
 
-    /// Machines node1 and so on, settled for a minute.
+    /// Creates nodes named node1, node2 and so on, and lets them settle for a minute.
     init(managers: Int = 1, workers: Int = 3) throws {
         world = World(seed: 5, catalog: .standard, name: "test", preloadsImages: true)
         for number in 1...(managers + workers) {
@@ -88,7 +88,7 @@ struct TestSwarm {
         try perform(.updateNode(node.id, version: node.meta.version, spec: spec))
     }
 
-    /// Cuts or restores the power of a machine.
+    /// Powers a node on or off.
     mutating func power(_ isOn: Bool, _ name: String) throws {
         let id = try node(name).id
         try perform(.fault(isOn ? .powerOn(id) : .powerOff(id)))
