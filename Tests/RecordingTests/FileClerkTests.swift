@@ -57,7 +57,7 @@ struct FileClerkTests {
     }
 
     @Test func `reports an unwritable file without blocking`() async throws {
-        // A link to `/dev/full` stands in for a full disk.
+        // A link to `/dev/full` simulates a full disk.
         let path = Self.path()
         try FileManager.default.createSymbolicLink(atPath: path, withDestinationPath: "/dev/full")
         defer { try? FileManager.default.removeItem(atPath: path) }

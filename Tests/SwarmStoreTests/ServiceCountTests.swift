@@ -29,9 +29,7 @@ import Testing
     }
 
     @Test
-    mutating func
-        `VAL-90 a global service's desired count is its tasks with desired state running`()
-    {
+    mutating func `VAL-90 a global service counts its tasks that should run as desired`() {
         let agent = fixture.service("agent", mode: .global)
         let nodes = (1...3).map { fixture.node("node\($0)").id }
         fixture.task(of: agent, slot: 0, node: nodes[0])
@@ -70,9 +68,7 @@ import Testing
     }
 
     @Test
-    mutating func
-        `VAL-90 an unknown service counts zero, and a removed service counts running tasks`()
-    {
+    mutating func `VAL-90 unknown services count zero, and removed ones count running tasks`() {
         let web = fixture.service("web", mode: .replicated(replicas: 2))
         fixture.task(of: web)
         fixture.store.remove(web.id)

@@ -87,8 +87,8 @@ import Testing
             // Catalog images are loaded through the session interface.
             "Machines": model.union(["ContainerShell", "ClusterSession"]),
             // NIO provides the sockets, and system calls manage the socket file. Synchronization
-            // counts connections, which several threads may accept. Ciphers signs the swarm's root
-            // certificate.
+            // counts connections, which several threads may accept. Ciphers is used to sign the
+            // swarm's root certificate.
             "EngineServer": ports.union([
                 "EngineAPI", "Machines", "ContainerShell", "NIOCore", "NIOPosix", "NIOHTTP1", "TLS",
                 "Synchronization", "Ciphers",
@@ -141,8 +141,8 @@ import Testing
                 // Published ports of simulated services are opened like those of real services.
                 "PortBalancing",
             ]),
-            // Opens its own connections and stores the class key. The board uses the learners' data
-            // format.
+            // Opens its own connections and stores the class key. ConsoleLoop's class board defines
+            // the learner type.
             "Classroom": model.union([
                 "ConsoleLoop", "EngineServer", "NIOCore", "NIOPosix", "Ciphers", "TLS",
                 "FoundationEssentials", "Glibc", "Musl", "Darwin", "Synchronization",
