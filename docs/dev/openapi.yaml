@@ -1,37 +1,37 @@
-# What skep serves of the Engine API. A test holds it against the routes.
+# The Engine API endpoints that skep serves. A test compares this file with the routes.
 openapi: 3.0.3
 info:
   title: Engine API of skep
   version: '1.55'
   description: >-
-    The Engine API over a simulated cluster. Every path may begin with a version, /v1.24 to /v1.55, and
-    fields are there from the version on that has them. A client that names none gets the newest form, with
-    what was taken away since 1.44 beside it.
-    500, 501 and 503 are refusals here, as they are with a real engine: the swarm's own checks, what
-    skep does not do, and machines that are no managers.
+    The Docker Engine API for a simulated cluster. Every path accepts a version prefix from /v1.24 to /v1.55,
+    and responses contain the fields of that version. A request without a version gets the newest format,
+    plus the fields that were removed after 1.44.
+    As with a real engine, 500, 501 and 503 are expected error responses. 500 means that the swarm rejected
+    the request, 501 that skep does not support it, and 503 that the machine is not a manager.
 paths:
   /_ping:
     get:
-      summary: Says that it is there.
+      summary: Check that the server is reachable.
       responses:
         '200': {$ref: '#/components/responses/Text'}
     head:
-      summary: Says that it is there, in its headers.
+      summary: Check that the server is reachable, and return only the headers.
       responses:
         '200': {$ref: '#/components/responses/Empty'}
   /version:
     get:
-      summary: What this is.
+      summary: Get the engine and API versions.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
   /info:
     get:
-      summary: The machine, and its part in the swarm.
+      summary: Get information about the machine and its swarm membership.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
   /events:
     get:
-      summary: What happens, as it happens.
+      summary: Stream events.
       parameters:
         - {$ref: '#/components/parameters/since'}
         - {$ref: '#/components/parameters/until'}
@@ -41,27 +41,27 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
   /auth:
     post:
-      summary: "Refused: no registry is asked."
+      summary: Always rejected, because skep does not contact registries.
       requestBody: {$ref: '#/components/requestBodies/any'}
       responses:
         '401': {$ref: '#/components/responses/Refused'}
   /system/df:
     get:
-      summary: What is stored.
+      summary: Get disk usage.
       parameters:
         - {$ref: '#/components/parameters/verbose'}
       responses:
         '200': {$ref: '#/components/responses/JSON'}
   /swarm:
     get:
-      summary: The swarm and its join tokens.
+      summary: Inspect the swarm, including its join tokens.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '500': {$ref: '#/components/responses/SwarmRefused'}
         '503': {$ref: '#/components/responses/NotManager'}
   /swarm/init:
     post:
-      summary: Begins a swarm.
+      summary: Initialize a swarm.
       requestBody: {$ref: '#/components/requestBodies/SwarmInit'}
       responses:
         '200': {$ref: '#/components/responses/JSON'}
@@ -71,7 +71,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /swarm/join:
     post:
-      summary: Joins the machine to a swarm.
+      summary: Join a swarm.
       requestBody: {$ref: '#/components/requestBodies/SwarmJoin'}
       responses:
         '200': {$ref: '#/components/responses/Empty'}
@@ -80,7 +80,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /swarm/leave:
     post:
-      summary: Takes the machine out of the swarm.
+      summary: Leave the swarm.
       parameters:
         - {$ref: '#/components/parameters/force'}
       responses:
@@ -89,7 +89,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /swarm/update:
     post:
-      summary: Changes the swarm.
+      summary: Update the swarm.
       parameters:
         - {$ref: '#/components/parameters/version'}
         - {$ref: '#/components/parameters/rotateWorkerToken'}
@@ -103,14 +103,14 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /swarm/unlockkey:
     get:
-      summary: The key that unlocks managers.
+      summary: Get the unlock key for managers.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '500': {$ref: '#/components/responses/SwarmRefused'}
         '503': {$ref: '#/components/responses/NotManager'}
   /swarm/unlock:
     post:
-      summary: Unlocks this manager.
+      summary: Unlock this manager.
       requestBody: {$ref: '#/components/requestBodies/any'}
       responses:
         '200': {$ref: '#/components/responses/Empty'}
@@ -120,7 +120,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /nodes:
     get:
-      summary: The nodes.
+      summary: List nodes.
       parameters:
         - {$ref: '#/components/parameters/filters'}
       responses:
@@ -131,7 +131,7 @@ paths:
   /nodes/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One node.
+      summary: Inspect a node.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -139,7 +139,7 @@ paths:
         '500': {$ref: '#/components/responses/SwarmRefused'}
         '503': {$ref: '#/components/responses/NotManager'}
     delete:
-      summary: Removes a node.
+      summary: Remove a node.
       parameters:
         - {$ref: '#/components/parameters/force'}
       responses:
@@ -151,7 +151,7 @@ paths:
   /nodes/{name}/update:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Changes a node.
+      summary: Update a node.
       parameters:
         - {$ref: '#/components/parameters/version'}
       requestBody: {$ref: '#/components/requestBodies/NodeSpec'}
@@ -163,7 +163,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /services:
     get:
-      summary: The services.
+      summary: List services.
       parameters:
         - {$ref: '#/components/parameters/filters'}
         - {$ref: '#/components/parameters/status'}
@@ -174,7 +174,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /services/create:
     post:
-      summary: Creates a service.
+      summary: Create a service.
       requestBody: {$ref: '#/components/requestBodies/ServiceSpec'}
       responses:
         '201': {$ref: '#/components/responses/JSON'}
@@ -188,7 +188,7 @@ paths:
   /services/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One service.
+      summary: Inspect a service.
       parameters:
         - {$ref: '#/components/parameters/insertDefaults'}
       responses:
@@ -198,7 +198,7 @@ paths:
         '500': {$ref: '#/components/responses/SwarmRefused'}
         '503': {$ref: '#/components/responses/NotManager'}
     delete:
-      summary: Removes a service.
+      summary: Remove a service.
       responses:
         '200': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -208,7 +208,7 @@ paths:
   /services/{name}/update:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Changes a service.
+      summary: Update a service.
       parameters:
         - {$ref: '#/components/parameters/version'}
         - {$ref: '#/components/parameters/rollback'}
@@ -225,7 +225,7 @@ paths:
   /services/{name}/logs:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: Lines of its tasks.
+      summary: Get the logs of a service's tasks.
       parameters:
         - {$ref: '#/components/parameters/stdout'}
         - {$ref: '#/components/parameters/stderr'}
@@ -243,7 +243,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /tasks:
     get:
-      summary: The tasks.
+      summary: List tasks.
       parameters:
         - {$ref: '#/components/parameters/filters'}
       responses:
@@ -254,7 +254,7 @@ paths:
   /tasks/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One task.
+      summary: Inspect a task.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -264,7 +264,7 @@ paths:
   /tasks/{name}/logs:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: Lines of a task.
+      summary: Get a task's logs.
       parameters:
         - {$ref: '#/components/parameters/stdout'}
         - {$ref: '#/components/parameters/stderr'}
@@ -282,7 +282,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /secrets:
     get:
-      summary: The secrets.
+      summary: List secrets.
       parameters:
         - {$ref: '#/components/parameters/filters'}
       responses:
@@ -292,7 +292,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /secrets/create:
     post:
-      summary: Creates a secret.
+      summary: Create a secret.
       requestBody: {$ref: '#/components/requestBodies/DataSpec'}
       responses:
         '201': {$ref: '#/components/responses/JSON'}
@@ -303,7 +303,7 @@ paths:
   /secrets/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One secret.
+      summary: Inspect a secret.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -311,7 +311,7 @@ paths:
         '500': {$ref: '#/components/responses/SwarmRefused'}
         '503': {$ref: '#/components/responses/NotManager'}
     delete:
-      summary: Removes a secret.
+      summary: Remove a secret.
       responses:
         '204': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -321,7 +321,7 @@ paths:
   /secrets/{name}/update:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Changes the labels of a secret.
+      summary: Update a secret's labels.
       parameters:
         - {$ref: '#/components/parameters/version'}
       requestBody: {$ref: '#/components/requestBodies/DataSpec'}
@@ -333,7 +333,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /configs:
     get:
-      summary: The configs.
+      summary: List configs.
       parameters:
         - {$ref: '#/components/parameters/filters'}
       responses:
@@ -343,7 +343,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /configs/create:
     post:
-      summary: Creates a config.
+      summary: Create a config.
       requestBody: {$ref: '#/components/requestBodies/DataSpec'}
       responses:
         '201': {$ref: '#/components/responses/JSON'}
@@ -354,7 +354,7 @@ paths:
   /configs/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One config.
+      summary: Inspect a config.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -362,7 +362,7 @@ paths:
         '500': {$ref: '#/components/responses/SwarmRefused'}
         '503': {$ref: '#/components/responses/NotManager'}
     delete:
-      summary: Removes a config.
+      summary: Remove a config.
       responses:
         '204': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -372,7 +372,7 @@ paths:
   /configs/{name}/update:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Changes the labels of a config.
+      summary: Update a config's labels.
       parameters:
         - {$ref: '#/components/parameters/version'}
       requestBody: {$ref: '#/components/requestBodies/DataSpec'}
@@ -384,7 +384,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /networks:
     get:
-      summary: The networks.
+      summary: List networks.
       parameters:
         - {$ref: '#/components/parameters/filters'}
       responses:
@@ -392,7 +392,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
   /networks/create:
     post:
-      summary: Creates an overlay network.
+      summary: Create a swarm-scoped or local network.
       requestBody: {$ref: '#/components/requestBodies/NetworkSpec'}
       responses:
         '201': {$ref: '#/components/responses/JSON'}
@@ -405,7 +405,7 @@ paths:
   /networks/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One network.
+      summary: Inspect a network.
       parameters:
         - {$ref: '#/components/parameters/scope'}
       responses:
@@ -414,7 +414,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '500': {$ref: '#/components/responses/SwarmRefused'}
     delete:
-      summary: Removes a network.
+      summary: Remove a network.
       responses:
         '204': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -424,7 +424,7 @@ paths:
         '503': {$ref: '#/components/responses/NotManager'}
   /networks/prune:
     post:
-      summary: Removes networks that nobody is on.
+      summary: Remove unused networks.
       parameters:
         - {$ref: '#/components/parameters/filters'}
       responses:
@@ -434,7 +434,7 @@ paths:
   /networks/{name}/connect:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: "Refused: containers are on their service's networks."
+      summary: Connect a standalone container to a network.
       requestBody: {$ref: '#/components/requestBodies/any'}
       responses:
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -443,7 +443,7 @@ paths:
   /networks/{name}/disconnect:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Refused, likewise.
+      summary: Disconnect a standalone container from a network.
       requestBody: {$ref: '#/components/requestBodies/any'}
       responses:
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -451,7 +451,7 @@ paths:
         '501': {$ref: '#/components/responses/NotDone'}
   /volumes:
     get:
-      summary: The machine's volumes.
+      summary: List the machine's volumes.
       parameters:
         - {$ref: '#/components/parameters/filters'}
       responses:
@@ -459,7 +459,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
   /volumes/create:
     post:
-      summary: Creates a volume.
+      summary: Create a volume.
       requestBody: {$ref: '#/components/requestBodies/VolumeSpec'}
       responses:
         '201': {$ref: '#/components/responses/JSON'}
@@ -470,13 +470,13 @@ paths:
   /volumes/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One volume.
+      summary: Inspect a volume.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
     delete:
-      summary: Removes a volume.
+      summary: Remove a volume.
       parameters:
         - {$ref: '#/components/parameters/force'}
       responses:
@@ -487,7 +487,7 @@ paths:
         '500': {$ref: '#/components/responses/SwarmRefused'}
   /volumes/prune:
     post:
-      summary: Removes volumes that nobody uses.
+      summary: Remove unused volumes.
       parameters:
         - {$ref: '#/components/parameters/filters'}
       responses:
@@ -495,7 +495,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
   /containers/json:
     get:
-      summary: The machine's containers: its own, and those of the swarm's tasks.
+      summary: List the machine's standalone and task containers.
       parameters:
         - {$ref: '#/components/parameters/all'}
         - {$ref: '#/components/parameters/limit'}
@@ -507,7 +507,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
   /containers/create:
     post:
-      summary: Makes a container of the machine's own.
+      summary: Create a standalone container.
       parameters:
         - {$ref: '#/components/parameters/newName'}
       requestBody: {$ref: '#/components/requestBodies/ContainerSpec'}
@@ -519,7 +519,7 @@ paths:
         '501': {$ref: '#/components/responses/NotDone'}
   /containers/prune:
     post:
-      summary: Removes containers that do not run.
+      summary: Remove stopped containers.
       parameters:
         - {$ref: '#/components/parameters/filters'}
       responses:
@@ -528,7 +528,7 @@ paths:
   /containers/{name}/json:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One container.
+      summary: Inspect a container.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -536,7 +536,7 @@ paths:
   /containers/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     delete:
-      summary: Removes a container; the swarm replaces a task's.
+      summary: Remove a container. For a task container, the swarm starts a replacement task.
       parameters:
         - {$ref: '#/components/parameters/force'}
         - {$ref: '#/components/parameters/v'}
@@ -551,7 +551,7 @@ paths:
   /containers/{name}/changes:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: What is different from its image.
+      summary: List the files that differ from a container's image.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -560,7 +560,7 @@ paths:
   /containers/{name}/export:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: Its files as an archive.
+      summary: Export a container's file system as a tar archive.
       responses:
         '200': {$ref: '#/components/responses/Archive'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -569,7 +569,7 @@ paths:
   /containers/{name}/archive:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: Some of its files as an archive.
+      summary: Get a path in a container as a tar archive.
       parameters:
         - {$ref: '#/components/parameters/path'}
       responses:
@@ -578,7 +578,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '501': {$ref: '#/components/responses/NotDone'}
     head:
-      summary: What kind of file it is.
+      summary: Get information about a path in a container, in a response header.
       parameters:
         - {$ref: '#/components/parameters/path'}
       responses:
@@ -587,7 +587,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '501': {$ref: '#/components/responses/NotDone'}
     put:
-      summary: Unpacks an archive in it.
+      summary: Extract a tar archive into a container.
       parameters:
         - {$ref: '#/components/parameters/path'}
       requestBody: {$ref: '#/components/requestBodies/archive'}
@@ -601,7 +601,7 @@ paths:
   /containers/{name}/logs:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: Its lines.
+      summary: Get a container's logs.
       parameters:
         - {$ref: '#/components/parameters/stdout'}
         - {$ref: '#/components/parameters/stderr'}
@@ -618,7 +618,7 @@ paths:
   /containers/{name}/top:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: Its process.
+      summary: List a container's processes.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -627,7 +627,7 @@ paths:
   /containers/{name}/stats:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: Simulated figures.
+      summary: Get a container's simulated resource usage.
       parameters:
         - {$ref: '#/components/parameters/stream'}
       responses:
@@ -637,7 +637,7 @@ paths:
   /containers/{name}/exec:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Prepares a command.
+      summary: Create an exec instance.
       requestBody: {$ref: '#/components/requestBodies/ExecSpec'}
       responses:
         '201': {$ref: '#/components/responses/JSON'}
@@ -647,7 +647,7 @@ paths:
   /containers/{name}/wait:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Answers when it has ended.
+      summary: Wait for a container to exit.
       parameters:
         - {$ref: '#/components/parameters/condition'}
       responses:
@@ -657,7 +657,7 @@ paths:
   /containers/{name}/attach:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Its output, on a connection of its own.
+      summary: Attach to a container's output over a hijacked connection. Standalone containers also accept input.
       parameters:
         - {$ref: '#/components/parameters/stream'}
         - {$ref: '#/components/parameters/logs'}
@@ -671,7 +671,7 @@ paths:
   /containers/{name}/resize:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: "Nothing: its output does not depend on a size."
+      summary: Accepted but has no effect, because output does not depend on the terminal size.
       parameters:
         - {$ref: '#/components/parameters/h'}
         - {$ref: '#/components/parameters/w'}
@@ -682,7 +682,7 @@ paths:
   /containers/{name}/start:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Starts it, if it is the machine's own.
+      summary: Start a standalone container. An exited task container cannot be started, because the swarm replaces its task.
       responses:
         '204': {$ref: '#/components/responses/Empty'}
         '304': {$ref: '#/components/responses/Empty'}
@@ -694,7 +694,7 @@ paths:
   /containers/{name}/stop:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Asks its process to end, and ends it after a while.
+      summary: Stop a container, and kill it after a timeout.
       parameters:
         - {$ref: '#/components/parameters/t'}
         - {$ref: '#/components/parameters/signal'}
@@ -707,7 +707,7 @@ paths:
   /containers/{name}/restart:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Stops and starts it; the swarm has another one for a task's.
+      summary: Restart a container. For a task container, the swarm starts a replacement task.
       parameters:
         - {$ref: '#/components/parameters/t'}
         - {$ref: '#/components/parameters/signal'}
@@ -721,7 +721,7 @@ paths:
   /containers/{name}/kill:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Sends the process a signal.
+      summary: Send a signal to a container.
       parameters:
         - {$ref: '#/components/parameters/signal'}
       responses:
@@ -732,7 +732,7 @@ paths:
   /containers/{name}/pause:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Holds its process, if it is the machine's own.
+      summary: Pause a standalone container.
       responses:
         '204': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -742,7 +742,7 @@ paths:
   /containers/{name}/unpause:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Lets it go on.
+      summary: Unpause a standalone container.
       responses:
         '204': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -753,7 +753,7 @@ paths:
   /containers/{name}/rename:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Calls it otherwise, if it is the machine's own.
+      summary: Rename a standalone container.
       parameters:
         - {$ref: '#/components/parameters/newName'}
       responses:
@@ -765,7 +765,7 @@ paths:
   /containers/{name}/update:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Changes its limits and when it starts again, if it is the machine's own.
+      summary: Update a standalone container's resource limits and restart policy.
       requestBody: {$ref: '#/components/requestBodies/any'}
       responses:
         '200': {$ref: '#/components/responses/JSON'}
@@ -775,7 +775,7 @@ paths:
         '501': {$ref: '#/components/responses/NotDone'}
   /commit:
     post:
-      summary: Makes an image of a container.
+      summary: Create an image from a container.
       parameters:
         - {$ref: '#/components/parameters/container'}
         - {$ref: '#/components/parameters/repo'}
@@ -788,7 +788,7 @@ paths:
         '501': {$ref: '#/components/responses/NotDone'}
   /build:
     post:
-      summary: Builds an image as the classic builder does.
+      summary: Build an image like the classic builder.
       parameters:
         - {$ref: '#/components/parameters/t_'}
         - {$ref: '#/components/parameters/dockerfile'}
@@ -802,7 +802,7 @@ paths:
   /exec/{name}/json:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: How a command fares.
+      summary: Inspect an exec instance.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -810,7 +810,7 @@ paths:
   /exec/{name}/start:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Runs it, on a connection of its own.
+      summary: Start an exec instance over a hijacked connection.
       requestBody: {$ref: '#/components/requestBodies/any'}
       responses:
         '101': {$ref: '#/components/responses/Empty'}
@@ -821,7 +821,7 @@ paths:
   /exec/{name}/resize:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: "Nothing: its output does not depend on a size."
+      summary: Accepted but has no effect, because output does not depend on the terminal size.
       parameters:
         - {$ref: '#/components/parameters/h'}
         - {$ref: '#/components/parameters/w'}
@@ -831,7 +831,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
   /images/json:
     get:
-      summary: The machine's images.
+      summary: List the machine's images.
       parameters:
         - {$ref: '#/components/parameters/all'}
         - {$ref: '#/components/parameters/filters'}
@@ -841,7 +841,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
   /images/create:
     post:
-      summary: Acts out a pull, or makes an image of files.
+      summary: Simulate a pull, or import an image from a tar archive.
       parameters:
         - {$ref: '#/components/parameters/fromImage'}
         - {$ref: '#/components/parameters/tag'}
@@ -852,7 +852,7 @@ paths:
         '501': {$ref: '#/components/responses/NotDone'}
   /images/prune:
     post:
-      summary: Removes images that no container uses.
+      summary: Remove unused images.
       parameters:
         - {$ref: '#/components/parameters/filters'}
       responses:
@@ -860,13 +860,13 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
   /images/load:
     post:
-      summary: Takes images of an archive in.
+      summary: Load images from a tar archive.
       requestBody: {$ref: '#/components/requestBodies/archive'}
       responses:
         '200': {$ref: '#/components/responses/Lines'}
   /images/get:
     get:
-      summary: Images as an archive.
+      summary: Save several images as a tar archive.
       parameters:
         - {$ref: '#/components/parameters/names'}
       responses:
@@ -875,7 +875,7 @@ paths:
   /images/{name}/json:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One image.
+      summary: Inspect an image.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -883,7 +883,7 @@ paths:
   /images/{name}/history:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: The steps that it was made in.
+      summary: Get an image's build history.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -891,7 +891,7 @@ paths:
   /images/{name}/get:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One image as an archive.
+      summary: Save an image as a tar archive.
       responses:
         '200': {$ref: '#/components/responses/Archive'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -899,7 +899,7 @@ paths:
   /images/{name}/tag:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Gives it one more name.
+      summary: Tag an image.
       parameters:
         - {$ref: '#/components/parameters/repo'}
         - {$ref: '#/components/parameters/tag'}
@@ -910,7 +910,7 @@ paths:
   /images/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     delete:
-      summary: Takes a name away, and the image with its last one.
+      summary: Remove a tag, and remove the image if that was its last tag.
       parameters:
         - {$ref: '#/components/parameters/force'}
       responses:
@@ -921,18 +921,18 @@ paths:
   /distribution/{name}/json:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: "Refused: no registry is asked."
+      summary: Always rejected, because skep does not contact registries.
       responses:
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/Refused'}
   /plugins:
     get:
-      summary: Plugins that were made of folders.
+      summary: List the plugins that were created from directories.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
   /plugins/create:
     post:
-      summary: Makes a plugin of a folder; no program of it runs.
+      summary: Create a plugin from a directory. The plugin's code never runs.
       parameters:
         - {$ref: '#/components/parameters/newName'}
       requestBody: {$ref: '#/components/requestBodies/archive'}
@@ -943,7 +943,7 @@ paths:
   /plugins/{name}/json:
     parameters: [{$ref: '#/components/parameters/name'}]
     get:
-      summary: One plugin.
+      summary: Inspect a plugin.
       responses:
         '200': {$ref: '#/components/responses/JSON'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -951,7 +951,7 @@ paths:
   /plugins/{name}/enable:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Notes that it is enabled.
+      summary: Mark a plugin as enabled.
       responses:
         '200': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -960,7 +960,7 @@ paths:
   /plugins/{name}/disable:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Notes that it is not.
+      summary: Mark a plugin as disabled.
       responses:
         '200': {$ref: '#/components/responses/Empty'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -969,7 +969,7 @@ paths:
   /plugins/{name}/set:
     parameters: [{$ref: '#/components/parameters/name'}]
     post:
-      summary: Sets its variables.
+      summary: Set a plugin's variables.
       requestBody: {$ref: '#/components/requestBodies/texts'}
       responses:
         '204': {$ref: '#/components/responses/Empty'}
@@ -979,7 +979,7 @@ paths:
   /plugins/{name}:
     parameters: [{$ref: '#/components/parameters/name'}]
     delete:
-      summary: Removes it.
+      summary: Remove a plugin.
       parameters:
         - {$ref: '#/components/parameters/force'}
       responses:
@@ -989,49 +989,49 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
 components:
   parameters:
-    name: {name: name, in: path, required: true, schema: {type: string, minLength: 1, pattern: '^[a-zA-Z0-9][a-zA-Z0-9_.-]*$'}, example: web, description: An id, a name or the beginning of an id.}
-    all: {name: all, in: query, schema: {type: boolean}, description: 'Those that have ended, too.'}
-    container: {name: container, in: query, schema: {type: string}, description: 'Which container.'}
-    condition: {name: condition, in: query, schema: {type: string}, description: 'not-running, next-exit or removed.'}
-    dockerfile: {name: dockerfile, in: query, schema: {type: string}, description: 'Its path in the archive.'}
-    link: {name: link, in: query, schema: {type: boolean}, description: 'A link, PARENT/ALIAS, and no container.'}
-    names: {name: names, in: query, schema: {type: string}, description: 'An image; again for more.'}
-    nocache: {name: nocache, in: query, schema: {type: boolean}, description: 'Do each step anew.'}
-    path: {name: path, in: query, schema: {type: string}, description: 'Where in the container.'}
-    size: {name: size, in: query, schema: {type: boolean}, description: 'With the bytes that were written.'}
-    t_: {name: t, in: query, schema: {type: string}, description: 'What the image is called.'}
-    target: {name: target, in: query, schema: {type: string}, description: 'The last stage that is wanted.'}
-    v: {name: v, in: query, schema: {type: boolean}, description: 'With its volumes that have no name.'}
-    details: {name: details, in: query, schema: {type: boolean}, description: 'With what a line is of.'}
-    filters: {name: filters, in: query, schema: {type: string}, description: 'Filters as JSON, in either form that engines take.'}
-    follow: {name: follow, in: query, schema: {type: boolean}, description: 'Go on with new lines.'}
-    force: {name: force, in: query, schema: {type: boolean}, description: 'Even if it is in use, down or running.'}
-    fromImage: {name: fromImage, in: query, schema: {type: string}, description: 'What to pull.'}
-    h: {name: h, in: query, schema: {type: integer}, description: 'Rows.'}
-    insertDefaults: {name: insertDefaults, in: query, schema: {type: boolean}, description: 'Fill in what is not set.'}
-    limit: {name: limit, in: query, schema: {type: integer}, description: 'So many at most.'}
-    logs: {name: logs, in: query, schema: {type: boolean}, description: 'What was printed before, too.'}
-    newName: {name: name, in: query, schema: {type: string}, description: 'A name.'}
-    repo: {name: repo, in: query, schema: {type: string}, description: 'A repository.'}
-    rollback: {name: rollback, in: query, schema: {type: string}, description: 'previous, to go back.'}
-    rotateManagerToken: {name: rotateManagerToken, in: query, schema: {type: boolean}, description: 'A new token.'}
-    rotateManagerUnlockKey: {name: rotateManagerUnlockKey, in: query, schema: {type: boolean}, description: 'A new key.'}
-    rotateWorkerToken: {name: rotateWorkerToken, in: query, schema: {type: boolean}, description: 'A new token.'}
-    scope: {name: scope, in: query, schema: {type: string}, description: 'swarm or local.'}
-    signal: {name: signal, in: query, schema: {type: string}, description: 'A name or a number.'}
-    since: {name: since, in: query, schema: {type: string}, description: 'Unix seconds.'}
-    status: {name: status, in: query, schema: {type: boolean}, description: 'Count tasks.'}
-    stderr: {name: stderr, in: query, schema: {type: boolean}, description: 'What was complained.'}
-    stdout: {name: stdout, in: query, schema: {type: boolean}, description: 'What was printed.'}
-    stream: {name: stream, in: query, schema: {type: boolean}, description: 'Go on every second.'}
-    t: {name: t, in: query, schema: {type: integer}, description: 'Seconds until the process is killed.'}
-    tag: {name: tag, in: query, schema: {type: string}, description: 'Which tag.'}
-    tail: {name: tail, in: query, schema: {type: string}, description: 'So many of the last lines, or all.'}
-    timestamps: {name: timestamps, in: query, schema: {type: boolean}, description: 'With the time of each line.'}
-    until: {name: until, in: query, schema: {type: string}, description: 'Unix seconds.'}
-    verbose: {name: verbose, in: query, schema: {type: boolean}, description: 'With all that there is.'}
-    version: {name: version, in: query, schema: {type: integer}, description: 'The version of the object that was read.'}
-    w: {name: w, in: query, schema: {type: integer}, description: 'Columns.'}
+    name: {name: name, in: path, required: true, schema: {type: string, minLength: 1, pattern: '^[a-zA-Z0-9][a-zA-Z0-9_.-]*$'}, example: web, description: 'An ID, a name or a unique ID prefix.'}
+    all: {name: all, in: query, schema: {type: boolean}, description: 'Include stopped containers or intermediate images.'}
+    container: {name: container, in: query, schema: {type: string}, description: 'The ID or name of the container.'}
+    condition: {name: condition, in: query, schema: {type: string}, description: 'The state to wait for (not-running, next-exit or removed).'}
+    dockerfile: {name: dockerfile, in: query, schema: {type: string}, description: 'The path of the Dockerfile in the build context.'}
+    link: {name: link, in: query, schema: {type: boolean}, description: 'Remove the link named PARENT/ALIAS instead of a container.'}
+    names: {name: names, in: query, schema: {type: string}, description: 'An image name. Repeat the parameter for several images.'}
+    nocache: {name: nocache, in: query, schema: {type: boolean}, description: 'Do not use the build cache.'}
+    path: {name: path, in: query, schema: {type: string}, description: 'The path in the container.'}
+    size: {name: size, in: query, schema: {type: boolean}, description: 'Include the size of the files that each container has written.'}
+    t_: {name: t, in: query, schema: {type: string}, description: 'The name and optional tag of the image.'}
+    target: {name: target, in: query, schema: {type: string}, description: 'The build stage to stop at.'}
+    v: {name: v, in: query, schema: {type: boolean}, description: 'Also remove the anonymous volumes of the container.'}
+    details: {name: details, in: query, schema: {type: boolean}, description: 'Include the node, service and task IDs of each line.'}
+    filters: {name: filters, in: query, schema: {type: string}, description: 'JSON filters that map each key to an array of values or to an object of booleans.'}
+    follow: {name: follow, in: query, schema: {type: boolean}, description: 'Keep streaming new lines.'}
+    force: {name: force, in: query, schema: {type: boolean}, description: 'Proceed even if the object is in use, down or running.'}
+    fromImage: {name: fromImage, in: query, schema: {type: string}, description: 'The image to pull.'}
+    h: {name: h, in: query, schema: {type: integer}, description: 'The terminal height in rows.'}
+    insertDefaults: {name: insertDefaults, in: query, schema: {type: boolean}, description: 'Fill in default values for unset fields.'}
+    limit: {name: limit, in: query, schema: {type: integer}, description: 'The maximum number of results.'}
+    logs: {name: logs, in: query, schema: {type: boolean}, description: 'Include earlier output.'}
+    newName: {name: name, in: query, schema: {type: string}, description: 'The name to assign.'}
+    repo: {name: repo, in: query, schema: {type: string}, description: 'The repository name.'}
+    rollback: {name: rollback, in: query, schema: {type: string}, description: 'Set to previous to roll back to the previous spec.'}
+    rotateManagerToken: {name: rotateManagerToken, in: query, schema: {type: boolean}, description: 'Rotate the manager join token.'}
+    rotateManagerUnlockKey: {name: rotateManagerUnlockKey, in: query, schema: {type: boolean}, description: 'Rotate the manager unlock key.'}
+    rotateWorkerToken: {name: rotateWorkerToken, in: query, schema: {type: boolean}, description: 'Rotate the worker join token.'}
+    scope: {name: scope, in: query, schema: {type: string}, description: 'The network scope (swarm or local).'}
+    signal: {name: signal, in: query, schema: {type: string}, description: 'The signal name or number.'}
+    since: {name: since, in: query, schema: {type: string}, description: 'The start time, in Unix seconds.'}
+    status: {name: status, in: query, schema: {type: boolean}, description: 'Include task counts.'}
+    stderr: {name: stderr, in: query, schema: {type: boolean}, description: 'Include stderr.'}
+    stdout: {name: stdout, in: query, schema: {type: boolean}, description: 'Include stdout.'}
+    stream: {name: stream, in: query, schema: {type: boolean}, description: 'Keep streaming output. Statistics are sent once a second.'}
+    t: {name: t, in: query, schema: {type: integer}, description: 'The number of seconds to wait before killing the process.'}
+    tag: {name: tag, in: query, schema: {type: string}, description: 'The image tag.'}
+    tail: {name: tail, in: query, schema: {type: string}, description: 'The number of lines to return from the end of the log, or all.'}
+    timestamps: {name: timestamps, in: query, schema: {type: boolean}, description: 'Prefix each line with its timestamp.'}
+    until: {name: until, in: query, schema: {type: string}, description: 'The end time, in Unix seconds.'}
+    verbose: {name: verbose, in: query, schema: {type: boolean}, description: 'List the individual objects in each summary.'}
+    version: {name: version, in: query, schema: {type: integer}, description: 'The version of the object when the client read it.'}
+    w: {name: w, in: query, schema: {type: integer}, description: 'The terminal width in columns.'}
   requestBodies:
     any: {content: {application/json: {schema: {type: object}}}}
     archive: {content: {application/x-tar: {schema: {type: string, format: binary}}}}
@@ -1066,16 +1066,16 @@ components:
   schemas:
     Refusal: {type: object, required: [message], properties: {message: {type: string, minLength: 1}}}
   responses:
-    Empty: {description: Done.}
-    Text: {description: Two letters., content: {text/plain; charset=utf-8: {schema: {type: string}}}}
-    JSON: {description: What was asked for., content: {application/json: {schema: {}}}}
-    Lines: {description: 'JSON, one object a line.'}
+    Empty: {description: 'Success, with no response body.'}
+    Text: {description: 'The text OK.', content: {text/plain; charset=utf-8: {schema: {type: string}}}}
+    JSON: {description: 'The result as JSON.', content: {application/json: {schema: {}}}}
+    Lines: {description: 'A stream of JSON objects, one per line.'}
     Archive: {description: 'A tar archive.'}
-    Bytes: {description: 'Frames, or the bytes of a terminal.'}
-    BadRequest: {description: 'The request cannot be read or says what cannot be.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
-    Refused: {description: 'Not done here.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
-    NotFound: {description: 'There is no such thing.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
-    Conflict: {description: 'It is in use, runs, or is there already.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
-    SwarmRefused: {description: 'The swarm refuses, or has no leader.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
-    NotDone: {description: 'skep does not do that.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
-    NotManager: {description: 'The machine is no manager, or not reachable.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
+    Bytes: {description: 'A multiplexed stream, or raw bytes for a TTY.'}
+    BadRequest: {description: 'The request is malformed or has an invalid value.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
+    Refused: {description: 'The operation is not permitted.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
+    NotFound: {description: 'The object does not exist.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
+    Conflict: {description: 'The object is in use, is running or already exists.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
+    SwarmRefused: {description: 'The swarm rejected the request or has no leader.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
+    NotDone: {description: 'skep does not support this operation.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
+    NotManager: {description: 'The machine is not a manager or is unreachable.', content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}}
