@@ -83,7 +83,8 @@ private func refusal(
         let many = String(repeating: "$B", count: 100)
         #expect(
             refusal(service("hostname: \(many)"), environment: ["B": big])
-                == "a.yml:4: services.web.hostname: variables make the file longer than 4194304 characters"
+                == "a.yml:4: services.web.hostname: the file exceeds 4194304 characters "
+                + "after expanding variables"
         )
         let doubling = (1...40).map { "V\($0)=$V\($0 - 1)$V\($0 - 1)" }.joined(separator: "\n")
         let error = #expect(throws: ComposeError.self) {

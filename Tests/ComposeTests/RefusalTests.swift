@@ -17,7 +17,8 @@ import Testing
         ),
         (
             "cpus: 2",
-            "4: services.web Additional property cpus is not allowed; only docker compose knows it"
+            "4: services.web Additional property cpus is not allowed; this key is only "
+                + "supported by docker compose"
         ),
         (
             "mem_limit: 1g",
@@ -27,21 +28,21 @@ import Testing
         ("user: 1000", "4: services.web.user must be a string; put it in quotes"),
         (
             "deploy:\n  replicas: \"3\"",
-            "5: services.web.deploy.replicas must be a integer; write it without quotes"
+            "5: services.web.deploy.replicas must be a integer; remove the quotes"
         ),
-        ("tty: yes", "4: services.web.tty must be a boolean; write `true` or `false`"),
+        ("tty: yes", "4: services.web.tty must be a boolean; use `true` or `false`"),
         (
             "environment: {A: true}",
             "4: services.web.environment.A must be a string, number or null; put it in quotes"
         ),
         (
             "cap_add: [A, B, A]",
-            "4: services.web.cap_add array items[0,2] must be unique; A stands there twice"
+            "4: services.web.cap_add array items[0,2] must be unique; A is listed twice"
         ),
         (
             "stop_grace_period: 3 days",
-            "4: services.web.stop_grace_period Does not match format 'duration'; write it as `1m30s` "
-                + "or `500ms`"
+            "4: services.web.stop_grace_period Does not match format 'duration'; use a "
+                + "value such as `1m30s` or `500ms`"
         ),
         (
             "ports: [\"80:80/icmp\"]",
@@ -65,7 +66,8 @@ import Testing
         ),
         (
             "labels: {80: a}",
-            "4: json: unsupported type: map[interface {}]interface {}; a key must be a text: put it in quotes"
+            "4: json: unsupported type: map[interface {}]interface {}; a key must be a "
+                + "string: put it in quotes"
         ),
         ("deploy: {mode: everywhere}", "4: service web: Unknown mode: everywhere"),
         (
@@ -85,18 +87,20 @@ import Testing
     @Test(arguments: [
         (
             "name: shop\n",
-            "1: (root) Additional property name is not allowed; docker compose takes it: use --rules compose"
+            "1: (root) Additional property name is not allowed; this key is supported by "
+                + "docker compose: use --rules compose"
         ),
         (
             "include: []\n",
-            "1: (root) Additional property include is not allowed; only docker compose knows it"
+            "1: (root) Additional property include is not allowed; this key is only "
+                + "supported by docker compose"
         ),
         ("version: 3.8\n", "1: version must be a string; put it in quotes"),
         ("version: '2.4'\n", "1: unsupported Compose file version: 2.4"),
         (
             "version: '3.0'\nsecrets: {}\n",
-            "2: (root) Additional property secrets is not allowed; docker knows it from version 3.1 on: "
-                + "leave `version` out"
+            "2: (root) Additional property secrets is not allowed; this key requires "
+                + "version 3.1 or later: remove `version`"
         ),
         (
             "volumes: {data: {external: true, driver: nfs}}\n",
@@ -147,8 +151,8 @@ import Testing
         #expect(stack.container?.hostname == "-3")
         #expect(
             stack.warnings.map(\.message) == [
-                ".env is not read, as by docker stack deploy, though it sets HOST: set that outside, or "
-                    + "use --rules compose",
+                ".env is ignored, as in docker stack deploy, though it sets HOST: set that "
+                    + "outside, or use --rules compose",
                 "The \"HOST\" variable is not set. Defaulting to a blank string.",
             ]
         )
@@ -159,7 +163,7 @@ import Testing
             dotEnv: dotEnv
         )
         #expect(composed.container?.hostname == "inside-3")
-        #expect(composed.warnings.map(\.message) == [".env is read, as by docker compose"])
+        #expect(composed.warnings.map(\.message) == [".env is loaded, as in docker compose"])
     }
 
     @Test func `the two rule sets merge ports, commands and health checks differently`() throws {
@@ -179,8 +183,8 @@ import Testing
         #expect(stack.spec()?.endpoint?.ports.map(\.publishedPort) == [80, 81])
         #expect(
             stack.warnings.map(\.message) == [
-                "b.yml:4: !override means nothing to docker stack deploy; docker compose knows it: use "
-                    + "--rules compose"
+                "b.yml:4: !override is only supported by docker compose, not by docker "
+                    + "stack deploy: use --rules compose"
             ]
         )
         let composed = try load(base, other, rules: .compose)

@@ -61,18 +61,19 @@ import Testing
         ("hostname: [a]", "4: services.web.hostname: expected a text, found a list"),
         (
             "user: 1000",
-            "4: services.web.user: expected a text (put it in quotes), found the number 1000"
+            "4: services.web.user: expected a string (put it in quotes), found the number 1000"
         ),
         ("networks: web", "4: services.web.networks: expected a mapping, found the text \"web\""),
         ("cap_add: A", "4: services.web.cap_add: expected a list, found the text \"A\""),
         (
             "command: [a, 1]",
-            "4: services.web.command[1]: expected a text (put it in quotes), found the number 1"
+            "4: services.web.command[1]: expected a string (put it in quotes), found the number 1"
         ),
         ("deploy: [a]", "4: services.web.deploy: expected a mapping, found a list"),
         (
             "deploy:\n  replicas: -1",
-            "5: services.web.deploy.replicas: -1 is out of range: at least 0 and at most 2147483647"
+            "5: services.web.deploy.replicas: -1 is out of range: must be at least 0 and "
+                + "at most 2147483647"
         ),
         (
             "deploy:\n  replicas: two",
@@ -80,16 +81,19 @@ import Testing
         ),
         (
             "deploy:\n  mode: globall",
-            "5: services.web.deploy.mode: \"globall\" is none of replicated, global, replicated-job, global-job; did you mean `global`?"
+            "5: services.web.deploy.mode: \"globall\" is not one of replicated, global, "
+                + "replicated-job, global-job; did you mean `global`?"
         ),
         ("tty: 3", "4: services.web.tty: expected true or false, found the number 3"),
         (
             "environment:\n  A: true",
-            "5: services.web.environment.A: expected a text or a number (put it in quotes), found the boolean true"
+            "5: services.web.environment.A: expected a string or a number (put it in "
+                + "quotes), found the boolean true"
         ),
         (
             "environment: [[a]]",
-            "4: services.web.environment[0]: expected a text such as \"NAME=value\", found a list"
+            "4: services.web.environment[0]: expected a string such as \"NAME=value\", "
+                + "found a list"
         ),
         (
             "stop_grace_period: 10",
@@ -129,7 +133,8 @@ import Testing
         ),
         (
             "configs:\n  - {source: a, mode: 99999}",
-            "5: services.web.configs[0].mode: 99999 is out of range: permission bits reach from 0 to 07777"
+            "5: services.web.configs[0].mode: 99999 is out of range: permission bits must "
+                + "be between 0 and 07777"
         ),
         ("secrets:\n  - {target: a}", "5: service web: undefined secret \"\""),
         (
@@ -204,12 +209,13 @@ import Testing
         ("services: {web: nginx}", "1: services.web: expected a mapping, found the text \"nginx\""),
         (
             "version: 3.7\nservices: {web: {image: a}}",
-            "1: version: expected a text such as \"3.8\" (put it in quotes), found the number 3.7"
+            "1: version: expected a string such as \"3.8\" (put it in quotes), found the "
+                + "number 3.7"
         ),
         ("version: '2.4'\nservices: {web: {image: a}}", "1: unsupported Compose file version: 2.4"),
         (
             "services: {web: {image: a}}\nconfigs: {c: }",
-            "2: open /project: no such file or directory; it needs `file`, or `external: true`"
+            "2: open /project: no such file or directory; specify `file` or `external: true`"
         ),
         (
             "services: {web: {image: a}}\nconfigs: {c: {file: x}}",
@@ -314,7 +320,7 @@ import Testing
                 expose: Exposing ports is unnecessary - services on the same network can access each \
                 other's containers on any port.
                 """,
-                "Without effect in a swarm: depends_on, name, tmpfs",
+                "Options with no effect in a swarm: depends_on, name, tmpfs",
             ]
         )
     }

@@ -37,7 +37,7 @@ import Testing
             ([0xFE, 0xFF, 0xD8, 0x00, 0x00, 0x61], "a.yml:1: the file is not valid UTF-16"),
             (
                 [0xFF, 0xFE, 0, 0, 0x61, 0, 0, 0],
-                "a.yml:1: the file is written in UTF-32; only UTF-8 and UTF-16 are read"
+                "a.yml:1: the file is encoded in UTF-32; only UTF-8 and UTF-16 are supported"
             ),
         ]
         for (bytes, expected) in cases {
@@ -52,7 +52,7 @@ import Testing
             try hostname(Array(repeating: 0x20, count: 1_048_577))
         }
         #expect(
-            error?.message == "a.yml:1: the file has 1048577 bytes; at most 1048576 are read"
+            error?.message == "a.yml:1: the file is too large: 1048577 bytes (the limit is 1048576)"
         )
     }
 

@@ -46,7 +46,7 @@ import Testing
             "a:\n  <<: 3",
             "a.yml:2: yaml: `<<` needs a mapping or a list of mappings, found the number 3"
         ),
-        ("? [a]\n: b", "a.yml:1: yaml: a key must be a text, found a list"),
+        ("? [a]\n: b", "a.yml:1: yaml: a key must be a string, found a list"),
         ("a: !!int b", "a.yml:1:4: yaml: cannot decode !!str `b` as a !!int"),
         ("%YAML 1.2\n---\na: 1", "a.yml:1:1: yaml: found incompatible YAML document"),
         (
@@ -81,9 +81,9 @@ import Testing
             return "l\(level): &l\(level) [\(inner)]"
         }
         let bomb = (["l0: &l0 [a]"] + levels).joined(separator: "\n")
-        #expect(refusal(bomb).hasSuffix("more than 50000 values, counting what aliases repeat"))
+        #expect(refusal(bomb).hasSuffix("more than 50000 values after expanding aliases"))
         let inKey = (["l0: &l0 [a]"] + levels.prefix(3)).joined(separator: "\n") + "\n? *l3\n: b"
-        #expect(refusal(inKey) == "a.yml:5: yaml: a key must be a text, found a list")
+        #expect(refusal(inKey) == "a.yml:5: yaml: a key must be a string, found a list")
     }
 
     @Test(arguments: ["[", "{a: ", "- ", "? "])

@@ -65,14 +65,14 @@ struct ConfigReaderTests {
 
     @Test func `reports a duplicate key at its second occurrence`() {
         let (_, problems) = read("theme: nord\nmouse: true\ntheme: dark\n")
-        #expect(problems == ["config.yml:3: \"theme\" is there twice"])
+        #expect(problems == ["config.yml:3: duplicate key \"theme\""])
     }
 
     @Test func `an alias needs a name and cannot hide the quit command`() {
         let (configuration, problems) = read("aliases:\n  q: nodes\n  \"\": nodes\n  Q: nodes\n")
         #expect(
             problems == [
-                "config.yml:2: alias \"q\" would hide the way out; name it otherwise",
+                "config.yml:2: alias \"q\" would override the quit command; choose another name",
                 "config.yml:3: an alias is one word, not \"\"",
             ]
         )
@@ -81,7 +81,9 @@ struct ConfigReaderTests {
 
     @Test func `reports a mapping where a list is expected`() {
         let (_, problems) = read("columns:\n  services: {name: a}\n")
-        #expect(problems.first == "config.yml:2: \"services\" must be a word or a list of words")
+        #expect(
+            problems.first == "config.yml:2: \"services\" must be a string or a list of strings"
+        )
     }
 
     @Test func `parses node connections with only the specified fields`() {
@@ -134,18 +136,19 @@ struct ConfigReaderTests {
         ),
         (
             "keys:\n  wide: ctrl-ä",
-            "config.yml:2: \"ctrl-ä\" is no key: write d, D, ^d, enter, space, f5, shift-left"
+            "config.yml:2: invalid key \"ctrl-ä\": use a name such as d, D, ^d, enter, "
+                + "space, f5 or shift-left"
         ),
         (
             "aliases:\n  w: taks shop",
-            "config.yml:2: alias \"w\": there is no command taks; ^a lists all"
+            "config.yml:2: alias \"w\": unknown command taks; press ^a to list all commands"
         ),
         (
             "columns:\n  servces: [name]",
             "config.yml:2: unknown key \"servces\"; did you mean \"services\"?"
         ),
-        ("plugins:\n  p:\n    key: x", "config.yml:2: plugin \"p\" has no in, command"),
-        ("contexts: [a]", "config.yml:1: contexts must be names with values"),
+        ("plugins:\n  p:\n    key: x", "config.yml:2: plugin \"p\" is missing in, command"),
+        ("contexts: [a]", "config.yml:1: contexts must be a mapping"),
         ("language: fr", "config.yml:1: unknown language \"fr\""),
     ])
     func `reports an error with its line number and a suggestion`(
@@ -161,8 +164,8 @@ struct ConfigReaderTests {
         let (_, problems) = read("keys:\n  wide: ^w\n  node.drain: c\n")
         #expect(
             problems == [
-                "config.yml:3: key c is wanted by node.drain and node.pause on the screen nodes; "
-                    + "give one of them another key, or none"
+                "config.yml:3: key c is bound to both node.drain and node.pause on the "
+                    + "nodes screen; bind one of them to another key or to none"
             ]
         )
     }

@@ -42,7 +42,7 @@ import Testing
         let result = kit.sh(example.line)
         #expect(result.out == example.out)
         // The simulated container appends a note to errors, which BusyBox does not print.
-        let note = " (this container is simulated: help lists what it has)"
+        let note = " (this container is simulated: run help to list its commands)"
         #expect(result.error.replacing(note, with: "") == example.error)
         #expect(result.code == example.code)
     }

@@ -75,7 +75,7 @@ extension EndToEndTests {
             try skep.see("stopping after this step")
             try skep.type("^k")
             try skep.see("it may have been carried out")
-            try skep.see("Not carried out:")
+            try skep.see("Skipped:")
             try skep.see("Creating service shop_web")
             served.terminal.send(signal: SIGCONT)
             // The resumed cluster may apply the earlier request before the new plan, after it, or

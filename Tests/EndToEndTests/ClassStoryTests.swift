@@ -33,7 +33,7 @@ extension EndToEndTests {
             let (board, line) = try trainer(in: desk)
             let (other, otherLine) = try trainer(in: elsewhere)
             let mina = try join(line, as: "mina", in: home)
-            try mina.see("your trainer sees how far you are")
+            try mina.see("your trainer can see your progress")
             try board.see("mina", "ports 0/")
 
             // A learner with another class's code gets an error but can still take the lesson.
@@ -66,7 +66,7 @@ extension EndToEndTests {
             try board.see("mina", "ports 0/")
 
             try board.type("s")
-            try mina.see("your trainer goes on with step 1")
+            try mina.see("your trainer moved on to step 1")
             try mina.leave()
             try board.see("nobody is here yet")
             try board.type("q")
@@ -77,7 +77,7 @@ extension EndToEndTests {
             (["--join", "tcp://127.0.0.1:7"], "needs --code"),
             (["--join", "tcp://127.0.0.1:7", "--code", "abc"], "--code has a letter too few"),
             (["--join", "tcp://127.0.0.1", "--code", "abc"], "tcp://HOST:PORT"),
-            (["--join", "/tmp", "--code", "abc"], "--code goes with --join tcp://HOST:PORT"),
+            (["--join", "/tmp", "--code", "abc"], "--code requires --join tcp://HOST:PORT"),
         ])
         func `reports invalid options before the lesson starts`(
             words: [String],

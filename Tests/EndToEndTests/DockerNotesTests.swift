@@ -177,7 +177,7 @@ extension EndToEndTests {
             inspects,
             (
                 "docker swarm init --advertise-addr $ip",
-                .answers("variables ($ip) cannot be used here")
+                .answers("variables ($ip) is not supported")
             ),
             ("docker node update --availability drain node5", .asks("Drain", "node5")),
             ("docker node update --availability drain node3", .asks("Drain", "node3")),

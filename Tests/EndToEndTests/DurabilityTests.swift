@@ -53,7 +53,7 @@ extension EndToEndTests {
             _ = try skep.waitForEnd()
             let again = try Skep.demo(in: home)
             try again.command("ops")
-            for deed in ["Begin a swarm of 5 nodes", "Deploy stack todo", "Deploy stack gallery"] {
+            for deed in ["Create a swarm of 5 nodes", "Deploy stack todo", "Deploy stack gallery"] {
                 try again.see(deed, "by demo")
             }
             try again.leave()

@@ -41,7 +41,7 @@ extension EndToEndTests {
             try skep.leave()
             let pid = try String(contentsOfFile: note, encoding: .utf8)
             let process = try #require(Int32(pid.trimmingCharacters(in: .newlines)))
-            #expect(kill(process, 0) == 0, "it ended with skep")
+            #expect(kill(process, 0) == 0, "the command exited with code skep")
             let again = try open(in: home)
             try again.see("1/1 running")
             try again.leave()

@@ -79,7 +79,7 @@ extension EndToEndTests {
             for (command, reason) in [
                 (":nonsense", "no command nonsense"), (":drain", "usage: "),
                 (":drain node9", "not found"), (":deploy nosuch.yml web", "no such file"),
-                (":heal", "no link is in trouble"), (":request node2:9999", "refused"),
+                (":heal", "no link has a fault"), (":request node2:9999", "refused"),
                 (":attach nosuch", "context not found"),
             ] {
                 let objection = try skep.objection(to: command, typedOn: ":services")
@@ -126,7 +126,7 @@ extension EndToEndTests {
 extension TerminalSession {
     /// The placeholders that a page shows while it is loading.
     private static let unfinished = [
-        "loading …", "asking …", "registries …", "scheduler …", "on the way …", "working it out …",
+        "loading …", "asking …", "registries …", "scheduler …", "sending …", "working it out …",
     ]
 
     /// Opens a screen, types a command on it, and waits for the result.

@@ -15,7 +15,7 @@ extension EndToEndTests {
             try skep.see("all tasks on numbers-prod")
             try skep.see("numbers_numbers-api.6")
             try skep.command("lookup todo-web from numbers_numbers-web")
-            try skep.see("nothing (NXDOMAIN)")
+            try skep.see("not found (NXDOMAIN)")
             try skep.see("is on todo_todo-net only")
             try skep.command("request node4:8010 6")
             try skep.see("✓ 6 requests answered")

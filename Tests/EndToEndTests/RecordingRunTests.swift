@@ -11,7 +11,7 @@ extension EndToEndTests {
             let file = try home.write("services: {}\n", to: "web.yml")
             let (text, ending) = try Skep.output(["replay", file], in: home)
             #expect(ending == .exited(1))
-            #expect(text.contains("this is no recording"))
+            #expect(text.contains("seeking is supported only in a recording"))
             let missing = try Skep.output(["replay", file + "x"], in: home)
             #expect(missing.ending == .exited(1))
             #expect(missing.text.contains("No such file"))
@@ -68,7 +68,7 @@ extension EndToEndTests {
             _ = try recorded.waitForEnd()
             let replayed = try Skep.start(["replay", file], in: home)
             try replayed.see("REPLAY")
-            try replayed.see("its end is missing: what there is is shown")
+            try replayed.see("truncated: showing the part that was saved")
             try replayed.see("numbers_numbers-api", "6/6")
             try replayed.leave()
         }
@@ -109,7 +109,7 @@ extension EndToEndTests {
                 ["serve", "--listen", "unix://\(socket)", "--state", home.state],
                 in: home
             )
-            try served.see("Ctrl-C ends it.")
+            try served.see("Press Ctrl-C to stop.")
             let attached = try Skep.start(["attach", "--read-only", "unix://\(socket)"], in: home)
             try attached.see("SIMULATED (served)")
             try attached.see("READ-ONLY")

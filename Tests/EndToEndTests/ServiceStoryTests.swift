@@ -51,7 +51,7 @@ extension EndToEndTests {
             try skep.command("image \(Self.api) diamol/numbers-api:v4")
             try skep.agree(to: "Update")
             try skep.see(Self.api, "running", "diamol/numbers-api:v4")
-            try skep.wait(for: "the update's end") {
+            try skep.wait(for: "update completed") {
                 $0.row(with: [Self.api, "6/6", "● running"]) != nil
             }
             try skep.type("^l")

@@ -98,7 +98,7 @@ import Testing
             #expect(outcome?.warnings.first?.contains("was carried out") == true)
         } catch {
             #expect(fate == .lost)
-            #expect(error.message.hasSuffix("it was not carried out"), "\(error)")
+            #expect(error.message.hasSuffix("the change was not applied"), "\(error)")
         }
         #expect(engine.calls.count { $0.method != "GET" } == 1, "it was sent once")
         await session.close()

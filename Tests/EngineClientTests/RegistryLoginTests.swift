@@ -183,7 +183,7 @@ import Testing
     private static let troubles: [(script: String?, words: String)] = [
         (#"echo '{"Username":"u","Secret":"hunter2"}'; exit 3"#, "exit status 3"),
         ("echo no key for hunter2 >&2; echo hunter2; exit 1", "exit status 1"),
-        ("echo hunter2", "its answer is not JSON"),
+        ("echo hunter2", "output is not valid JSON"),
         ("echo hunter2; sleep 600 & wait", "no answer within"),
         ("while :; do echo hunter2; done", "docker-credential-broken"),
         (nil, "docker-credential-broken is not on the PATH"),

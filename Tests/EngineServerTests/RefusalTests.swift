@@ -7,27 +7,34 @@ import Testing
 /// Tests the errors for operations that skep does not support.
 @Suite struct RefusalTests {
     @Test(arguments: [
-        ("POST", "/auth", 401, "skep asks no registry: there is nowhere to log in"),
+        (
+            "POST", "/auth", 401,
+            "login is not supported because a simulated cluster has no registry"
+        ),
         (
             "GET", "/distribution/nginx/json", 403,
-            "skep asks no registry: its images are simulated"
+            "skep does not contact registries because its images are simulated"
         ),
         (
             "POST", "/build?version=2", 501,
-            "skep builds as the classic builder does: set DOCKER_BUILDKIT=0"
+            "skep supports only the classic builder. Set DOCKER_BUILDKIT=0"
         ),
         (
             "POST", "/images/web/push", 501,
-            "skep asks no registry: docker save writes an image to a file"
+            "skep does not contact registries. Use docker save to write an image to a file"
         ),
         (
             "GET", "/containers/web/attach/ws", 501,
-            "skep attaches without web sockets: POST /containers/ID/attach does it"
+            "skep cannot attach over WebSocket. Use POST /containers/ID/attach"
         ),
-        ("GET", "/images/search?term=x", 501, "skep asks no registry: its images are simulated"),
+        (
+            "GET", "/images/search?term=x", 501,
+            "skep does not contact registries because its images are simulated"
+        ),
         (
             "POST", "/plugins/pull?remote=a/b", 501,
-            "skep asks no registry: docker plugin create makes a plugin of a folder"
+            "skep does not contact registries. Use docker plugin create to create a plugin "
+                + "from a directory"
         ),
         ("POST", "/plugins/a/b/enable", 404, "plugin \"a/b\" not found"),
         ("GET", "/plugins/a/b/json", 404, "plugin \"a/b\" not found"),

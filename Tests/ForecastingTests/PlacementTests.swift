@@ -40,9 +40,9 @@ struct PlacementTests {
         #expect(rows["node1"]?.refusal == .constraints)
         #expect(rows["node1"]?.reason == "asks node.role == worker")
         #expect(rows["node2"]?.refusal == .resources)
-        #expect(rows["node2"]?.reason == "asks 2 CPU, 1 left")
+        #expect(rows["node2"]?.reason == "needs 2 CPU, 1 left")
         #expect(rows["node3"]?.refusal == .ready)
-        #expect(rows["node3"]?.reason == "its availability is pause")
+        #expect(rows["node3"]?.reason == "availability is pause")
         #expect(rows["node4"]?.reason == "asks node.hostname != node4")
     }
 
@@ -70,7 +70,7 @@ struct PlacementTests {
             }
         }
         let rows = try rows(stage, .next(try stage.service("proxy").id))
-        #expect(rows["node1"]?.reason == "80/tcp is stats.1's")
+        #expect(rows["node1"]?.reason == "80/tcp is used by stats.1")
     }
 
     @Test func `names the tasks that block a host port or the per-node limit`() throws {
@@ -82,11 +82,11 @@ struct PlacementTests {
         }
         let rows = try rows(stage, .next(try stage.service("web").id))
         let holders = rows.values.map(\.reason).sorted()
-        #expect(holders == ["8080/tcp is web.1's", "8080/tcp is web.2's"])
+        #expect(holders == ["8080/tcp is used by web.1", "8080/tcp is used by web.2"])
         #expect(rows.values.allSatisfy { $0.refusal == .hostPorts })
         try stage.create("one", replicas: 2) { $0.task.placement.maxReplicas = 1 }
         let limited = try self.rows(stage, .next(try stage.service("one").id))
-        #expect(limited.values.allSatisfy { $0.reason == "1 here, at most 1" })
+        #expect(limited.values.allSatisfy { $0.reason == "has 1, max 1 per node" })
     }
 
     @Test func `a mirror's placement report matches the cluster's own`() throws {

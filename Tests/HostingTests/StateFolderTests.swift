@@ -52,12 +52,13 @@ import Darwin
         var host: ClusterHost? = try await kit.open()
         let message = await failure { _ = try await kit.open() }
         #expect(
-            message == "this cluster is open here already: go to its tab, or close that first "
+            message == "this cluster is already open: switch to its tab, or close that tab first "
                 + "(\(folder.path))"
         )
         #expect(
-            "\(HostingError.inUse(path: "/x", process: 1))" == "the folder /x is in use by another "
-                + "skep (process 1): quit that one, or give this one a folder of its own with --state"
+            "\(HostingError.inUse(path: "/x", process: 1))"
+                == "the directory /x is in use by another skep (process 1): quit that "
+                + "process, or use another directory with --state"
         )
         await host?.close()
         host = nil
@@ -212,7 +213,7 @@ import Darwin
             let message = await failure {
                 _ = try await host.perform(.createSecret(SecretSpec(name: "s", data: data)))
             }
-            #expect(message == "secret s comes without its data")
+            #expect(message == "secret s has no data")
         }
         let message = await failure { try await host.createSecret("s", "") }
         #expect(message?.contains("secret data must be larger than 0") == true)

@@ -88,7 +88,7 @@ import Testing
         #expect(states.last == .running)
         #expect(states.contains(.assigned) && states.contains(.preparing))
         let words = await failure { try await host.step(.event) }
-        #expect(words == "nothing happens in the next 600 s")
+        #expect(words == "no events occur in the next 600 s")
         let now = await host.now
         try await host.step(.time(.seconds(1)))
         #expect(await host.now == now + .seconds(1))

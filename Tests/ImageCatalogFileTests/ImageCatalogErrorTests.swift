@@ -38,7 +38,7 @@ import Testing
         ),
         ("images: {web: {tags: [a], start: 3s..1s}}", "is not a duration such as 2s, or a range"),
         ("images: {web: {tags: [a], size: big}}", "\"big\" is not a size such as 73MB"),
-        ("images: {web: {tags: [a], stop: {code: 256}}}", "is not a whole number from 0 to 255"),
+        ("images: {web: {tags: [a], stop: {code: 256}}}", "is not an integer from 0 to 255"),
         (
             "images: {web: {tags: [a], logs: [{line: x}]}}",
             "exactly one of start, every, request, stop"
@@ -48,14 +48,14 @@ import Testing
         ("images: {web: {tags: [a], logs: [{every: 1s, line: '{{tag'}]}}", "closed by }}"),
         (
             "images: {web: {tags: [a], logs: [{every: 1s, burst: 3000, gap: 1ms, line: x}]}}",
-            "longer than the 3000 lines take"
+            "longer than the time needed to write 3000 lines"
         ),
         ("images: {web: {tags: [a], health: {fails_after: x requests}}}", "a number of requests"),
         ("images: {web: {tags: [a], health_check: off}}", "is not none, or a mapping"),
         ("images: {web: {}}", "images › web: it needs tags"),
         ("images: [web]", "images: it must be a mapping"),
         ("images: {web: {tags: latest}}", "images › web › tags: it must be a mapping"),
-        ("images: {web: {tags: [a], exits: {after: 1s}}}", "it must be a list"),
+        ("images: {web: {tags: [a], exits: {after: 1s}}}", "must be a list"),
         ("images: {web: {tags: [a], exits: [{after: 1s}]}}", "it needs after and code"),
     ])
     func `an invalid value's error describes the expected format`(text: String, words: String)

@@ -77,7 +77,9 @@ package final class JourneyPlayer {
         case .quit: try open().leave()
         case .end(let code):
             let ending = try open().waitForEnd()
-            guard ending == .exited(code) else { throw JourneyFault("it ended with \(ending)") }
+            guard ending == .exited(code) else {
+                throw JourneyFault("the command exited with code \(ending)")
+            }
         }
     }
 
@@ -111,7 +113,7 @@ package final class JourneyPlayer {
             columns: 200,
             rows: 50
         )
-        try session.see("Ctrl-C ends it.")
+        try session.see("Press Ctrl-C to stop.")
         servers[name] = session
         host = address
     }
@@ -151,7 +153,7 @@ package final class JourneyPlayer {
         let answer = try stage.docker(words, at: host)
         output = answer.text
         guard (answer.code == 0) == succeeds else {
-            throw JourneyFault("docker ended with \(answer.code):\n\(answer.text)")
+            throw JourneyFault("docker failed with exit code \(answer.code):\n\(answer.text)")
         }
     }
 

@@ -63,7 +63,9 @@ package final class JourneyStage {
     ///
     /// - Returns: The combined stdout and stderr, and the exit code.
     func docker(_ words: [String], at host: String) throws -> (text: String, code: Int32) {
-        guard let docker = Self.docker else { throw JourneyFault("there is no docker command") }
+        guard let docker = Self.docker else {
+            throw JourneyFault("the docker command is not installed")
+        }
         let answer = try Command([docker, "--host", host] + words, environment: environment)
             .runHere(mergesErrors: true)
         return (answer.output, answer.code)

@@ -22,7 +22,7 @@ extension LabTests {
         try lab.script("kill", "m3", "dockerd")
         try other.see("STALE")
         try lab.script("start", "m3")
-        try other.see("the engine is locked: :unlock KEY opens it")
+        try other.see("the engine is locked: run :unlock KEY to unlock it")
         try other.command("unlock \(try key("m1"))")
         try other.seeNo("STALE")
         try other.nodesAgree(via: "m3", "all back again", where: Self.isWell)
@@ -32,7 +32,7 @@ extension LabTests {
         try other.leave()
         try skep.agree(to: "lock off", "Unlock")
         try skep.command("unlock-key")
-        try skep.see("managers are not locked")
+        try skep.see("autolock is already disabled")
         try skep.leave()
     }
 
@@ -49,7 +49,7 @@ extension LabTests {
         try lab.script("kill", node, "dockerd")
         try lab.script("start", node)
         let console = try attach(node)
-        try console.see("the engine is locked: :unlock KEY opens it")
+        try console.see("the engine is locked: run :unlock KEY to unlock it")
         return console
     }
 

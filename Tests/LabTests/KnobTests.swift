@@ -14,7 +14,7 @@ extension LabTests {
         try skep.see("update HELD")
         // One more slot starts and then the update waits, so a four-slot update cannot finish.
         try skep.see("1 at a time · delay 720h")
-        try skep.see("waits for its turn")
+        try skep.see("queued")
         let format = "{{.UpdateStatus.State}}"
         #expect(lab.lines("m1", "service", "inspect", "slow", "-f", format) == ["updating"])
         try skep.agree(to: "resume slow", "Resume")

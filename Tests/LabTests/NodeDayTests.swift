@@ -59,7 +59,7 @@ extension LabTests {
         try skep.see("3 of 5 nodes have told")
         try skep.command("prune")
         try skep.see("stays", "crash.1")
-        try skep.see("Nodes that did not tell")
+        try skep.see("Nodes that did not respond")
         // Other tests need the images.
         try skep.see("[ Cancel ]")
         try skep.terminal.type("<esc>")
@@ -74,7 +74,7 @@ extension LabTests {
         try skep.nodesAgree("all back") { $0.allSatisfy { $0.contains(" ready ") } }
 
         try skep.command("checks")
-        try skep.see("checks of the swarm")
+        try skep.see("swarm checks")
         try skep.see("crash: 0/1 running")
         try rebalance(skep)
         try skep.leave()
@@ -105,7 +105,7 @@ extension LabTests {
         // Nodes that were partitioned long enough have lost their tasks too.
         let empty = Self.nodeNames.count { count(on: $0) == 0 }
         try skep.agree(to: "rebalance spread", "Rebalance")
-        try skep.see("all has moved that had to: \(empty) task")
+        try skep.see("rebalance complete: \(empty) task moved")
         #expect(Self.nodeNames.allSatisfy { count(on: $0) == 1 })
     }
 

@@ -44,7 +44,7 @@ extension LabTests {
         let skep = try Console(to: lab.tcp("m1"), of: lab, environment: environment)
         try skep.tasksAgree(of: "reach", "they run", where: Self.all(5, of: "lab/web:1"))
         try skep.command("reach")
-        try skep.see("every node was reached")
+        try skep.see("all nodes are reachable")
         try skep.see("w1", "ssh://root@")
         try skep.see("w2", "tcp://")
         try skep.command("tasks reach")
@@ -54,7 +54,7 @@ extension LabTests {
         try lab.script("partition", "w2")
         for node in ["w1", "m2"] { try skep.useShell(in: "reach@\(node)") }
         try skep.command("reach")
-        try skep.see("3/5 nodes were reached")
+        try skep.see("3/5 nodes are reachable")
         // Without quorum, a manager cannot describe itself but is still reachable.
         try lab.script("partition", "m2")
         try skep.see("does not have a leader")

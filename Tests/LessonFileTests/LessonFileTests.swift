@@ -64,25 +64,31 @@ import Testing
     @Test(arguments: [
         (
             "service: web", "servise: web",
-            "own.yml:8: steps[0] › goal[0]: nothing is called \"servise\"; did you mean \"service\"?"
+            "own.yml:8: steps[0] › goal[0]: unknown condition \"servise\"; did you mean "
+                + "\"service\"?"
         ),
         (
             "replicas: 3", "replica: 3",
-            "own.yml:8: steps[0] › goal[0] › replica: a service has no \"replica\"; did you mean \"replicas\"?"
+            "own.yml:8: steps[0] › goal[0] › replica: unknown service property "
+                + "\"replica\"; did you mean \"replicas\"?"
         ),
         (
             "running: all", "running: many",
-            "own.yml:8: steps[0] › goal[0] › running: \"many\" is no number: write 3, \">= 2\", 2..4 or all"
+            "own.yml:8: steps[0] › goal[0] › running: invalid number \"many\": use a form "
+                + "such as 3, \">= 2\", 2..4 or all"
         ),
         ("goal:", "gaol:", "own.yml:7: steps[0]: unknown key \"gaol\"; did you mean \"goal\"?"),
-        (", ko: 나", "", "own.yml:9: steps[0] › hints[1]: there are no words in ko"),
-        (", {en: c, ko: 다}", "", "own.yml:9: steps[0] › hints: there must be three hints, not 2"),
+        (", ko: 나", "", "own.yml:9: steps[0] › hints[1]: the ko text is missing"),
+        (", {en: c, ko: 다}", "", "own.yml:9: steps[0] › hints: must have three hints, but has 2"),
         (
             "docker service scale web=3", "docker servce scale web=3",
             "own.yml:10: steps[0] › solution › docker[0]: "
         ),
         ("3<enter>", "3<entr>", "own.yml:10: steps[0] › solution › keys[1]: there is a key in it"),
-        ("wait 10s", "wait long", "own.yml:3: start › do[1]: wait for how long? write wait 30s"),
+        (
+            "wait 10s", "wait long",
+            "own.yml:3: start › do[1]: wait needs a positive duration, such as wait 30s"
+        ),
         (
             "start: {nodes: 3", "start: {files: {../x: y}",
             "own.yml:3: start › files › ../x: files lie in the lesson's folder"

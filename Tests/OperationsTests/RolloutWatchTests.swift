@@ -23,7 +23,7 @@ import Testing
         #expect(watch.outcome == .done)
         #expect(lines.count(where: { $0.contains(" runs on node") }) == 3)
         #expect(lines.contains { $0.hasSuffix("(3 of 3)") })
-        #expect(lines.suffix(2) == ["web: all run, and are watched for a while", "web: done"])
+        #expect(lines.suffix(2) == ["web: all tasks running, monitoring", "web: done"])
     }
 
     @Test func `an update is done when Swarm completes it, and each slot is reported once`()
@@ -94,7 +94,7 @@ import Testing
         var watch = try await cluster.watch("web")
         let lines = await cluster.follow(&watch)
         #expect(watch.outcome == .failed)
-        #expect(lines.contains { $0.hasPrefix("web: is rolled back: update rolled back: web.") })
+        #expect(lines.contains { $0.hasPrefix("web: rolling back: update rolled back: web.") })
         #expect(try state(watch).words.hasPrefix("was rolled back: update rolled back: web."))
         #expect(try await cluster.service().updateStatus?.state == .rollbackCompleted)
         var late = try await cluster.watch("web", after: .lastUpdate)
@@ -182,7 +182,7 @@ import Testing
         var watch = try await cluster.watch("web", after: .lastUpdate, replicas: 2)
         _ = watch.look(at: old)
         #expect(watch.outcome == nil)
-        #expect(watch.services.first?.state.words == "3 more than wanted run still")
+        #expect(watch.services.first?.state.words == "3 more than desired still running")
         _ = await cluster.follow(&watch)
         #expect(watch.outcome == .done && watch.services.first?.up == 2)
     }
@@ -254,8 +254,8 @@ import Testing
         #expect(watch.outcome == .failed)
         #expect(
             try state(watch).words
-                == "web.1 has ended (task: non-zero exit (7)), and its restart policy is none: "
-                + "nothing comes until the service is updated"
+                == "web.1 has ended (task: non-zero exit (7)), and the restart condition "
+                + "is none; no new task starts until the service is updated"
         )
     }
 

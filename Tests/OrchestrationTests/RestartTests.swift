@@ -189,8 +189,7 @@ struct RestartTests {
     }
 
     @Test
-    func
-        `RST-20 a replacement on a drained node's behalf waits for the old task, a minute at most`()
+    func `RST-20 a drain's replacement waits at most one minute for the old task`()
         throws
     {
         var (swarm, id) = runningSwarm(nil)

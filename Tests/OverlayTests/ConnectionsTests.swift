@@ -89,7 +89,7 @@ struct ConnectionsTests {
         )
         #expect(
             try mesh.fabric.failure(of: mesh.target(2, 9_999))
-                == .refused("no service publishes 9999; published are 8010")
+                == .refused("no service publishes 9999; published ports: 8010")
         )
     }
 
@@ -157,7 +157,7 @@ struct ConnectionsTests {
         #expect(try reached(virtual) == [mesh.tasks[0], mesh.tasks[1]])
         #expect(
             try mesh.fabric.failure(of: .name("10.9.9.9", port: 80, from: asker))
-                == .noRoute("nobody answers at 10.9.9.9 on a network of other.1")
+                == .noRoute("no container has the address 10.9.9.9 on the networks of other.1")
         )
         guard
             case .unknownName? = try mesh.fabric.failure(

@@ -103,7 +103,11 @@ struct EmbeddedDNSTests {
         let shop = try Shop()
         let answer = try shop.fabric.answer("shop_api", from: shop.lone)
         #expect(answer.kind == .unknown)
-        #expect(answer.note.contains("service shop_api is on shop_default only, lone.1 is not"))
+        #expect(
+            answer.note.contains(
+                "service shop_api is only on shop_default, and lone.1 is not attached there"
+            )
+        )
         #expect(answer.searched == [shop.other])
     }
 
@@ -201,7 +205,7 @@ struct EmbeddedDNSTests {
         let shop = try Shop()
         let answer = try shop.fabric.answer("www.example.com", from: shop.web)
         #expect(answer.kind == .unknown)
-        #expect(answer.note == "simulated: names outside of the swarm are not resolved")
+        #expect(answer.note == "the simulated cluster does not resolve external names")
     }
 
     @Test func `only a running container can send queries`() throws {

@@ -96,7 +96,7 @@ import Testing
         }
         await kit.start(replica)
         _ = await kit.reports.end(of: replica.task)
-        let words = "skep: nothing holds this replica to its limit of processors, memory, swap"
+        let words = "skep: cannot enforce this replica's limits on processors, memory, swap"
         #expect(await kit.lines(of: replica) == [words, "77"])
         #expect(await kit.runtime.heldLimits == nil)
         await kit.runtime.removeEverything()

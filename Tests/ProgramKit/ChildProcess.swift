@@ -95,7 +95,7 @@ package struct ChildProcess: Sendable {
             var ends: [Int32] = [-1, -1]
             return Glibc.pipe(&ends) == 0 ? ends : []
         }
-        guard ends.count == 2 else { throw ProgramFault("no pipe: \(errno)") }
+        guard ends.count == 2 else { throw ProgramFault("cannot create a pipe: \(errno)") }
         return (ends[0], ends[1])
     }
 

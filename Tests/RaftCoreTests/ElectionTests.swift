@@ -269,8 +269,7 @@ import Testing
     }
 
     @Test
-    func
-        `ROL-4 handing over is given up after an election timeout, and refuses proposals until then`()
+    func `ROL-4 a transfer rejects proposals until it times out`()
         throws
     {
         var group = PeerGroup(3)

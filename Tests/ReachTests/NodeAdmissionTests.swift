@@ -38,7 +38,7 @@ struct NodeAdmissionTests {
             var moved = try await cluster.engines.engine(of: nodes[1].id)
             moved.identityCheck = link.identityCheck
             let error = await #expect(throws: EngineError.self) { try await moved.send(creation) }
-            #expect(error?.message.hasSuffix("another node answers there") == true)
+            #expect(error?.message.hasSuffix("this address belongs to a different node") == true)
             _ = try await link.send(creation)
         }
     }

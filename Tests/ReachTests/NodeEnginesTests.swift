@@ -45,7 +45,7 @@ import Testing
             let result = await engines.test(node.id)
             let failure = #expect(throws: UnreachedNode.self) { try result.get() }
             let name = node.description.hostname
-            #expect(failure?.description == "the machine \(name) is switched off (simulated)")
+            #expect(failure?.description == "the machine \(name) is powered off (simulated)")
         }
     }
 

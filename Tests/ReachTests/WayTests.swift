@@ -144,7 +144,9 @@ import Testing
             let failure = await #expect(throws: UnreachedNode.self) {
                 try await WaySearch(node: nodes[0]).first(of: [other]).get()
             }
-            #expect(failure?.description.contains("another node answers there") == true)
+            #expect(
+                failure?.description.contains("this address belongs to a different node") == true
+            )
         }
     }
 

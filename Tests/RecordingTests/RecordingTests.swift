@@ -147,7 +147,7 @@ struct RecordingTests {
         for count in stride(from: whole.count - 1, to: 60, by: -7) {
             do {
                 let index = try RecordingIndex(BytesInMemory(Array(whole.prefix(count))))
-                #expect(index.flaw == "its end is missing: what there is is shown")
+                #expect(index.flaw == "truncated: showing the part that was saved")
                 lengths.insert(index.times.count)
             } catch {
                 #expect(error as? RecordingFailure == .empty)

@@ -49,9 +49,9 @@ import Testing
         let renewing = StackOptions(renewsData: true)
         #expect(
             try await session.plan(changed, as: "s", renewing) == [
-                "secret s_key-v2 in the place of s_key", "config s_conf-v2 in the place of s_conf",
-                "service s_a: secrets key: s_key → s_key-v2; configs conf: s_conf → s_conf-v2 "
-                    + "(all its tasks are replaced)",
+                "secret s_key-v2 replaces s_key", "config s_conf-v2 replaces s_conf",
+                "service s_a: secrets key: s_key → s_key-v2; configs conf: s_conf → "
+                    + "s_conf-v2 (replaces all tasks)",
             ]
         )
         _ = try await session.deploy(changed, as: "s", renewing)
@@ -72,7 +72,7 @@ import Testing
         _ = try await session.deploy(keyed(key: "new"), as: "s", StackOptions(renewsData: true))
         #expect(
             try await session.plan(keyed(), as: "s").first
-                == "service s_a: secrets key: s_key-v2 → s_key (all its tasks are replaced)"
+                == "service s_a: secrets key: s_key-v2 → s_key (replaces all tasks)"
         )
     }
 
@@ -90,7 +90,7 @@ import Testing
         }
         #expect(
             try await session.plan(keyed(key: "xyz"), as: "s").first
-                == "secret s_key-v2 stays as it is; what it holds cannot be compared"
+                == "secret s_key-v2 is kept; its contents cannot be compared"
         )
     }
 

@@ -105,7 +105,7 @@ import Testing
         }
         #expect(
             try await session.plan(demo(), as: "demo")
-                == ["service demo_web goes on with the update that is paused"]
+                == ["service demo_web resumes its paused update"]
         )
         let web = try #require(await session.store.service(named: "demo_web"))
         #expect(
@@ -177,7 +177,7 @@ import Testing
         }
         #expect(
             try await session.deploy(demo(), as: "demo").first
-                == "Keeping secret demo_pw: what it holds cannot be compared with the file"
+                == "Keeping secret demo_pw: its contents cannot be compared with the file"
         )
         let longer = try stack(
             Self.demo,

@@ -35,9 +35,9 @@ import Testing
         await session.register(["web:1": Self.pinned("web:1", "b")])
         #expect(
             try await session.plan(web(), as: "s") == [
-                "web:1: the tag points to another image now",
-                "service s_a: image: web:1 (aaaaaaaaaaaa) → web:1 (bbbbbbbbbbbb) (all its tasks are "
-                    + "replaced)",
+                "web:1: the tag now points to a different image",
+                "service s_a: image: web:1 (aaaaaaaaaaaa) → web:1 (bbbbbbbbbbbb) (replaces "
+                    + "all tasks)",
             ]
         )
         for resolution in [ImageResolution.changed, .never] {
@@ -55,7 +55,7 @@ import Testing
             await session.change { $0.task.container.image = "web:9" }
             #expect(
                 try await session.plan(web(), as: "s")
-                    == ["service s_a: image: web:9 → web:1 (all its tasks are replaced)"]
+                    == ["service s_a: image: web:9 → web:1 (replaces all tasks)"]
             )
             let kept = StackOptions(resolveImage: .never)
             #expect(try await session.plan(web(), as: "s", kept) == [])
@@ -84,7 +84,7 @@ import Testing
         let options = StackOptions(sendsRegistryAuth: true)
         #expect(
             try await session.plan(web(), as: "s", options)
-                == ["service s_a gets the registry's credentials anew"]
+                == ["service s_a gets new registry credentials"]
         )
         _ = try await session.deploy(web(), as: "s", options)
         #expect(

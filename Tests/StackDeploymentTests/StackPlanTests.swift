@@ -43,7 +43,7 @@ import Testing
         #expect(try StackPlan(stack(text), as: "s", in: store).isEmpty)
         let plan = try StackPlan(stack(text.replacing("a=1", with: "a=2")), as: "s", in: store)
         #expect(
-            plan.items.last?.text == "service s_migrate: deploy.labels a: 1 → 2 (the job runs anew)"
+            plan.items.last?.text == "service s_migrate: deploy.labels a: 1 → 2 (reruns the job)"
         )
     }
 
@@ -76,37 +76,37 @@ import Testing
     }
 
     @Test(arguments: [
-        ("replicas: 3", "replicas: 6", "service s_api: replicas: 3 → 6 (its tasks run on)"),
-        ("replicas: 3", "replicas: 2", "service s_api: replicas: 3 → 2 (spare tasks stop)"),
+        ("replicas: 3", "replicas: 6", "service s_api: replicas: 3 → 6 (tasks keep running)"),
+        ("replicas: 3", "replicas: 2", "service s_api: replicas: 3 → 2 (stops the extra tasks)"),
         (
             "api:1", "api:2",
-            "service s_api: image: api:1 → api:2 (all its tasks are replaced)"
+            "service s_api: image: api:1 → api:2 (replaces all tasks)"
         ),
-        ("A=1", "A=2", "service s_api: environment A: 1 → 2 (all its tasks are replaced)"),
+        ("A=1", "A=2", "service s_api: environment A: 1 → 2 (replaces all tasks)"),
         (
             "80:80", "81:80",
-            "service s_api: ports: 80:80/tcp → 81:80/tcp (all its tasks are replaced)"
+            "service s_api: ports: 80:80/tcp → 81:80/tcp (replaces all tasks)"
         ),
         (
             "replicas: 3", "replicas: 3, update_config: {parallelism: 3}",
-            "service s_api: update_config.parallelism: 1 → 3 (its tasks run on)"
+            "service s_api: update_config.parallelism: 1 → 3 (tasks keep running)"
         ),
         (
             "replicas: 3", "replicas: 3, labels: [a=b]",
-            "service s_api: deploy.labels a: – → b (its tasks run on)"
+            "service s_api: deploy.labels a: – → b (tasks keep running)"
         ),
         (
             "replicas: 3", "replicas: 3, resources: {limits: {memory: 64M}}",
-            "service s_api: resources.limits.memory: – → 64M (all its tasks are replaced)"
+            "service s_api: resources.limits.memory: – → 64M (replaces all tasks)"
         ),
         (
             "role == worker", "role == manager",
-            "service s_web: placement.constraints: node.role == worker → node.role == manager "
-                + "(tasks in wrong places move)"
+            "service s_web: placement.constraints: node.role == worker → node.role == "
+                + "manager (moves tasks that no longer match)"
         ),
         (
             "\"web:1\"", "\"web:1\", command: run it",
-            "service s_web: command: – → run it (all its tasks are replaced)"
+            "service s_web: command: – → run it (replaces all tasks)"
         ),
         (
             "replicas: 3", "mode: global",
@@ -120,7 +120,7 @@ import Testing
         ),
         (
             "attachable: false", "attachable: true",
-            "network s_default stays as it is, though the file differs: attachable"
+            "network s_default is kept although the file differs: attachable"
         ),
     ])
     func `describes each change and its effect on the tasks`(
@@ -150,14 +150,14 @@ import Testing
         }
         #expect(
             try leftOvers(prune: false) == [
-                "network s_default is no longer in the file, and stays",
-                "config s_c is no longer in the file, and stays",
-                "service s_web is no longer in the file, and stays",
+                "network s_default is kept although it is no longer in the file",
+                "config s_c is kept although it is no longer in the file",
+                "service s_web is kept although it is no longer in the file",
             ]
         )
         #expect(
             try leftOvers(prune: true).last
-                == "service s_web is removed: it is no longer in the file"
+                == "service s_web is removed because it is no longer in the file"
         )
     }
 
@@ -171,7 +171,7 @@ import Testing
         )
         #expect(
             plan.items.filter { $0.change != .unchanged }.map(\.text)
-                == ["config s_d", "service s_api: configs d: – → s_d (all its tasks are replaced)"]
+                == ["config s_d", "service s_api: configs d: – → s_d (replaces all tasks)"]
         )
     }
 

@@ -144,7 +144,10 @@ import Testing
         let nested =
             String(repeating: "{{range $.Service.Labels}}", count: 40)
             + String(repeating: "{{end}}", count: 40)
-        #expect(fault(of: nested) == "template: expansion: the template does too much")
+        #expect(
+            fault(of: nested)
+                == "template: expansion: the template exceeds the limit on steps or output size"
+        )
         let endless = #"{{define "a"}}{{template "a"}}{{end}}{{template "a"}}"#
         #expect(fault(of: endless)?.contains("exceeded maximum template depth") == true)
         let deep =

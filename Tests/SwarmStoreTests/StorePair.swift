@@ -226,7 +226,7 @@ extension StorePair {
             }
         }
         guard let after = store.task(task.id) else {
-            Issue.record("the task is gone")
+            Issue.record("the task no longer exists")
             return
         }
         if let after = stored(task, before: before, after) {

@@ -40,7 +40,10 @@ import Testing
             (["cat", "/etc/hostname"], nil, 0), (["false"], [], 1), (["sleep", "1"], [], 0),
             (
                 ["sh", "-c", "nosuch"],
-                ["sh: nosuch: not found (this container is simulated: help lists what it has)"], 127
+                [
+                    "sh: nosuch: not found (this container is simulated: run help to list "
+                        + "its commands)"
+                ], 127
             ),
             (["ping", "-c", "1", "docker.com"], nil, 0), (["ping", "-c", "1", "nosuch"], nil, 1),
         ] as [([String], [String]?, Int32)]
@@ -170,7 +173,7 @@ import Testing
         for name in ["own", "late"] { #expect(driver.running(name).count == 1, "\(name)") }
         #expect(
             try log(driver, "own").first
-                == "(simulated) serve does what the image catalogue says of shop/web:1"
+                == "(simulated) serve behaves as the image catalog describes shop/web:1"
         )
         let late = try log(driver, "late")
         #expect(

@@ -40,8 +40,7 @@ import Testing
     /// The dispatcher locks the store while it marks all nodes as unknown, so the scheduler's first
     /// run comes afterward.
     @Test
-    func
-        `DIS-3 NSN-3 a new leader, which finds no node ready, lets go of tasks of an older spec only`()
+    func `DIS-3 NSN-3 a new leader with no ready node drops only tasks of an older spec`()
         throws
     {
         var swarm = try WorldDriver(managers: 3, workers: 1)

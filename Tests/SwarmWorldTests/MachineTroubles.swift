@@ -104,7 +104,9 @@ import Testing
     @Test func `rejects a negative disk delay and a stopped clock`() throws {
         var swarm = try WorldDriver(managers: 1, workers: 0)
         let node = try swarm.leader()
-        let text = "a disk's delay is not negative, and a clock runs at 0.5 to 2 times its speed"
+        let text =
+            "invalid fault: the disk delay must not be negative, and the clock rate must "
+            + "be from 0.5 to 2"
         #expect(swarm.refusal(of: .fault(.slowDisk(node, .seconds(-1)))) == text)
         #expect(
             swarm.refusal(of: .fault(.skewClock(node, permille: -1_000, offset: .zero))) == text

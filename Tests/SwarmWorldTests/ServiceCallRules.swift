@@ -105,9 +105,7 @@ import Testing
     }
 
     @Test
-    mutating func
-        `VAL-41 VAL-42 updates look at spec, networks, ports, files, mode, name, version`() throws
-    {
+    mutating func `VAL-41 VAL-42 validates an update's fields in order`() throws {
         try swarm.create(
             plain("taken") {
                 $0.endpoint = EndpointSpec(ports: [PortConfig(targetPort: 1, publishedPort: 8080)])
@@ -273,9 +271,7 @@ import Testing
     }
 
     @Test
-    mutating func
-        `OBJ-22 OBJ-23 LIF-50 slots count from 1, jobs from 0, global tasks are of nodes`() throws
-    {
+    mutating func `OBJ-22 OBJ-23 LIF-50 slots start at 1, at 0 for jobs, or are per node`() throws {
         try swarm.create(plain("web", replicas: 2))
         try swarm.create(plain("agent") { $0.mode = .global })
         try swarm.perform(

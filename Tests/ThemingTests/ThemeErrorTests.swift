@@ -83,7 +83,7 @@ import Theming
             let found = library.problems(ofThemeNamed: "one")
             #expect(
                 found.map(\.description) == [
-                    "\(folder)/two.toml:2: themes cannot inherit in a circle: one → two → one"
+                    "\(folder)/two.toml:2: circular theme inheritance: one → two → one"
                 ]
             )
             #expect(library.problems(ofThemeNamed: "self").first?.line == 1)
@@ -127,7 +127,7 @@ import Theming
                     "\(folder)/weak.toml:4: slot \"border.focus\" has a contrast of 2.31:1"
                         + " and needs 3.00:1",
                     "\(folder)/weak.toml:5: slot \"off\" has a contrast of 1.00:1 and needs 4.50:1",
-                    "\(folder)/weak.toml:5: slot \"off\" cannot be seen at color depth palette256",
+                    "\(folder)/weak.toml:5: slot \"off\" is invisible at color depth palette256",
                     "\(folder)/weak.toml:6: slots \"ok\" and \"warn\" look the same without colors",
                 ]
             )

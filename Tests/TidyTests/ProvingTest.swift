@@ -8,7 +8,7 @@ struct ProvingTest {
     static nonisolated(unsafe) let key = /[A-Z]{2,3}-[0-9]+b?|\([a-r][0-9]?\)/
     /// Matches a `key`, or a scenario's bare letter followed by a colon.
     private static nonisolated(unsafe) let word = /[A-Z]{2,3}-[0-9]+b?|\([a-r][0-9]?\)|[a-r][0-9]?:/
-    private static nonisolated(unsafe) let name = /func `([^`]+)`/
+    private static nonisolated(unsafe) let name = /func\s+`([^`]+)`/
 
     /// The target and file name without its extension, such as `OrchestrationTests/UpdaterTests`.
     let file: String

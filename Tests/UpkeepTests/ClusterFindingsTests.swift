@@ -18,7 +18,7 @@ struct ClusterFindingsTests {
         #expect(swarm.findings.severity == nil)
         #expect(
             swarm.findings.summary == [
-                "5 of 5 nodes ready", "3 managers, 3 reachable, survives 1 loss",
+                "5 of 5 nodes ready", "3 managers, 3 reachable, tolerates 1 loss",
                 "9 of 9 tasks running",
             ]
         )
@@ -43,7 +43,7 @@ struct ClusterFindingsTests {
         #expect(
             lines(swarm) == [
                 "failure node node3: down",
-                "warning managers : the loss of any one manager stops all changes",
+                "warning managers : the swarm loses its quorum if any manager fails",
             ]
         )
         try swarm.power(false, "node2")
@@ -51,7 +51,8 @@ struct ClusterFindingsTests {
         let first = try #require(lines(swarm).first)
         #expect(
             first
-                == "failure quorum : the managers have no quorum: nothing can be changed or replaced"
+                == "failure quorum : the swarm has no quorum and cannot apply changes or "
+                + "replace tasks"
         )
     }
 
@@ -60,10 +61,10 @@ struct ClusterFindingsTests {
         try swarm.create("web", replicas: 2)
         try swarm.set(.drain, of: "node4")
         swarm.run(.seconds(60))
-        #expect(lines(swarm) == ["note availability node4: drained: it takes no tasks"])
+        #expect(lines(swarm) == ["note availability node4: drained (runs no tasks)"])
         try swarm.power(false, "node4")
         swarm.run(.seconds(60))
-        #expect(lines(swarm) == ["note node node4: down, and drained before"])
+        #expect(lines(swarm) == ["note node node4: down (drained)"])
     }
 
     @Test func `a down manager is a failure even if it was drained`() throws {

@@ -44,12 +44,13 @@ struct CommandFormTests {
 
         let demotion = try await swarm.skep("demote", "node1")
         #expect(demotion.code == 1)
-        #expect(demotion.errors.contains("it is the last manager of the swarm"))
+        #expect(demotion.errors.contains("the node is the last manager of the swarm"))
 
         // The swarm would lose its quorum without its only manager.
         let drain = try await swarm.skep("drain", "node1", "--safe")
         #expect(
-            drain.code == 1 && drain.errors.contains("--accept quorum:node1 drains it all the same")
+            drain.code == 1
+                && drain.errors.contains("To drain it anyway, add --accept quorum:node1")
         )
         #expect(try await swarm.skep("drain", "node1", "--parallel", "2").code == 64)
         #expect(try await swarm.skep("status", "--quiet").output == "node3\n")
@@ -79,7 +80,7 @@ struct CommandFormTests {
             keys(first(report["Findings"]))
                 == ["Severity", "Check", "Message", "Reason", "WayOut", "Objects"]
         )
-        #expect(try await swarm.skep("status", "--checks").output.contains("Way out"))
+        #expect(try await swarm.skep("status", "--checks").output.contains("Fix"))
 
         #expect(try await swarm.skep("drain", "node3", "--wait").code == 0)
         #expect(try await swarm.skep("activate", "node3").code == 0)
@@ -124,7 +125,7 @@ struct CommandFormTests {
         let other = try swarm.start(words)
         #expect(try await swarm.skep("scale", "shop_big=0").code == 0)
         // The service must be healthy for 30 seconds.
-        let end = "well: service shop_big: all replicas run again"
+        let end = "well: service shop_big: all replicas are running again"
         for _ in 0..<1_800 where server.calls.last?.body != end {
             try await Task.sleep(for: .milliseconds(50))
         }
@@ -179,7 +180,9 @@ struct CommandFormTests {
             ["maintenance", "node3", "--steady", "1s", "--", "false"],
             by: ["env", "--ignore-signal=CHLD"]
         )
-        #expect(first.code == 1 && first.errors.contains("the command ended with 1 for node3"))
+        #expect(
+            first.code == 1 && first.errors.contains("the command exited with code 1 for node3")
+        )
         let rest = try await swarm.skep(
             ["maintenance", "--resume", "--skip-command", "--steady", "1s"]
         )

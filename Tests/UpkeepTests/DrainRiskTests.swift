@@ -27,17 +27,17 @@ struct DrainRiskTests {
             try swarm.risks(of: "node1") == [
                 DrainRisk(
                     .constraint,
-                    "db: 1 task cannot move, no other node meets node.hostname == node1"
+                    "db: 1 task cannot move because no other node satisfies node.hostname == node1"
                 ),
-                DrainRisk(.data, "db: its volume data stays behind on node1"),
+                DrainRisk(.data, "db: volume data stays behind on node1"),
                 DrainRisk(
                     .downtime,
-                    "db: will be down until its replacement starts, because it writes to data"
+                    "db will be down until its replacement starts, because it writes to data"
                 ),
                 DrainRisk(
                     .quorum,
-                    "node1 is a manager, and without it the quorum is lost: 1 of 2 would be left, "
-                        + "2 are needed"
+                    "the swarm loses its quorum without manager node1: 1 of 2 managers "
+                        + "would remain, 2 required"
                 ),
             ]
         )

@@ -20,7 +20,7 @@ struct HealthMemoryTests {
     private static let silent = ClusterFinding(
         .contact,
         .failure,
-        words: "the cluster does not answer"
+        words: "the cluster is unreachable"
     )
 
     /// Feeds findings to a `HealthMemory` every second and records each notice with its time.
@@ -99,9 +99,9 @@ struct HealthMemoryTests {
         var story = Story()
         story.pass(10, Self.lost)
         story.pass(100, Self.silent, Self.short)
-        #expect(story.told.last == "15: the cluster does not answer")
+        #expect(story.told.last == "15: the cluster is unreachable")
         story.pass(100, Self.lost)
-        #expect(story.told.last == "140: the cluster answers again")
+        #expect(story.told.last == "140: the cluster is reachable again")
         #expect(story.told.count == 3)
     }
 
@@ -109,7 +109,7 @@ struct HealthMemoryTests {
         var story = Story()
         story.pass(30, Self.short)
         story.pass(100, Self.silent)
-        #expect(story.told == ["35: the cluster does not answer"])
+        #expect(story.told == ["35: the cluster is unreachable"])
         story.pass(10, Self.short)
         #expect(story.told.last == "130: service web: 2/3 running, 1 missing")
     }
@@ -127,12 +127,12 @@ struct HealthMemoryTests {
         func finding(_ severity: ClusterFinding.Severity, _ words: String) -> ClusterFinding {
             ClusterFinding(.rollout, severity, id: "w", name: "web", words: words)
         }
-        story.pass(10, finding(.warning, "its update is being rolled back"))
-        story.pass(40, finding(.note, "its last update was rolled back"))
+        story.pass(10, finding(.warning, "update is being rolled back"))
+        story.pass(40, finding(.note, "last update was rolled back"))
         #expect(
             story.told == [
-                "5: service web: its update is being rolled back",
-                "40: service web: its last update was rolled back",
+                "5: service web: update is being rolled back",
+                "40: service web: last update was rolled back",
             ]
         )
         #expect(story.memory.nextWake(.init(shortage: .seconds(60))) == nil)

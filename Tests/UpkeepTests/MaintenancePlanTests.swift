@@ -38,7 +38,7 @@ struct MaintenancePlanTests {
             plan.record(step)
         }
         #expect(plan.current?.name == "node3")
-        #expect(plan.remainder == "1 of 2 nodes are done; node3 was not touched yet")
+        #expect(plan.remainder == "1 of 2 nodes are done; node3 has not been changed yet")
         plan.record(.done)
         #expect(plan.current == nil)
     }

@@ -23,14 +23,14 @@ struct WebhookTests {
         let refusal = await #expect(throws: Webhook.Failure.self) {
             try await webhook.post([], type: "text/plain")
         }
-        #expect(refusal?.description == "\(place) refuses with 500")
+        #expect(refusal?.description == "\(place) returned HTTP 500")
         try await server.close()
         let silence = await #expect(throws: Webhook.Failure.self) {
             try await webhook.post([], type: "text/plain")
         }
         // The system may still accept the connection and then reset it.
         let words = silence?.description ?? ""
-        #expect(words.hasPrefix("\(place) cannot be told: connection re"), "\(words)")
+        #expect(words.hasPrefix("cannot post to \(place): connection re"), "\(words)")
     }
 
     @Test(arguments: [

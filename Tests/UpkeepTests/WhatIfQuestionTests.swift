@@ -46,7 +46,7 @@ struct WhatIfQuestionTests {
         let question = try WhyQuestion("big", in: swarm.snapshot, at: swarm.now)
         let report = try swarm.world.placement(of: question.question)
         let page = question.page(report, findings: [], width: 120).map(\.text.string)
-        #expect(page.contains("what helps: smaller reservations, or one more node"))
+        #expect(page.contains("what helps: lower reservations, or one more node"))
         #expect(
             page.contains(
                 "  Error             no suitable node (insufficient resources on 4 nodes)"
@@ -58,11 +58,11 @@ struct WhatIfQuestionTests {
         ("node9 fails", "node node9 not found"),
         (
             "dance",
-            "there is no command dance: say NODE fails, drain NODE, scale SERVICE N, or image "
+            "no such command: dance: say NODE fails, drain NODE, scale SERVICE N, or image "
                 + "SERVICE IMAGE"
         ),
-        ("deploy shop.yml shop", "a deployment is looked ahead of by its plan: skep plan"),
-        ("services", "whatif looks ahead of changes only, such as whatif drain NODE"),
+        ("deploy shop.yml shop", "what-if does not support deployments; use skep plan instead"),
+        ("services", "whatif needs a command that makes a change, such as whatif drain NODE"),
     ])
     func `rejects an invalid question with an explanation`(_ line: String, _ words: String) throws {
         let swarm = try TestSwarm()

@@ -29,9 +29,9 @@ import Testing
     }
 
     @Test(arguments: [
-        ("a: 1\nb: 2\na: 3", "3:1: \"a\" is there twice"),
+        ("a: 1\nb: 2\na: 3", "3:1: duplicate key \"a\""),
         ("a: *x", "1:4: found undefined alias"),
-        ("a: 1\n---\nb: 2", "2:1: there is a second document"),
+        ("a: 1\n---\nb: 2", "2:1: multiple documents are not supported"),
         ("a: 'b", "1:6: found unexpected end of stream"),
         ("a: 1\nb: \u{1}", "2:1: control characters are not allowed"),
         (String(repeating: "[", count: 100_000), "1:101: nested deeper than 100 levels"),

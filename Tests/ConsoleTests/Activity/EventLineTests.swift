@@ -33,7 +33,7 @@ struct EventLineTests {
         #expect(told.first?.contains("does not answer: no·[2J route") == true)
         #expect(lines.read(lost, at: demo.builder.wall).isEmpty)
         let again = lines.read(demo.builder.snapshot, at: demo.builder.wall).map(\.string)
-        #expect(again.first?.hasSuffix("it answers again") == true)
+        #expect(again.first?.hasSuffix("the cluster is reachable again") == true)
     }
 
     @Test func `reports the start and the end of a crash loop once each`() throws {
@@ -55,7 +55,7 @@ struct EventLineTests {
         #expect(told.count { $0.contains("failed on") } < 6)
         try live.update("web") { $0.task.container.image = "myapp:v2" }
         try listen(&live, for: 120)
-        let end = "web: its tasks do not end again and again any more"
+        let end = "web: tasks have stopped restarting"
         #expect(told.count { $0.contains(end) } == 1, "\(told)")
     }
 }

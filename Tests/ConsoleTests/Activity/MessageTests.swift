@@ -11,8 +11,8 @@ struct MessageTests {
     let demo = DemoCluster()
 
     private static let long = SafeText(
-        sanitizing: "the managers have no quorum: changes cannot be made until at least two of "
-            + "node1, node2 and node3 answer again, which they have not done for four minutes"
+        sanitizing: "cannot make changes: the managers have no quorum until at least two of node1, "
+            + "node2 and node3 answer again, which they have not done for four minutes"
     )
 
     private func driver(_ columns: Int = 80, _ rows: Int = 24) -> ConsoleDriver {
@@ -53,11 +53,11 @@ struct MessageTests {
     @Test func `keeps an error visible until it expires, despite later messages`() {
         var driver = driver()
         driver.send(.notice("this was refused", .failure))
-        driver.send(.notice("this is a warning", .warning))
+        driver.send(.notice("this is now a warning", .warning))
         for number in 1...20 {
             driver.send(.notice("news \(number)".testSafe, .information))
             #expect(driver.text.contains("this was refused"))
-            #expect(driver.text.contains("this is a warning"))
+            #expect(driver.text.contains("this is now a warning"))
             #expect(driver.text.contains("news \(number)"))
         }
         #expect(!driver.text.contains("news 17 "))
@@ -83,7 +83,7 @@ struct MessageTests {
     @Test func `lists messages with timestamps, newest first, and collapses repeats`() {
         var driver = driver()
         driver.command("messages")
-        #expect(driver.text.contains("Nothing was said yet."))
+        #expect(driver.text.contains("No messages yet."))
         driver.send(.notice("one", .information))
         driver.pass(.seconds(61))
         driver.send(.notice("two", .failure))

@@ -33,7 +33,7 @@ struct StoppingTests {
                 ended: .stopped(left: ["Creating service shop_cache"], unanswered: nil)
             )
         )
-        #expect(driver.text.contains("Not carried out:"))
+        #expect(driver.text.contains("Skipped:"))
         #expect(driver.text.contains("Creating service shop_cache"))
         #expect(driver.text.contains("what was carried out stays"))
         #expect(driver.text.contains("stopped, 1 step not carried out"))
@@ -42,7 +42,7 @@ struct StoppingTests {
         #expect(driver.text.contains("stop: it has ended"))
         driver.command("ops")
         #expect(driver.text.contains("▲ stopped after"))
-        #expect(driver.text.contains("not carried out: Creating service shop_cache"))
+        #expect(driver.text.contains("skipped: Creating service shop_cache"))
     }
 
     @Test func `follows the newest step of a long plan unless the user scrolls`() {
@@ -53,7 +53,7 @@ struct StoppingTests {
         driver.send(.stackPlan(id, .success(StackPlanText(lines: lines))))
         #expect(driver.text.contains("+ shop_0"))
         driver.type("<enter><tab><enter>")
-        #expect(driver.text.contains("… in flight"))
+        #expect(driver.text.contains("… in progress"))
         driver.send(.workProgress(id, ["Creating service shop_0"], ended: nil))
         #expect(driver.text.contains("Creating service shop_0"))
         driver.type("g")
@@ -104,8 +104,8 @@ struct StoppingTests {
         driver.type("^k")
         #expect(driver.takeEffects() == [.stopWork(id, awaitsStep: true)])
         driver.send(.workProgress(id, [], ended: .stopped(left: ["Step two"], unanswered: nil)))
-        #expect(driver.text.contains("not carried out: Step two"))
+        #expect(driver.text.contains("skipped: Step two"))
         driver.type("^k")
-        #expect(driver.text.contains("nothing that has steps is under way"))
+        #expect(driver.text.contains("no multi-step operation is in progress"))
     }
 }

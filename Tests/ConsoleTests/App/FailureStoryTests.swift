@@ -37,7 +37,7 @@ struct FailureStoryTests {
     @Test func `RFT-22 losing the leader of three managers elects a new leader`() {
         var story = Story()
         #expect(
-            story.driver.text.contains("managers 1/3 · 3 managers, 3 reachable, survives 1 loss")
+            story.driver.text.contains("managers 1/3 · 3 managers, 3 reachable, tolerates 1 loss")
         )
         #expect(story.agree("fault kill node1") == [.fault(.powerOff(story.demo.nodes[0]))])
         var text = story.see { $0.lose(1) }
@@ -46,7 +46,7 @@ struct FailureStoryTests {
         text = story.see { $0.lead(2) }
         #expect(text.contains("★ leader"))
         #expect(text.contains("leader node2"))
-        #expect(text.contains("3 managers, 2 reachable, survives no loss"))
+        #expect(text.contains("3 managers, 2 reachable, tolerates no loss"))
         // The old leader lags behind until it restarts.
         story.driver.command("fault start node1")
         #expect(story.driver.dialog != nil)
@@ -60,7 +60,7 @@ struct FailureStoryTests {
         story.driver.command("scale shop_web 9")
         #expect(
             story.driver.prompt?.error
-                == "the managers have no quorum: changes cannot be made"
+                == "cannot make changes: the managers have no quorum"
         )
         story.driver.type("<esc>")
         #expect(story.agree("fault start node2").count == 1)
@@ -68,7 +68,7 @@ struct FailureStoryTests {
             story.see {
                 $0.regain(2)
                 $0.lead(2)
-            }.contains("3 managers, 2 reachable, survives no loss")
+            }.contains("3 managers, 2 reachable, tolerates no loss")
         )
         #expect(story.driver.text.contains("survives no loss"))
     }
@@ -115,9 +115,9 @@ struct FailureStoryTests {
             demo.builder.change(demo.nodes[3]) { $0.status.state = .down }
         }
         #expect(text.contains("dc1 – dc2"))
-        #expect(text.contains("Out of the leader's reach (1)"))
+        #expect(text.contains("Unreachable from the leader (1)"))
         story.driver.type("h")
-        #expect(story.driver.text.contains("Heal all links"))
+        #expect(story.driver.text.contains("Restore all links"))
         #expect(story.driver.text.contains("one too many"))
         story.driver.type("<tab><enter>")
         #expect(story.driver.takeCommands() == [.fault(.heal)])
@@ -126,7 +126,7 @@ struct FailureStoryTests {
             demo.builder.topology.strayed = []
             demo.builder.change(demo.nodes[3]) { $0.status.state = .ready }
         }
-        #expect(healed.contains("All machines reach each other"))
+        #expect(healed.contains("All machines can reach each other"))
     }
 
     @Test func `a manager leaves and another node is promoted to replace it`() {
@@ -148,7 +148,7 @@ struct FailureStoryTests {
         #expect(driver.text.contains("4211"))
         #expect(!driver.text.contains("node4"))
         driver.type("<esc>Z")
-        #expect(driver.text.contains("Links, one way"))
+        #expect(driver.text.contains("Link latency (one way)"))
     }
 
     @Test func `shows the applied index of a lagging manager`() {
@@ -205,6 +205,10 @@ struct FailureStoryTests {
                 == [.unlockSwarm(story.demo.nodes[1], key: "SWMKEY-1-x")]
         )
         story.driver.command("rotate unlock-key")
-        #expect(story.driver.text.contains("refused: managers are not locked: lock on first"))
+        #expect(
+            story.driver.text.contains(
+                "refused: autolock is disabled; enable it first with :lock on"
+            )
+        )
     }
 }

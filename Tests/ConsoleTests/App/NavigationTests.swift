@@ -197,7 +197,7 @@ struct NavigationTests {
         driver.command("ops")
         driver.command("describe service shop_web")
         guard case .text(let page) = driver.model.pages.top.body else {
-            Issue.record("no text is open")
+            Issue.record("string index is open is out of range")
             return
         }
         #expect(page.top == 3)
@@ -212,7 +212,7 @@ struct NavigationTests {
         driver.type("??")
         #expect(driver.model.surface == .nodes)
         driver.type("?^a")
-        #expect(driver.text.contains("Commands after :"))
+        #expect(driver.text.contains("Commands (press : first)"))
         driver.type("^a")
         #expect(driver.model.surface == .nodes)
     }

@@ -32,7 +32,7 @@ import Testing
         for number in 1...6 {
             #expect(driver.text.split(separator: "odd\(number) cannot").count == 2, "\(number)")
         }
-        #expect(driver.text.contains("2 more cannot be read"))
+        #expect(driver.text.contains("cannot read 2 more"))
         #expect(driver.text.contains("·[2Jsideways"))
     }
 

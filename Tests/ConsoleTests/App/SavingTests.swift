@@ -37,7 +37,7 @@ struct SavingTests {
         driver.send(.saved(.exists(path: "/home/ann/a.csv", forcedBy: "export! csv a.csv")))
         #expect(
             driver.text.contains(
-                "/home/ann/a.csv exists and was left as it is; :export! csv a.csv writes over it"
+                "/home/ann/a.csv already exists; use :export! csv a.csv to overwrite it"
             )
         )
         driver.send(.saved(.failed("cannot write /x: Permission denied")))
@@ -49,7 +49,7 @@ struct SavingTests {
     @Test func `rejects ! on commands that cannot be forced`() {
         var driver = driver()
         driver.command("nodes!")
-        #expect(driver.prompt?.error == "nodes takes no !")
+        #expect(driver.prompt?.error == "nodes does not support !")
         driver.type("<esc>")
         driver.command("!")
         #expect(driver.prompt?.error != nil)

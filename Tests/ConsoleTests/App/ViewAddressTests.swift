@@ -36,7 +36,7 @@ struct ViewAddressTests {
 
     @Test(arguments: [
         ("at servces", "there is no view servces"), ("at services/nope", "service nope not found"),
-        ("at nodes/node1/rollout", "nodes have no view rollout"),
+        ("at nodes/node1/rollout", "nodes have no rollout view"),
         ("at things/web", "things is none of"),
     ])
     func `explains why an address is invalid`(line: String, words: String) {

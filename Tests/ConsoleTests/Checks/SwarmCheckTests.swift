@@ -34,7 +34,7 @@ struct SwarmCheckTests {
         let (builder, _, _) = swarm()
         let checks = SwarmChecks(builder.snapshot, at: builder.wall)
         #expect(checks.all == [])
-        #expect(checks.answer == "Nothing stands out in this swarm")
+        #expect(checks.answer == "No problems found")
     }
 
     @Test func `flags an even number of managers`() {
@@ -83,9 +83,11 @@ struct SwarmCheckTests {
         builder.pass(Self.day * 10)
         #expect(found(.certificates, in: builder) == [])
         builder.pass(Self.day * 10)
-        #expect(found(.certificates, in: builder) == ["node5: away for 20d, valid for 90d at most"])
+        #expect(
+            found(.certificates, in: builder) == ["node5: down for 20d, certificate lifetime 90d"]
+        )
         builder.pass(Self.day * 80)
-        #expect(found(.certificates, in: builder) == ["node5: away for 100d: it has run out"])
+        #expect(found(.certificates, in: builder) == ["node5: down for 100d, certificate expired"])
     }
 
     @Test func `flags nodes that have been drained for days`() {
@@ -148,7 +150,7 @@ struct SwarmCheckTests {
             }
         }
         set(.seconds(5))
-        #expect(found(.restartWindow, in: builder) == ["web: window 5.0 s, delay 5.0 s"])
+        #expect(found(.restartWindow, in: builder) == ["web: window 5.0s, delay 5.0s"])
         set(.seconds(120))
         #expect(found(.restartWindow, in: builder) == [])
         set(nil)
@@ -164,7 +166,7 @@ struct SwarmCheckTests {
             $0.spec.task.placement.maxReplicas = 1
             $0.spec.mode = .replicated(replicas: 5)
         }
-        #expect(found(.startFirst, in: builder) == ["web: 5 replicas, 1 on a node, 5 fit"])
+        #expect(found(.startFirst, in: builder) == ["web: 5 replicas, max 1 per node, room for 5"])
         builder.change(web) { $0.spec.mode = .replicated(replicas: 4) }
         #expect(found(.startFirst, in: builder) == [])
         builder.change(web) {
@@ -172,7 +174,7 @@ struct SwarmCheckTests {
             let port = PortConfig(targetPort: 80, publishedPort: 80, publishMode: .host)
             $0.spec.endpoint = EndpointSpec(ports: [port])
         }
-        #expect(found(.startFirst, in: builder) == ["web: port 80 of each node"])
+        #expect(found(.startFirst, in: builder) == ["web: host port 80 on every node"])
         builder.change(web) { $0.spec.update?.order = .stopFirst }
         #expect(found(.startFirst, in: builder) == [])
     }

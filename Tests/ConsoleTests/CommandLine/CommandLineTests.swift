@@ -136,20 +136,20 @@ struct CommandLineTests {
 
     @Test func `shows errors inline and keeps the typed command`() {
         let cases = [
-            ("fly", "there is no command fly; ^a lists all"),
+            ("fly", "unknown command fly; press ^a to list all commands"),
             ("re", "re may be resume, requests, request, rebalance, reach, refresh, redraw"),
             ("scale", "usage: scale SERVICE N"), ("scale nope 3", "service nope not found"),
             ("scale shop 3", "service shop is ambiguous (4 matches found)"),
-            ("scale shop_web many", "many is no number of replicas"),
-            ("image shop_web A:B:C", "A:B:C is no image reference"),
+            ("scale shop_web many", "invalid replica count: many"),
+            ("image shop_web A:B:C", "invalid image reference: A:B:C"),
             ("drain node", "node node is ambiguous (5 matches found)"),
-            ("env shop_web nothing", "nothing is neither KEY=VALUE nor KEY-"),
-            ("theme pink", "there is no theme pink: dark and nord"),
+            ("env shop_web nothing", "invalid argument nothing: expected KEY=VALUE or KEY-"),
+            ("theme pink", "no such theme: pink (available: dark and nord)"),
             ("describe cat tom", "cat is none of node, service"),
             ("kill worker.9", "task worker.9 not found"),
-            ("speed fast", "a pace is a number from 0.1 to 1000, pause or run"),
-            ("speed 0.05", "a pace is a number from 0.1 to 1000, pause or run"),
-            ("speed nan", "a pace is a number from 0.1 to 1000, pause or run"),
+            ("speed fast", "invalid speed: expected a number from 0.1 to 1000, pause or run"),
+            ("speed 0.05", "invalid speed: expected a number from 0.1 to 1000, pause or run"),
+            ("speed nan", "invalid speed: expected a number from 0.1 to 1000, pause or run"),
         ]
         for (line, words) in cases {
             var driver = ConsoleDriver(demo.builder)
@@ -174,7 +174,7 @@ struct CommandLineTests {
         #expect(try names.service(demo.web.description).id == demo.web)
         #expect(try names.service(demo.web.short).id == demo.web)
         #expect(try names.task("worker.4").state == .starting)
-        #expect(throws: CommandRefusal("a service is missing")) { try names.service("") }
+        #expect(throws: CommandRefusal("missing service name")) { try names.service("") }
     }
 
     @Test func `prefers an exact name to a prefix match`() throws {
@@ -265,7 +265,7 @@ struct CommandLineTests {
         driver.send(.workProgress(id, [], ended: .done))
         #expect(driver.text.contains("Creating service shop_cache"))
         #expect(driver.text.contains("✓ stack shop is deployed"))
-        #expect(driver.text.contains("enter shows its services"))
+        #expect(driver.text.contains("press enter to show the stack's services"))
         #expect(driver.text.contains("enter services"))
         #expect(!driver.text.contains("enter deploy"))
         driver.type("<enter>")
@@ -279,7 +279,7 @@ struct CommandLineTests {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 60, rows: 24))
         driver.command("deploy shop.yml shop")
         let line = LocalizedText(
-            words: "%@ %@: %@ (all its tasks are replaced, for: %@)",
+            words: "%@ %@: %@ (replaces all tasks because of %@)",
             word: "service",
             names: ["shop_web", "image: shop/web:4 → shop/web:5; deploy.labels", "image"]
         )
@@ -299,10 +299,10 @@ struct CommandLineTests {
         let error = EngineError(status: 404, message: "nothing.yml: no such file")
         driver.send(.stackPlan(OperationID(number: 1), .failure(error)))
         #expect(driver.text.contains("✗ nothing.yml: no such file"))
-        #expect(driver.text.contains("r plans it again, from the files as they are then"))
+        #expect(driver.text.contains("press r to plan again from the current files"))
         _ = driver.takeEffects()
         driver.type("<enter>")
-        #expect(driver.text.contains("there is no plan to carry out yet"))
+        #expect(driver.text.contains("there is no plan to apply yet"))
         driver.type("r")
         let again = OperationID(number: 2)
         #expect(
@@ -311,8 +311,8 @@ struct CommandLineTests {
             ]
         )
         driver.send(.stackPlan(again, .success(StackPlanText(lines: [], isEmpty: true))))
-        #expect(driver.text.contains("Nothing would change."))
-        #expect(driver.text.contains("enter shows its services"))
+        #expect(driver.text.contains("No changes."))
+        #expect(driver.text.contains("press enter to show the stack's services"))
     }
 
     @Test func `translates plan lines into the user's language`() {
@@ -320,20 +320,20 @@ struct CommandLineTests {
         driver.command("language ko")
         driver.command("deploy shop.yml shop")
         let line = LocalizedText(
-            words: "%@ %@: %@ (its tasks run on)",
+            words: "%@ %@: %@ (tasks keep running)",
             word: "service",
             names: ["shop_web", "replicas: 3 → 6"]
         )
         let plan = StackPlanText(lines: [.init(.changed, line)])
         driver.send(.stackPlan(OperationID(number: 1), .success(plan)))
         #expect(driver.text.contains("~ 서비스 shop_web: replicas: 3 → 6 (태스크는 계속 실행)"))
-        #expect(line.english == "service shop_web: replicas: 3 → 6 (its tasks run on)")
+        #expect(line.english == "service shop_web: replicas: 3 → 6 (tasks keep running)")
     }
 
     @Test func `logs external operations with the name of their client`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("ops")
-        #expect(driver.text.contains("Nothing was asked of the cluster from here yet."))
+        #expect(driver.text.contains("No operations have been started from this console yet."))
         let time = driver.model.now
         driver.send(
             .asked(
@@ -359,7 +359,7 @@ struct CommandLineTests {
         #expect(driver.text.contains("Deploy stack shop  by demo"))
         #expect(driver.text.contains("$ docker stack deploy -c a.yml -c b.yml shop"))
         #expect(driver.text.contains("✓ done in 0.2 s"))
-        #expect(driver.text.contains("Begin a swarm of 5 nodes  by demo"))
+        #expect(driver.text.contains("Create a swarm of 5 nodes  by demo"))
         #expect(driver.text.contains("no room"))
     }
 

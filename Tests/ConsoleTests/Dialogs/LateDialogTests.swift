@@ -23,7 +23,7 @@ struct LateDialogTests {
     @Test func `defers a dialog until the prompt is closed and typing has stopped`() {
         var driver = refused(after: ":serv")
         #expect(driver.prompt?.editor.text == "serv")
-        #expect(driver.text.contains("a question waits: Scale service worker"))
+        #expect(driver.text.contains("confirmation pending: Scale service worker"))
         driver.type("ices<enter>")
         #expect(driver.dialog == nil)
         #expect(driver.text.contains("services"))
@@ -32,7 +32,7 @@ struct LateDialogTests {
         #expect(driver.model.nextWake.map { $0 <= driver.model.now + .milliseconds(100) } == true)
         driver.pass(.milliseconds(100))
         #expect(driver.dialog?.field.text == "6")
-        #expect(driver.text.contains("it was changed by somebody else meanwhile"))
+        #expect(driver.text.contains("another client changed this object"))
     }
 
     @Test func `defers a dialog while another dialog is open or the user is navigating a list`() {
@@ -57,6 +57,6 @@ struct LateDialogTests {
         #expect(driver.prompt?.editor.text == "web")
         driver.type("<enter>")
         driver.pass(.seconds(1))
-        #expect(driver.text.contains("Change the spec of service worker"))
+        #expect(driver.text.contains("Update the spec of service worker"))
     }
 }

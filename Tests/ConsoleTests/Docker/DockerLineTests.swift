@@ -47,7 +47,7 @@ struct DockerLineTests {
         var driver = Self.typed(line)
         driver.send(.dockerAsks(Self.id, .changes(try Self.plan(line, in: driver))))
         #expect(driver.dialog?.contents.confirmName == "shop_web")
-        #expect(driver.text.contains("there is no way back"))
+        #expect(driver.text.contains("this cannot be undone"))
         _ = driver.takeEffects()
         driver.type("<esc>")
         #expect(driver.takeEffects().contains(.answerDocker(Self.id, agreed: [])))
@@ -96,7 +96,7 @@ struct DockerLineTests {
         var driver = Self.typed("docker service logs -f shop_web")
         let piece = ShellRun.Piece(text: "line\n", isError: false)
         driver.send(.dockerOutput(Self.id, [piece], status: nil))
-        #expect(driver.text.contains("^c ends it"))
+        #expect(driver.text.contains("press ^c to stop"))
         _ = driver.takeEffects()
         driver.type("^c")
         #expect(driver.takeEffects() == [.stopDocker(Self.id)])
@@ -124,7 +124,7 @@ struct DockerLineTests {
         #expect(!driver.text.contains("left and right"))
         driver.send(.dockerOutput(Self.id, [ShellRun.Piece(text: row, isError: false)], status: 0))
         #expect(!driver.text.contains("LAST"))
-        #expect(driver.text.contains("left and right move the columns into sight"))
+        #expect(driver.text.contains("press left or right to see more columns"))
     }
 
     @Test(arguments: [
@@ -157,7 +157,7 @@ struct DockerLineTests {
     @Test func `copies an action as a Docker command and lists it in the history once run`() {
         var driver = ConsoleDriver()
         driver.command("scale shop_web 4")
-        #expect(driver.text.contains("^y copies it"))
+        #expect(driver.text.contains("^y: copy"))
         _ = driver.takeEffects()
         driver.type("^y")
         #expect(driver.takeEffects() == [.copy("docker service scale shop_web=4")])

@@ -86,14 +86,17 @@ struct FaultCommandTests {
         ("fault", "usage: fault kill|start|isolate NODE"),
         ("fault explode node1", "fault knows isolate, kill, latency, loss, partition and start"),
         ("fault kill", "which node? fault kill NODE"), ("fault kill node9", "node node9 not found"),
-        ("fault partition dc1", "two sides are needed: fault partition dc1 dc2"),
+        ("fault partition dc1", "two sides are required, for example: fault partition dc1 dc2"),
         ("fault partition dc1 node2", "node2 is on both sides of dc1 and node2"),
-        ("fault partition dc1 dc9", "neither a node nor a zone is called dc9; zones are dc1, dc2"),
+        ("fault partition dc1 dc9", "no such node or zone: dc9; the zones are dc1, dc2"),
         ("fault partition node1 node2 node3", "a side of several is written with commas"),
-        ("fault latency dc1 dc2", "two sides are needed: fault latency dc1 dc2 400ms"),
+        (
+            "fault latency dc1 dc2",
+            "two sides are required, for example: fault latency dc1 dc2 400ms"
+        ),
         ("fault latency dc1 dc2 fast", "fast is no time of a link: write 400ms"),
         ("fault latency dc1 dc2 1s jitter", "usage: fault latency"),
-        ("fault loss dc1 dc2 120%", "120% is no share: it must be from 0% to 100%"),
+        ("fault loss dc1 dc2 120%", "invalid loss rate 120%; use 0% to 100%"),
         ("fault node1 sideways", "fault knows"), ("heal node3", "node3 is not isolated"),
         ("heal dc1", "heal dc1 what?"),
         ("heal dc1 dc2", "nothing was done to the link between dc1 and dc2"),
@@ -114,7 +117,7 @@ struct FaultCommandTests {
         var driver = ConsoleDriver(demo.builder)
         for line in ["fault kill node1", "heal", "leave node4"] {
             driver.command(line)
-            #expect(driver.prompt?.error == "only a simulated cluster can do that")
+            #expect(driver.prompt?.error == "available only in a simulated cluster")
             driver.type("<esc>")
         }
     }
@@ -132,9 +135,11 @@ struct FaultCommandTests {
     @Test
     func `RFT-22 predicts the remaining managers and the election time when the leader is lost`() {
         let text = dialog("fault kill node1")
-        #expect(text.contains("quorum now:   3 managers, 3 reachable, survives 1 loss"))
-        #expect(text.contains("quorum then:  3 managers, 2 reachable, survives no loss"))
-        #expect(text.contains("node1 leads; 2 of 3 remain, a new leader in 10-20 s"))
+        #expect(text.contains("quorum now:   3 managers, 3 reachable, tolerates 1 loss"))
+        #expect(text.contains("quorum then:  3 managers, 2 reachable, tolerates no loss"))
+        #expect(
+            text.contains("node1 is the leader; 2 of 3 remain and elect a new leader in 10-20s")
+        )
     }
 
     @Test func `RFT-22 losing a follower keeps the leader`() {
@@ -146,16 +151,20 @@ struct FaultCommandTests {
     @Test func `RFT-22 losing two of three managers loses quorum`() {
         let text = dialog("fault kill node2,node3")
         #expect(
-            text.contains("the quorum is lost: 2 of 3 managers are needed, 1 is left")
+            text.contains("quorum will be lost: 2 of 3 managers are required, but only 1 remains")
         )
-        #expect(text.contains("Until it is back nothing can be changed and no task is replaced."))
+        #expect(
+            text.contains("Without quorum, you cannot make changes and tasks are not replaced.")
+        )
         #expect(text.contains("node1 gives up leading"))
     }
 
     @Test func `RFT-22 an isolated leader briefly stays leader while the others hold an election`()
     {
         let text = dialog("fault isolate node1")
-        #expect(text.contains("node1 leads; 2 of 3 remain, a new leader in 10-20 s"))
+        #expect(
+            text.contains("node1 is the leader; 2 of 3 remain and elect a new leader in 10-20s")
+        )
         #expect(text.contains("node1 may take itself for the leader a while longer"))
         #expect(text.contains("$ ip link set eth0 down"))
     }
@@ -164,7 +173,7 @@ struct FaultCommandTests {
         let text = dialog("fault partition dc1 dc2")
         #expect(text.contains("between dc1 (node1, node2 and node3)"))
         #expect(text.contains("and dc2 (node4)"))
-        #expect(text.contains("node4 is seen down after about 15 s"))
+        #expect(text.contains("node4 is marked down after about 15s"))
         #expect(text.contains("tasks there run on, and are started anew where they may"))
         #expect(!text.contains("a new leader"))
         #expect(text.contains("$ iptables -A INPUT -s dc2 -j DROP"))
@@ -173,8 +182,8 @@ struct FaultCommandTests {
     @Test func `predicts that a node goes down only with very high latency or loss`() {
         #expect(!dialog("fault latency dc1 dc2 400ms").contains("seen down"))
         #expect(dialog("fault latency dc1 dc2 400ms").contains("800ms there and back"))
-        #expect(dialog("fault latency dc1 dc2 3s").contains("node4 is seen down after about 15 s"))
-        #expect(dialog("fault loss dc1 dc2 60%").contains("node4 is seen down after about 15 s"))
+        #expect(dialog("fault latency dc1 dc2 3s").contains("node4 is marked down after about 15s"))
+        #expect(dialog("fault loss dc1 dc2 60%").contains("node4 is marked down after about 15s"))
     }
 
     @Test func `the heal dialog lists returning nodes and warns that surplus tasks are stopped`() {
@@ -184,9 +193,9 @@ struct FaultCommandTests {
         demo.builder.change(demo.nodes[3]) { $0.status.state = .down }
         let text = dialog("heal", demo)
         #expect(text.contains("dc1 – dc2: cut, no longer"))
-        #expect(text.contains("Back within seconds: node4."))
+        #expect(text.contains("Reconnecting within seconds: node4."))
         #expect(text.contains("one too many"))
-        #expect(dialog("heal").contains("refused: no link is in trouble"))
+        #expect(dialog("heal").contains("refused: no link has a fault"))
     }
 
     @Test func `faults work without quorum but other changes do not`() {

@@ -30,12 +30,12 @@ struct ForecastScreenTests {
         driver.command("drain node4")
         let (request, id) = try #require(asked(&driver).first)
         #expect(request.commands.count == 1)
-        #expect(driver.text.contains("Forecast: working it out …"))
+        #expect(driver.text.contains("Expected result: calculating …"))
         driver.send(.forecast(id, .success(demo.drain())))
-        #expect(driver.text.contains("Forecast, if it is done now"))
+        #expect(driver.text.contains("Expected result"))
         #expect(driver.text.contains("node4 → node5  after 1.9 s"))
         #expect(driver.text.contains("✗ waits:"))
-        #expect(driver.text.contains("all at rest after 2.3 s"))
+        #expect(driver.text.contains("Converges in about 2.3 s"))
         #expect(driver.text.contains("shop_web: 6 running → at least 5 for 1.9 s → 6"))
     }
 
@@ -87,7 +87,7 @@ struct ForecastScreenTests {
         #expect(asked(&driver).isEmpty)
         driver.pass(.seconds(4))
         let second = try #require(asked(&driver).first?.1)
-        #expect(driver.text.contains("all at rest after 2.3 s"))
+        #expect(driver.text.contains("Converges in about 2.3 s"))
         #expect(driver.text.contains("working it out anew"))
         driver.send(.forecast(second, .failure(EngineError(status: 500, message: "too far"))))
         #expect(driver.text.contains("✗ too far"))
@@ -135,7 +135,7 @@ struct ForecastScreenTests {
         let managers = demo.builder.snapshot.managers
         let calm = Forecast(basis: .exact, start: demo.builder.now, managers: managers)
         driver.send(.forecast(id, .success(calm)))
-        #expect(driver.text.contains("No task moves."))
+        #expect(driver.text.contains("No tasks move."))
         #expect(driver.text.contains("all at rest"))
     }
 
@@ -146,7 +146,7 @@ struct ForecastScreenTests {
         #expect(!driver.text.contains("Forecast"))
         driver.type("<esc>")
         driver.command("whatif drain node4")
-        #expect(driver.prompt?.error == "this cluster cannot be looked ahead of")
+        #expect(driver.prompt?.error == "this cluster does not support forecasts")
     }
 
     @Test(arguments: [
@@ -228,13 +228,13 @@ struct ForecastScreenTests {
         demo.shop.builder.source = .live(context: "m1")
         var driver = driver(demo)
         driver.command("fault kill node4")
-        #expect(driver.prompt?.error == "only a simulated cluster can do that")
+        #expect(driver.prompt?.error == "available only in a simulated cluster")
         driver.type("<esc>")
         driver.command("whatif kill node4,node5")
         #expect(asked(&driver).first?.0.commands.count == 2)
         driver.type("<enter>")
         #expect(driver.dialog == nil)
-        #expect(driver.text.contains("only a simulated cluster can do that"))
+        #expect(driver.text.contains("available only in a simulated cluster"))
     }
 
     @Test func `the whatif page shows a rejection and where a dry run would prompt`() throws {
@@ -251,7 +251,7 @@ struct ForecastScreenTests {
         forecast.obstacles = ["shop_db: no suitable node"]
         driver.send(.forecast(id, .success(forecast)))
         #expect(driver.text.contains("a rehearsal: skep's own steps"))
-        #expect(driver.text.contains("✗ it stops and asks: shop_db: no suitable node"))
+        #expect(driver.text.contains("✗ stops and needs your decision: shop_db: no suitable node"))
     }
 
     // MARK: - What if
@@ -283,7 +283,7 @@ struct ForecastScreenTests {
         ("whatif nodes", "whatif looks ahead of changes only"),
         ("whatif drain node9", "node node9 not found"),
         ("whatif scale shop_web", "nothing to look ahead of"),
-        ("whatif lock on", "No forecast: no task and no manager moves by this."),
+        ("whatif lock on", "No forecast: this change does not affect tasks or managers."),
         ("whatif edit service shop_web", "edit itself shows a forecast"),
         ("whatif whatif drain node2", "whatif looks ahead of changes only"),
         ("whatif kill node2,node9", "task node2,node9 not found"),
@@ -331,12 +331,14 @@ struct ForecastScreenTests {
         #expect(driver.takeEffects() == [.askPlacement(.task(task))])
         driver.send(.placement(.task(task), .success(demo.placement(of: task))))
         #expect(driver.text.contains("✗ No node takes it: "))
-        #expect(driver.text.contains("its availability is drain"))
+        #expect(driver.text.contains("availability is drain"))
         driver.type("<esc>")
         driver.command("why shop_web")
         #expect(driver.takeEffects() == [.askPlacement(.next(demo.shop.web))])
         driver.send(.placement(.next(demo.shop.web), .success(demo.nextOfWeb())))
-        #expect(driver.text.contains("node3 would take it: fewest tasks of the service, 1"))
+        #expect(
+            driver.text.contains("The task would run on node3: fewest tasks of the service (1)")
+        )
     }
 
     @Test func `w fits long hostnames and reports that scheduling needs quorum`() {
@@ -371,7 +373,7 @@ struct ForecastScreenTests {
         driver.send(.placement(.task(task), .success(demo.nextOfWeb())))
         #expect(
             driver.text.contains(
-                "▲ No node is looked for until its networks have given it addresses"
+                "▲ The task cannot be scheduled until its network addresses are allocated"
             )
         )
         #expect(!driver.text.contains("would take it:"))
@@ -391,13 +393,15 @@ struct ForecastScreenTests {
             PlacementReport(question: question, service: demo.shop.proxy, node: nil, rows: rows)
         }
         driver.send(.placement(question, .success(answer())))
-        #expect(driver.text.contains("Every node takes one"))
+        #expect(driver.text.contains("Every node is eligible"))
         #expect(!driver.text.contains("would be chosen"))
         rows[4].refusal = .ready
-        rows[4].reason = "it is down"
+        rows[4].reason = "the node is down"
         driver.send(.placement(question, .success(answer())))
-        #expect(driver.text.contains("4 of 5 nodes take one; not ready or not active on 1 node"))
-        #expect(driver.text.contains("it is down"))
+        #expect(
+            driver.text.contains("4 of 5 nodes are eligible; not ready or not active on 1 node")
+        )
+        #expect(driver.text.contains("the node is down"))
     }
 
     @Test func `w on a task reloads its placement when the cluster changes`() throws {

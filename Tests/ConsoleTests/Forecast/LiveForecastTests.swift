@@ -37,7 +37,7 @@ struct LiveForecastTests {
     }
 
     @Test(arguments: [
-        ("false", "app.2 ✗ fails for good: task: non-zero exit"), ("true", "app.2 completes"),
+        ("false", "app.2 ✗ fails permanently: task: non-zero exit"), ("true", "app.2 completes"),
     ])
     func `predicts a single exit for a task that is never restarted`(command: String, words: String)
         throws
@@ -73,13 +73,15 @@ struct LiveForecastTests {
         live.command("whatif pause node3")
         #expect(live.words.contains("✓ No task moves"))
         live.command("whatif image web web:crash")
-        #expect(live.words.contains("✗ The update of web does not come through"))
+        #expect(live.words.contains("✗ The update of web does not complete"))
         live.command("whatif image db other:2.0")
         #expect(live.words.contains("✗ No replica of db runs for up to"))
         try live.update("web") { $0.task.placement.maxReplicas = 1 }
         live.run(.seconds(20))
         live.command("whatif scale web 5")
-        #expect(live.words.contains("▲ 2 tasks find no node, web.4 first: no suitable node"))
+        #expect(
+            live.words.contains("▲ 2 tasks cannot be scheduled, including web.4: no suitable node")
+        )
         live.command("whatif image web other:2.0")
         #expect(live.words.contains("✓ It works; fewer replicas run for up to"))
     }
@@ -91,7 +93,7 @@ struct LiveForecastTests {
         }
         live.run(.seconds(5))
         live.command("why far")
-        #expect(live.words.contains("✗ No node takes it: a constraint is not met on 3 nodes"))
+        #expect(live.words.contains("✗ No suitable node: constraints not satisfied on 3 nodes"))
         #expect(live.words.contains("what helps: a label on a node (L there)"))
         try live.update("far") { $0.task.placement.constraints = [] }
         live.run(.seconds(20))

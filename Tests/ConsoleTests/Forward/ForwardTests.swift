@@ -21,7 +21,7 @@ struct ForwardTests {
         let (forward, id) = try call(&driver)
         #expect(forward.port == 80)
         #expect(forward.localPort == nil)
-        #expect(driver.text.contains("looking for a way there …"))
+        #expect(driver.text.contains("connecting …"))
         driver.send(.nodes(id, .forward(.success(ForwardedPort(localPort: 8_080, way: "perl")))))
         #expect(driver.text.contains("localhost:8080"))
         #expect(driver.text.contains("→ shop_web.1:80"))
@@ -57,10 +57,10 @@ struct ForwardTests {
     }
 
     @Test(arguments: [
-        ("forward shop_web.1", "a port is missing: forward shop_web.1 PORT"),
-        ("forward shop_web.1 http", "http is no port: it must be from 1 to 65535"),
-        ("forward shop_web.1 1:2:3", "1:2:3 is no port: it must be PORT or LOCALPORT:PORT"),
-        ("forward shop_web.1 80 70000", "70000 is no port: it must be from 1 to 65535"),
+        ("forward shop_web.1", "missing port: use forward shop_web.1 PORT"),
+        ("forward shop_web.1 http", "invalid port http: must be between 1 and 65535"),
+        ("forward shop_web.1 1:2:3", "invalid port 1:2:3: use PORT or LOCALPORT:PORT"),
+        ("forward shop_web.1 80 70000", "invalid port 70000: must be between 1 and 65535"),
         ("forward nobody 80", "task nobody not found"),
     ])
     func `rejects an invalid port or task`(line: String, words: String) {
@@ -97,7 +97,7 @@ struct ForwardTests {
             port.open = 2
             port.total = 17
             driver.send(.nodes(first, .forward(.success(port))))
-            let error = EngineError(status: 409, message: "its container does not run")
+            let error = EngineError(status: 409, message: "the task's container is not running")
             driver.send(.nodes(second, .forward(.failure(error))))
             driver.pass(.seconds(60))
             try Golden.check(driver.grid(), "forwards")

@@ -54,7 +54,7 @@ struct ActionRegistryTests {
         #expect(widest() <= 58)
         driver.type("<esc>^a")
         driver.send(.input(.resize(Size(columns: 80, rows: 24))))
-        #expect(driver.text.contains("Commands after :"))
+        #expect(driver.text.contains("Commands (press : first)"))
     }
 
     @Test func `wraps a line at word boundaries and preserves span styles`() {

@@ -48,8 +48,8 @@ struct GuardTests {
     @Test(arguments: ["nodes", "zones"])
     func `dims fault actions where they are unavailable and explains why`(screen: String) throws {
         for (source, reason) in [
-            (ClusterSource.live(context: "production"), "only a simulated cluster can do that"),
-            (.served(context: "x"), "only the skep that runs this cluster can do that to it"),
+            (ClusterSource.live(context: "production"), "available only in a simulated cluster"),
+            (.served(context: "x"), "available only in the skep process that runs this cluster"),
         ] {
             var builder = demo.builder
             builder.source = source
@@ -112,7 +112,7 @@ struct GuardTests {
 
     @Test func `shows the session's own reason for being read-only`() {
         var demo = demo
-        demo.builder.readOnlyReason = "this is a recording"
+        demo.builder.readOnlyReason = "this is now a recording"
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("r")
@@ -129,7 +129,7 @@ struct GuardTests {
         driver.command("services")
         driver.type("r")
         #expect(driver.dialog == nil)
-        #expect(driver.text.contains("the cluster does not answer"))
+        #expect(driver.text.contains("the cluster is unreachable"))
         driver.send(.connection(.connected))
         driver.type("r")
         #expect(driver.dialog != nil)
@@ -163,7 +163,7 @@ struct GuardTests {
         driver.show(demo.builder)
         driver.type("<enter>")
         #expect(driver.takeCommands() == [])
-        #expect(driver.dialog?.notice == ["the managers have no quorum: changes cannot be made"])
+        #expect(driver.dialog?.notice == ["cannot make changes: the managers have no quorum"])
     }
 
     @Test func `an open dialog sends no command after quorum is lost`() {
@@ -186,7 +186,7 @@ struct GuardTests {
         var driver = ConsoleDriver(builder)
         for line in ["fault node4 off", "join worker", "requests shop_web 2", "speed 4"] {
             driver.command(line)
-            #expect(driver.prompt?.error == "only a simulated cluster can do that", "\(line)")
+            #expect(driver.prompt?.error == "available only in a simulated cluster", "\(line)")
             driver.type("<esc>")
         }
         #expect(driver.text.contains("LIVE"))
@@ -203,7 +203,7 @@ struct BoxTests {
         driver.command("scale worker 6")
         demo.builder.update(demo.worker) { $0.task.container.image = "acme/worker:10" }
         driver.show(demo.builder)
-        #expect(driver.text.contains("Changed while you were reading:"))
+        #expect(driver.text.contains("Changed since this dialog opened:"))
         #expect(driver.text.contains("image acme/worker:9 → acme/worker:10"))
         driver.type("<enter>")
         #expect(driver.takeCommands() == [])
@@ -225,7 +225,7 @@ struct BoxTests {
         demo.builder.remove(demo.worker)
         driver.show(demo.builder)
         #expect(driver.text.contains("Scale service worker"))
-        #expect(driver.text.contains("refused: the service is gone"))
+        #expect(driver.text.contains("refused: the service no longer exists"))
         #expect(driver.dialog?.focus == .cancel)
         driver.type("rd8<tab>")
         #expect(driver.dialog?.focus == .cancel)
@@ -245,7 +245,7 @@ struct BoxTests {
         demo.builder.remove(demo.worker)
         demo.builder.remove(demo.web)
         driver.show(demo.builder)
-        #expect(driver.text.contains("none of them can be done"))
+        #expect(driver.text.contains("none of these changes can be applied"))
         driver.type("<tab><enter>")
         #expect(driver.takeCommands().isEmpty && driver.dialog == nil)
     }
@@ -279,7 +279,7 @@ struct BoxTests {
         driver.type("<enter><enter>")
         driver.send(.outcome(OperationID(number: 1), .failure(.outOfSequence)))
         #expect(driver.text.contains("update out of sequence"))
-        #expect(driver.text.contains("it was changed by somebody else meanwhile"))
+        #expect(driver.text.contains("another client changed this object"))
         #expect(driver.dialog?.field.text == "6")
     }
 

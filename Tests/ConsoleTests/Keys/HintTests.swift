@@ -14,12 +14,12 @@ struct HintTests {
 
     @Test func `dismisses each hint once followed and records when all are done`() {
         var driver = driver()
-        #expect(driver.text.contains("hint: enter opens what is selected"))
+        #expect(driver.text.contains("hint: enter opens the selected item"))
         driver.type("<enter>")
         #expect(driver.text.contains("hint: esc goes back"))
         driver.type("<esc>?q:<esc>/<esc>")
         #expect(!driver.takeEffects().contains(.hintsFollowed))
-        #expect(driver.text.contains("hint: m lists what can be done here"))
+        #expect(driver.text.contains("hint: m lists the available actions"))
         driver.type("m")
         #expect(driver.takeEffects().contains(.hintsFollowed))
         #expect(!driver.text.contains("hint:"))

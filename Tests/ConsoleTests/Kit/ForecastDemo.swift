@@ -96,7 +96,7 @@ struct ForecastDemo {
             )
         }
         rows[3].refusal = .ready
-        rows[3].reason = "its availability is drain"
+        rows[3].reason = "availability is drain"
         return PlacementReport(
             question: .task(task),
             service: shop.db,
@@ -118,7 +118,7 @@ struct ForecastDemo {
             )
         }
         rows[4].refusal = .resources
-        rows[4].reason = "asks 2 CPU, 0.5 left"
+        rows[4].reason = "needs 2 CPU, 0.5 left"
         return PlacementReport(
             question: .next(shop.web),
             service: shop.web,

@@ -156,7 +156,7 @@ import Testing
         live.type("<f4><f2>s")
         let began = try #require(live.driver.model.lesson).began
         live.send(.lesson(.carriedOut(.back(to: began), refusal: nil)))
-        #expect(live.words.contains("this is how it is done; a key of yours stops it"))
+        #expect(live.words.contains("playing the solution; press any key to stop"))
         live.run(.seconds(10))
         #expect(live.store.service(named: "web")?.spec.mode.replicas == 3)
         #expect(live.words.contains("that is more"))
@@ -178,7 +178,7 @@ import Testing
         #expect(
             live.wishes.suffix(2) == [.note(step: nil, of: "first"), .happen([.wait(.seconds(1))])]
         )
-        #expect(live.words.contains("it is happening now: watch …"))
+        #expect(live.words.contains("running the scenario …"))
         live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), refusal: nil)))
         #expect(live.words.contains("You said all."))
         live.type("<f4>")
@@ -233,8 +233,8 @@ import Testing
         driver.command("learn 1")
         #expect(driver.effects.last == .tab(.attach("lesson:first")))
         driver.command("learn nothing")
-        #expect(driver.text.contains("there is no lesson nothing; :lessons lists them"))
+        #expect(driver.text.contains("lesson nothing not found; use :lessons to list the lessons"))
         driver.type("<esc><f3>")
-        #expect(driver.text.contains("no lesson is open; skep learn lists them"))
+        #expect(driver.text.contains("no lesson is open; run skep learn to list the lessons"))
     }
 }

@@ -43,11 +43,11 @@ struct OverlayScreenTests {
         ("lookup", "usage: lookup NAME"), ("lookup api from", "usage: lookup NAME"),
         ("lookup api from nobody", "task nobody not found"),
         ("lookup api from worker.9", "task worker.9 not found"),
-        ("request node2", "a port is missing: request node2:PORT"),
+        ("request node2", "missing port: use request node2:PORT"),
         ("request node9:80", "node node9 not found"),
         ("request shop_web:80", "shop_web is a service: say which task asks"),
         ("request node1:0", "0 is no port"), ("request node1:99999", "99999 is no port"),
-        ("request node1:80 many", "many is no number of requests"),
+        ("request node1:80 many", "invalid number of requests: many"),
     ])
     func `rejects an invalid lookup or request inline with the reason`(
         line: String,
@@ -159,7 +159,7 @@ struct OverlayScreenTests {
         var driver = ConsoleDriver(demo.builder)
         for line in ["lookup api from shop_web", "request node2:8010"] {
             driver.command(line)
-            #expect(driver.prompt?.error == "only a simulated cluster can do that")
+            #expect(driver.prompt?.error == "available only in a simulated cluster")
             driver.type("<esc>")
         }
     }

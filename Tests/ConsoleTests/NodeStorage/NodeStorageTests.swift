@@ -152,14 +152,14 @@ import Testing
         let id = try #require(calls(&driver).first).id
         #expect(!driver.text.contains("the image takes about"))
         answer(&driver, id, free: 100 << 20)
-        #expect(driver.text.contains("node1 has 100M left, and the image takes about 200M"))
+        #expect(driver.text.contains("node1 has 100M free, but the image needs about 200M"))
     }
 
     @Test func `prune lists what it will remove and asks for confirmation once`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("prune")
         let id = try #require(calls(&driver).first).id
-        #expect(driver.text.contains("Asking: 0 of 5 nodes have told"))
+        #expect(driver.text.contains("Loading: 0 of 5 nodes reported"))
         answer(&driver, id)
         #expect(driver.text.contains("What runs stays, and what a rollback needs."))
         for _ in 0..<3 where driver.dialog?.focus != .accept { driver.type("<tab>") }

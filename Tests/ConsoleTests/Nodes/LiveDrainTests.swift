@@ -20,7 +20,9 @@ struct LiveDrainTests {
         if attached { live.attachToEngine() }
         live.command("drain node4")
         #expect(
-            live.words.contains("web: 1 task cannot move, port 9002 is taken on the other nodes")
+            live.words.contains(
+                "web: 1 task cannot move because port 9002 is in use on the other nodes"
+            )
         )
         #expect(!live.words.contains("task moves") && live.words.contains("✗ waits"))
     }

@@ -44,7 +44,7 @@ struct NodeActionTests {
         var driver = driver(at: 4)
         driver.type("r<tab><enter>")
         driver.send(.outcome(OperationID(number: 1), .success(CommandOutcome())))
-        #expect(driver.text.contains("Drain node node4: 5 tasks to stop there"))
+        #expect(driver.text.contains("Drain node node4: waiting for 5 tasks to stop"))
         demo.builder.change(demo.nodes[3]) { $0.spec.availability = .drain }
         driver.show(demo.builder)
         #expect(!driver.text.contains("Drain node node4: done"))
@@ -79,7 +79,7 @@ struct NodeActionTests {
         var driver = driver(at: 4)
         driver.type("u")
         #expect(driver.dialog == nil)
-        #expect(driver.text.contains("its availability is active already"))
+        #expect(driver.text.contains("the node's availability is already active"))
     }
 
     @Test func `the drain dialog lists tasks that move, cannot move or are not replaced`() {
@@ -89,10 +89,11 @@ struct NodeActionTests {
         #expect(text.contains("3 tasks move"))
         #expect(
             text.contains(
-                "shop_db: 1 task cannot move, no other node meets node.labels.disk == ssd"
+                "shop_db: 1 task cannot move because no other node satisfies "
+                    + "node.labels.disk == ssd"
             )
         )
-        #expect(text.contains("interrupted, with one replica only: shop_db"))
+        #expect(text.contains("single-replica services will be down until replaced: shop_db"))
         #expect(text.contains("Global tasks stop here and are not replaced: shop_proxy"))
         #expect(text.contains("volume shop_data stays behind"))
         #expect(text.contains("$ docker node update --availability drain node4"))
@@ -142,7 +143,7 @@ struct NodeActionTests {
         builder.node("alone", role: .manager, leader: true)
         var driver = driver(at: 1, builder)
         driver.type("M")
-        #expect(driver.text.contains("refused: it is the last manager of the swarm"))
+        #expect(driver.text.contains("refused: the node is the last manager of the swarm"))
     }
 
     @Test func `the label editor saves the field's final content`() throws {
@@ -182,9 +183,13 @@ struct NodeActionTests {
     @Test func `RFT-22 the dialog for powering off a manager shows the effect on quorum`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("fault node1 off")
-        #expect(driver.text.contains("now:   3 managers, 3 reachable, survives 1 loss"))
-        #expect(driver.text.contains("then:  3 managers, 2 reachable, survives no loss"))
-        #expect(driver.text.contains("node1 leads; 2 of 3 remain, a new leader in 10-20 s"))
+        #expect(driver.text.contains("now:   3 managers, 3 reachable, tolerates 1 loss"))
+        #expect(driver.text.contains("then:  3 managers, 2 reachable, tolerates no loss"))
+        #expect(
+            driver.text.contains(
+                "node1 is the leader; 2 of 3 remain and elect a new leader in 10-20s"
+            )
+        )
         driver.type("<tab><enter>")
         #expect(driver.takeCommands() == [.fault(.powerOff(demo.nodes[0]))])
         var demo = demo
@@ -192,7 +197,9 @@ struct NodeActionTests {
         driver.show(demo.builder)
         driver.command("fault node3 off")
         #expect(
-            driver.text.contains("the quorum is lost: 2 of 3 managers are needed, 1 is left")
+            driver.text.contains(
+                "quorum will be lost: 2 of 3 managers are required, but only 1 remains"
+            )
         )
         #expect(driver.dialog?.isReady == true)
     }

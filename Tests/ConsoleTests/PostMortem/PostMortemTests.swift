@@ -91,8 +91,8 @@ struct PostMortemTests {
         )
         var driver = ConsoleDriver(ward.builder)
         driver.command("why \(waiting)")
-        #expect(driver.text.contains("Before that"))
-        #expect(!driver.text.contains("What the scheduler says"))
+        #expect(driver.text.contains("Previous task"))
+        #expect(!driver.text.contains("Placement"))
     }
 
     @Test func `reports an out-of-memory kill with the task's last log lines`() throws {
@@ -101,7 +101,7 @@ struct PostMortemTests {
         driver.command("why \(ward.second)")
         let call = try call(&driver)
         #expect(call.task == ward.second)
-        #expect(driver.text.contains("asking its node …"))
+        #expect(driver.text.contains("loading from the node …"))
         let remains = try Self.remains(
             """
             {"State": {"Status": "exited", "ExitCode": 137, "OOMKilled": true, "Error": "",
@@ -116,10 +116,10 @@ struct PostMortemTests {
         driver.send(.nodes(call.id, .postMortem(answer)))
         let text = driver.text
         for words in [
-            "web.1 was killed: it wanted more than its 64M of memory",
+            "web.1 was killed: it exceeded its memory limit of 64M",
             "docker service update --limit-memory 128M web", "137: SIGKILL", "OOMKilled",
             "3.5 s", "1 × task: non-zero exit (1)", "any: replaced after 5.0 s", "heap",
-            "What the scheduler says",
+            "Placement",
         ] {
             #expect(text.contains(words), "\(words)")
         }
@@ -164,7 +164,7 @@ struct PostMortemTests {
         let answer = PostMortem(container: .failure(error), log: .failure(error))
         driver.send(.nodes(call.id, .postMortem(answer)))
         #expect(driver.text.contains("web.1 was lost with its node node1"))
-        #expect(driver.text.contains("cannot be asked: no answer within 5 s"))
+        #expect(driver.text.contains("cannot be inspected: no answer within 5 s"))
         #expect(driver.text.contains("1 × task: non-zero exit (1)"))
     }
 
@@ -184,14 +184,14 @@ struct PostMortemTests {
         driver.send(.nodes(try call(&driver).id, .postMortem(answer)))
         for words in [
             "web.1 was stopped: its health check failed", "failed 3 times in a row",
-            "exit code 7", "connection refused", "it wrote nothing",
+            "exit code 7", "connection refused", "no output",
         ] {
             #expect(driver.text.contains(words), "\(words)")
         }
     }
 
     @Test(arguments: [
-        (0, "it ended by itself, without an error"), (126, "cannot be executed"),
+        (0, "exited normally"), (126, "cannot be executed"),
         (127, "not found"), (137, "SIGKILL"), (139, "SIGSEGV"), (143, "SIGTERM"),
         (159, "signal 31"),
     ])

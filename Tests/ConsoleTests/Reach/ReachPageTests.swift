@@ -15,7 +15,7 @@ struct ReachPageTests {
         FailedWay(
             address: "ssh://10.0.0.2",
             reason: "Host key verification failed.",
-            help: "\("ssh 10.0.0.2")  shows its key, and remembers it once you have agreed"
+            help: "\("ssh 10.0.0.2")  shows the host key and saves it when you accept"
         )
     ])
 
@@ -55,7 +55,7 @@ struct ReachPageTests {
         }
         #expect(driver.text.contains("asking: 4/5"))
         driver.send(.nodes(asked.id, .reach(asked.nodes[0], .failure(Self.refused))))
-        #expect(driver.text.contains("4/5 nodes were reached"))
+        #expect(driver.text.contains("4/5 nodes are reachable"))
         #expect(driver.text.contains("Host key verification failed."))
         #expect(driver.text.contains("ssh 10.0.0.2  shows its key"))
         for (columns, rows) in Golden.sizes {

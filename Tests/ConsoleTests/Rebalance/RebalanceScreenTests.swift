@@ -43,7 +43,7 @@ struct RebalanceScreenTests {
     @Test func `the dialog lists which tasks move where and which stay`() throws {
         var driver = ConsoleDriver(cluster())
         driver.command("rebalance")
-        #expect(driver.text.contains("2 tasks have to move, no fewer"))
+        #expect(driver.text.contains("Balancing requires moving 2 tasks"))
         #expect(driver.text.contains("web  node1 → node3"))
         #expect(driver.text.contains("docker node update --availability pause node1;"))
         driver.type("<left><enter>")
@@ -66,7 +66,7 @@ struct RebalanceScreenTests {
         driver.type("x")
         for _ in 0..<4 { follow(&driver, &builder) }
         #expect(builder.store.service(web.id)?.spec == web.spec)
-        #expect(driver.text.contains("given up: what has moved stays"))
+        #expect(driver.text.contains("canceled: moved tasks stay on their new nodes"))
         driver.command("ops")
         #expect(driver.text.contains("Rebalance: move a task of web"))
         #expect(driver.text.contains("docker service update --update-delay 24h0m0s"))

@@ -61,12 +61,14 @@ struct RebalanceTests {
         #expect(
             plan.refusals.map { "\($0.name): \($0.obstacle.message)" } == [
                 "db: its volume data would stay behind",
-                "proxy: it is called at port 80 of the node that it runs on",
+                "proxy: it publishes port 80 in host mode on its current node",
             ]
         )
         let agent = RebalancePlan(stage.store, only: try stage.service("agent").id)
         #expect(
-            agent.refusals.map(\.obstacle.message) == ["a global service has a task on each node"]
+            agent.refusals.map(\.obstacle.message) == [
+                "a global service runs one task on each node"
+            ]
         )
     }
 

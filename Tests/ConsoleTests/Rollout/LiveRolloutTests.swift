@@ -76,7 +76,7 @@ struct LiveRolloutTests {
         #expect(!live.words.contains("left"))
         #expect(
             live.words.contains(
-                "what helps: a rollback, one more node, a higher limit with stop-first"
+                "what helps: a rollback, one more node, raise max replicas and use stop-first"
             )
         )
         live.command("services")
@@ -119,8 +119,8 @@ struct LiveRolloutTests {
         try live.create("web", replicas: 2) { $0.update = UpdateConfig(order: .startFirst) }
         live.run(.seconds(20))
         live.command("image web myapp:crash")
-        #expect(live.words.contains("✗ fails again and again: task: non-zero exit"))
-        #expect(!live.words.contains("No task moves"))
+        #expect(live.words.contains("✗ fails repeatedly: task: non-zero exit"))
+        #expect(!live.words.contains("No tasks move"))
     }
 
     @Test func `does not count pending tasks as in progress when there is no update`() throws {
@@ -132,20 +132,20 @@ struct LiveRolloutTests {
         try live.update("a") { $0.mode = .replicated(replicas: 3) }
         live.run(.seconds(10))
         live.command("rollout a")
-        #expect(live.words.contains("no update so far"))
+        #expect(live.words.contains("no updates yet"))
         #expect(live.words.contains("0/3 new, 3 without a node"))
         #expect(live.words.contains("only a forced update (r)"))
         #expect(!live.words.contains("at work"))
     }
 
-    @Test(arguments: ["a rollback", "one more node", "a higher limit with stop-first"])
+    @Test(arguments: ["a rollback", "add a node", "raise max replicas and use stop-first"])
     func `each suggested fix unblocks the update`(way: String) throws {
         var live = try standing()
         switch way {
         case "a rollback":
             let service = try live.service("one")
             try live.perform(.rollbackService(service.id, version: service.meta.version))
-        case "one more node":
+        case "add a node":
             try live.perform(.addNode(NewNode(hostname: "node6", role: .worker)))
         default:
             try live.update("one") {

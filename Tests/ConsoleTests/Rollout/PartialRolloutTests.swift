@@ -59,7 +59,7 @@ struct PartialRolloutTests {
         live.run(.seconds(15))
         for words in accounts(live) {
             #expect(words.contains("4/5 new, batch 2 of 2"))
-            #expect(words.ranges(of: "kept, nothing to replace").count == 3)
+            #expect(words.ranges(of: "already up to date").count == 3)
         }
         live.run(.seconds(100))
         for words in accounts(live) {
@@ -108,7 +108,7 @@ struct PartialRolloutTests {
         live.run(.seconds(90))
         for words in accounts(live) {
             #expect(words.contains("update STANDS"))
-            #expect(words.contains("Swarm waits for a new task on node4, which is down"))
+            #expect(words.contains("Swarm is waiting for a new task on node4, which is down"))
             #expect(
                 words.contains("what helps: a rollback, a forced update")
             )

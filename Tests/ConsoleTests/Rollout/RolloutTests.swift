@@ -234,7 +234,7 @@ struct RolloutTests {
         for slot in 3...4 { run(&demo, slot: slot) }
         driver.show(demo.builder)
         #expect(driver.text.contains("4/6 new"))
-        #expect(driver.text.contains("watched 5.0 s more"))
+        #expect(driver.text.contains("monitoring, 5.0s left"))
         for slot in 5...6 {
             demo.builder.task(
                 demo.web,
@@ -246,7 +246,7 @@ struct RolloutTests {
             )
         }
         driver.show(demo.builder)
-        #expect(driver.text.contains("complete in 5.0 s if nothing fails"))
+        #expect(driver.text.contains("completes in 5.0s"))
         // Completion is overdue because the updater waits for a task that was lost with its node.
         var late = demo
         late.builder.pass(.seconds(16))
@@ -291,7 +291,7 @@ struct RolloutTests {
         #expect(driver.text.contains("failed: task: non-zero exit (143): dockerex"))
         demo.builder.task(demo.web, slot: 3, on: demo.nodes[1], .ready, ago: .zero, desired: .ready)
         driver.show(demo.builder)
-        #expect(driver.text.contains("held for the restart delay"))
+        #expect(driver.text.contains("in restart delay"))
         let task = try #require(demo.builder.store.tasks(of: demo.web, in: .slot(3)).last)
         demo.builder.change(task.id) { task in
             _ = task.observe(TaskStatus(state: .rejected, timestamp: task.status.timestamp))
@@ -310,11 +310,11 @@ struct RolloutTests {
         driver.command("rollout shop_web")
         let text = driver.text
         #expect(text.contains("AUTOMATIC ROLLBACK under way"))
-        #expect(text.contains("shop/web:5 failed, back to shop/web:4"))
+        #expect(text.contains("shop/web:5 failed, rollback to shop/web:4"))
         // Slots 5 and 6 were never updated and slot 4 was not stopped yet. The others must roll
         // back.
         #expect(text.contains("2/6 new"))
-        #expect(text.contains("kept, nothing to replace"))
+        #expect(text.contains("already up to date"))
         #expect(!text.contains("failed: shutdown"))
     }
 

@@ -116,7 +116,11 @@ struct DrainScreenTests {
             driver.show(branch)
         }
         #expect(driver.takeCommands() == [])
-        #expect(driver.text.contains("the cluster went to another moment: begin it again"))
+        #expect(
+            driver.text.contains(
+                "the cluster moved to another point in time: start the operation again"
+            )
+        )
     }
 
     @Test func `shows the reason below its service and does not call a lost node safely drained`()
@@ -148,7 +152,7 @@ struct DrainScreenTests {
         #expect(driver.text.contains("moving its tasks"))
         // Only time advances, and no snapshot arrives.
         for _ in 0..<3 { driver.pass(.seconds(6)) }
-        #expect(driver.text.contains("its networks give its replacement no address"))
+        #expect(driver.text.contains("no network address is available for its replacement"))
     }
 
     @Test func `immediately reports a drain that an earlier console left unfinished`() {

@@ -154,7 +154,7 @@ struct SafeDrainTests {
         #expect(try stage.follow(atMost: 120) { $0.phase == .held })
         #expect(
             stage.drain?.blocked.map(\.obstacle?.message) == [
-                "a new task of it was lost with its node"
+                "its replacement was lost with its node"
             ]
         )
     }

@@ -60,13 +60,13 @@ struct JobAtWorkTests {
         var live = try job(mode)
         let node = try live.node("node3").id
         live.command("fault kill node3")
-        #expect(live.words.contains("tasks of jobs are not replaced: job"))
+        #expect(live.words.contains("job tasks are not replaced: job"))
         live.type("<esc>")
         try live.perform(.fault(.powerOff(node)))
         live.run(.seconds(120))
         #expect(live.store.tasks(of: try live.service("job").id).count == 5)
         live.command("services")
-        #expect(live.words.contains("▲ job waits, 1 lost"))
+        #expect(live.words.contains("▲ job waiting, 1 lost"))
         #expect(live.findings.contains { $0.reason == JobEnds.cutOffWords.english })
         live.command("why \(try #require(live.store.tasks(on: node).first).id)")
         #expect(live.words.contains("✗ " + JobEnds.cutOffWords.english))
@@ -86,7 +86,7 @@ struct JobAtWorkTests {
         live.run(.seconds(60))
         live.command("why job")
         #expect(live.words.contains("only an update (r) runs the job"))
-        #expect(live.findings.contains { $0.words.hasSuffix("no node took it") })
+        #expect(live.findings.contains { $0.words.hasSuffix("never scheduled") })
         try live.update("job") { $0.task.forceUpdate += 1 }
         live.run(.seconds(10))
         #expect(live.store.tally(on: node.id).running == 1)
@@ -123,7 +123,7 @@ struct JobAtWorkTests {
         live.type("node3<enter>")
         live.run(.seconds(120))
         let isReplaced = live.store.tasks(of: try live.service("job").id).count > 5
-        #expect(words.contains("tasks of jobs are not replaced: job") != isReplaced)
+        #expect(words.contains("job tasks are not replaced: job") != isReplaced)
         #expect(words.contains("it is replaced elsewhere") == isReplaced)
         #expect(words.contains("Global tasks stop here and are not replaced: agent"))
     }

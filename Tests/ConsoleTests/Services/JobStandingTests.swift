@@ -39,8 +39,8 @@ struct JobStandingTests {
             var live = try job(mode, ["true"])
             #expect(live.words.contains("● complete"))
             live.command("why job")
-            #expect(live.words.contains("✓ The job is complete: an update runs it anew"))
-            #expect(!live.words.contains("Every node takes one"))
+            #expect(live.words.contains("✓ The job is complete; any update reruns it"))
+            #expect(!live.words.contains("Every node is eligible"))
         }
     }
 
@@ -56,12 +56,16 @@ struct JobStandingTests {
         let mode = ServiceMode.replicatedJob(maxConcurrent: 2, totalCompletions: 4)
         var live = try job(mode, ["sleep", "1d"])
         live.command("update job")
-        #expect(live.words.contains("The job runs anew from the start: 4 in all, 2 at once."))
-        #expect(live.words.contains("what runs of it now is stopped, done or not"))
+        #expect(live.words.contains("The job reruns from the start (total: 4, concurrent: 2)."))
+        #expect(
+            live.words.contains(
+                "the job's running tasks are stopped, even if they have not finished"
+            )
+        )
         #expect(!live.words.contains("stop-first"))
         live.type("<esc>")
         live.command("rollout job")
-        #expect(live.words.contains("a job has no rollout: these are its tasks"))
+        #expect(live.words.contains("jobs have no rollout; showing the tasks instead"))
         #expect(live.words.contains("tasks of job"))
     }
 

@@ -32,7 +32,7 @@ struct EventTests {
         }
         #expect(
             words == [
-                "node node6 joined", "node node2 leads the managers",
+                "node node6 joined", "node node2 is now the leader",
                 "node node4 is down: heartbeat failure", "node node4 availability active → drain",
             ]
         )
@@ -90,8 +90,8 @@ struct EventTests {
             )
         }
         #expect(words.contains("shop_api.1 failed on node1: task: non-zero exit (1)"))
-        #expect(words.contains("shop_api.1 runs on node2 after 2.6 s"))
-        #expect(words.contains("shop_api.2 waits for a node: no suitable node"))
+        #expect(words.contains("shop_api.1 running on node2 after 2.6s"))
+        #expect(words.contains("shop_api.2 cannot be scheduled: no suitable node"))
     }
 
     @Test mutating func `groups many similar events into one`() {
@@ -269,7 +269,7 @@ struct TextTests {
         for number in 0..<30 {
             builder.update(id) { $0.task.container.image = "x:\(number)" }
             guard let service = builder.store.service(id) else {
-                Issue.record("the service is gone")
+                Issue.record("the service no longer exists")
                 return
             }
             hues.record(service)

@@ -94,7 +94,9 @@ struct RegistryTests {
         driver.command("image shop_web shop/web:5 --with-registry-auth")
         #expect(driver.text.contains("--with-registry-auth --image shop/web:5"))
         #expect(
-            driver.text.contains("No registry is asked here: --with-registry-auth does nothing.")
+            driver.text.contains(
+                "A simulated cluster uses no registry, so --with-registry-auth has no effect."
+            )
         )
         driver.type("<enter><enter>")
         #expect(options(&driver) == RequestOptions())
@@ -124,7 +126,7 @@ struct RegistryTests {
         #expect(driver.prompt?.editor.text.contains("--no-resolve-image") == true)
         driver.type("<esc>")
         driver.command("label node node1 a=b --with-registry-auth")
-        #expect(driver.prompt?.error == "--with-registry-auth is for services")
+        #expect(driver.prompt?.error == "--with-registry-auth applies only to services")
     }
 
     @Test func `resolves an unchanged tag again because it may have moved`() throws {
@@ -133,8 +135,10 @@ struct RegistryTests {
         var driver = driver(demo)
         driver.command("image shop_web")
         #expect(driver.dialog?.field.text == "shop/web:4")
-        #expect(driver.text.contains("The registry is asked what shop/web:4 is now."))
-        #expect(driver.text.contains("Tasks are replaced if it is another image than theirs."))
+        #expect(
+            driver.text.contains("The current digest of shop/web:4 is resolved from the registry.")
+        )
+        #expect(driver.text.contains("Tasks are replaced if the digest has changed."))
         driver.type("<enter><enter>")
         #expect(options(&driver) == RequestOptions(resolvesImage: true))
     }

@@ -44,7 +44,7 @@ struct ServiceActionTests {
         var driver = driver()
         driver.type("s^u")
         driver.send(.input(.paste(SafeText(sanitizing: input))))
-        #expect(driver.text.contains("a whole number from 0 on"))
+        #expect(driver.text.contains("enter a whole number, 0 or greater"))
         driver.type("<enter><enter><tab><tab><enter>")
         #expect(driver.takeEffects() == [])
     }
@@ -53,7 +53,7 @@ struct ServiceActionTests {
         var driver = driver(at: 3)
         driver.type("s")
         #expect(driver.dialog == nil)
-        #expect(driver.text.contains("it has no number of replicas"))
+        #expect(driver.text.contains("only replicated services can be scaled"))
     }
 
     @Test func `image changes the image and describes the rollout`() throws {
@@ -74,7 +74,7 @@ struct ServiceActionTests {
     @Test func `rejects an invalid image reference`() {
         var driver = driver()
         driver.type("i^uUPPER Case<enter><enter>")
-        #expect(driver.text.contains("not an image reference"))
+        #expect(driver.text.contains("invalid image reference"))
         #expect(driver.takeEffects() == [])
     }
 
@@ -164,13 +164,13 @@ struct ServiceActionTests {
     @Test func `rejects resume when no update is paused`() {
         var driver = driver()
         driver.type("Z")
-        #expect(driver.text.contains("no update of it is paused"))
+        #expect(driver.text.contains("the service has no paused update"))
     }
 
     @Test func `remove warns that it cannot be undone`() {
         var driver = driver()
         driver.type("^d")
-        #expect(driver.text.contains("there is no way back"))
+        #expect(driver.text.contains("this cannot be undone"))
         #expect(driver.text.contains("it belongs to stack shop"))
         driver.type("<tab><enter>")
         #expect(driver.takeCommands() == [])

@@ -71,7 +71,7 @@ struct StandstillTests {
         #expect(live.words.contains("3 of 3 restarts used: nothing comes until the service is"))
         #expect(!live.words.contains("would take it") && !live.words.contains("→"))
         if mode == nil { live.command("rollout app") }
-        #expect(!live.words.contains("waits for its turn"))
+        #expect(!live.words.contains("queued"))
         live.command("update app")
         if mode == nil { #expect(live.words.contains(replicas == nil ? "5 tasks: " : "1 task: ")) }
     }

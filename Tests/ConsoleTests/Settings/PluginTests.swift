@@ -36,7 +36,7 @@ struct PluginTests {
         driver.send(.pluginOutput(id, [SafeText(sanitizing: "node1\u{1B}[2J")], status: nil))
         driver.send(.pluginOutput(id, [], status: 3))
         #expect(driver.text.contains("node1·[2J"))
-        #expect(driver.text.contains("ended with 3"))
+        #expect(driver.text.contains("failed with exit code 3"))
     }
 
     /// Returns a console that shows the page of a plugin that has just started.
@@ -79,7 +79,7 @@ struct PluginTests {
         let lines = Array(repeating: SafeText(sanitizing: "y"), count: 6_000)
         for _ in 0..<3 { driver.send(.pluginOutput(id, lines, status: nil)) }
         driver.type("G")
-        #expect(driver.text.contains("more was written: the first 10000 lines are kept"))
+        #expect(driver.text.contains("output truncated to the first 10000 lines"))
         #expect(driver.text.contains("running …"))
     }
 

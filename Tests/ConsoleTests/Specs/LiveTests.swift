@@ -23,7 +23,7 @@ struct LiveTests {
         driver.command("edit service worker")
         #expect(driver.takeEffects() == [.editSpec(.service(demo.worker))])
         driver.send(.editedSpec(.service(demo.worker), .success(edit)))
-        #expect(driver.text.contains("Change the spec of service worker"))
+        #expect(driver.text.contains("Update the spec of service worker"))
         #expect(driver.text.contains("-     \"Init\": true"))
         #expect(driver.text.contains("+     \"Init\": false"))
         #expect(driver.takeEffects() == [])
@@ -139,7 +139,7 @@ struct LiveTests {
                 == "docker service update --label-add tier=front worker"
         )
         driver.command("label web5 a=b")
-        #expect(driver.text.contains("no node or service web5 found"))
+        #expect(driver.text.contains("no such node or service: web5"))
     }
 
     @Test func `the join token page updates after a rotation`() {
@@ -199,7 +199,7 @@ struct LiveTests {
         let task = try #require(
             demo.builder.store.tasks(of: demo.worker, in: .slot(1)).last { $0.state == .running }
         )
-        let end = "it has ended; a key goes back"
+        let end = "the command has exited; press any key to return"
         #expect(driver.takeEffects() == [.openTerminal(task.id, ["cat", "/etc/hosts"], end: end)])
         driver.command("exec worker.1")
         #expect(driver.takeEffects() == [.openTerminal(task.id, ["sh"])])

@@ -74,7 +74,9 @@ struct LiveStackTests {
         }
         live.run(.seconds(20))
         live.command("stack rm S")
-        #expect(live.words.contains("S_default stays: other outside the stack uses it"))
+        #expect(
+            live.words.contains("S_default is kept because it is used outside the stack by other")
+        )
         #expect(live.words.contains("With them go 0 networks"))
         live.type("<esc>")
         try live.perform(.removeService(live.service("S_web").id))

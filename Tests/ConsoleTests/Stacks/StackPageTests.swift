@@ -43,14 +43,14 @@ struct StackPageTests {
         ("--resolve-image sometimes a.yml s", "invalid option sometimes for flag --resolve-image"),
         (
             "--rules docker a.yml s",
-            "invalid option docker for flag --rules: stack or compose"
+            "invalid option docker for flag --rules: expected stack or compose"
         ),
         ("--purge a.yml s", "unknown flag: --purge"), ("a.yml s -c", "flag needs an argument: -c"),
         ("a.yml", "usage: deploy [FLAGS] FILE[,FILE…] NAME"),
         ("a.yml s t", "usage: deploy [FLAGS] FILE[,FILE…] NAME"),
         (
             "--prune=maybe a.yml s",
-            "invalid argument \"maybe\" for \"--prune\" flag: it is true or false"
+            "invalid argument \"maybe\" for \"--prune\" flag: expected true or false"
         ),
     ])
     func `names an invalid flag in the error`(line: String, words: String) {
@@ -67,7 +67,7 @@ struct StackPageTests {
         let line = StackPlanText.Line(.warning, LocalizedText(named: "it has changed"))
         let plan = StackPlanText(lines: [line], successors: ["s_key-v2"])
         driver.send(.stackPlan(OperationID(number: 1), .success(plan)))
-        #expect(driver.text.contains("v plans it with new ones in their place: s_key-v2"))
+        #expect(driver.text.contains("press v to plan with new versions instead: s_key-v2"))
         driver.type("<enter>")
         #expect(driver.dialog == nil)
         driver.type("v")
@@ -89,7 +89,7 @@ struct StackPageTests {
         driver.send(.stackPlan(id, .success(StackPlanText(lines: [line]))))
         driver.type("<enter><tab><enter>")
         driver.type("u")
-        #expect(driver.text.contains("no deployment has failed half-way here"))
+        #expect(driver.text.contains("there is no partial deployment to revert"))
         let error = EngineError(status: 400, message: "failed to create service s_a: no")
         let made: [SafeText] = ["Creating network s_n", "Creating secret s_key"]
         driver.send(.workProgress(id, [], ended: .halfDone(error, made: made)))
@@ -97,7 +97,7 @@ struct StackPageTests {
         #expect(driver.text.contains("u takes back what was made"))
         _ = driver.takeEffects()
         driver.type("u")
-        #expect(driver.text.contains("Take back what was made of stack s"))
+        #expect(driver.text.contains("Revert the partial deployment of stack s"))
         #expect(
             driver.dialog?.contents.lines.map(\.text.string).suffix(2) == [
                 "  Creating secret s_key", "  Creating network s_n",

@@ -38,7 +38,7 @@ struct TaskActionTests {
     @Test func `rejects kill for a task that has ended`() {
         var driver = driver(at: 5)
         driver.type("^d")
-        #expect(driver.text.contains("its state is failed: there is no running container"))
+        #expect(driver.text.contains("the task has no running container (state: failed)"))
     }
 
     @Test func `opens the logs of a task and of its predecessor`() throws {
@@ -60,7 +60,7 @@ struct TaskActionTests {
     @Test func `rejects p if the slot has no previous task`() {
         var driver = driver(at: 1)
         driver.type("p")
-        #expect(driver.text.contains("no task of this slot was before it"))
+        #expect(driver.text.contains("this slot has no previous task"))
     }
 
     @Test func `o goes to the node, J to the service`() throws {
@@ -109,7 +109,7 @@ struct ObjectActionTests {
         var driver = ConsoleDriver(demo.builder)
         driver.command(kind)
         driver.type("^d")
-        #expect(driver.text.contains("refused: it is in use by shop_"))
+        #expect(driver.text.contains("refused: in use by shop_"))
         driver.type("shop_data<tab><tab><enter><enter>")
         #expect(driver.takeEffects() == [])
     }

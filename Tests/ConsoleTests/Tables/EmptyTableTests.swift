@@ -34,7 +34,7 @@ struct EmptyTableTests {
         var snapshot = builder.snapshot
         snapshot.lostContact = LostContact(since: builder.wall, reason: "locked")
         live.send(.snapshot(snapshot))
-        #expect(live.text.contains("nothing is known of it yet"))
+        #expect(live.text.contains("no data from the cluster yet"))
         #expect(!live.text.contains("QUORUM"))
     }
 
@@ -48,7 +48,7 @@ struct EmptyTableTests {
         var driver = ConsoleDriver(DemoCluster().builder)
         driver.command("tasks")
         driver.type("^z")
-        #expect(driver.text.contains("nothing alive is in trouble; t shows finished tasks"))
+        #expect(driver.text.contains("no active tasks have problems; t shows finished tasks"))
         driver.type("t")
         #expect(driver.model.table?.count == 2, "\(driver.text)")
     }
@@ -56,8 +56,8 @@ struct EmptyTableTests {
     @Test func `does not report lost quorum for a machine that is not in a swarm`() {
         var driver = ConsoleDriver(ClusterBuilder())
         driver.command("services")
-        #expect(driver.text.contains("in no swarm yet"))
-        #expect(driver.text.contains(":docker swarm init begins one"))
+        #expect(driver.text.contains("not in a swarm yet"))
+        #expect(driver.text.contains(":run docker swarm init to create one"))
         #expect(!driver.text.contains("NO QUORUM"))
         driver.command("scale web 3")
         #expect(driver.text.contains("there is no swarm yet"))

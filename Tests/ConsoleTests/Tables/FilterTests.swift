@@ -88,8 +88,8 @@ struct FilterTests {
 
     @Test(arguments: [
         ("-r [a", "/-r [a not in effect: a ] is missing"),
-        ("-r *", "/-r * not in effect: nothing stands before *"),
-        ("-l =x", "/-l =x not in effect: a label has a name before its ="),
+        ("-r *", "/-r * not in effect: nothing to repeat before *"),
+        ("-l =x", "/-l =x not in effect: a label name is required before ="),
     ])
     func `marks an invalid filter as not in effect`(filter: String, words: String) {
         var driver = driver("services")

@@ -108,7 +108,7 @@ struct MarkTests {
         demo.builder.remove(demo.worker)
         driver.show(demo.builder)
         #expect(driver.dialog?.parts.count == 1)
-        #expect(driver.text.contains("worker is gone"))
+        #expect(driver.text.contains("worker no longer exists"))
         driver.type("<enter>")
         #expect(driver.takeCommands() == [])
         driver.type("<enter>")
@@ -122,7 +122,7 @@ struct MarkTests {
         driver.type("G<space>")
         demo.builder.remove(demo.worker)
         driver.show(demo.builder)
-        #expect(driver.text.contains("1 mark went with the rows"))
+        #expect(driver.text.contains("1 mark cleared because the rows are no longer listed"))
         driver.type("<esc>")
         demo.builder.remove(demo.web)
         driver.show(demo.builder)
@@ -134,6 +134,6 @@ struct MarkTests {
         var driver = driver("services")
         driver.type("<space><space>/worker<enter>")
         #expect(driver.model.table?.marks.isEmpty == true)
-        #expect(driver.text.contains("2 marks went with the rows"))
+        #expect(driver.text.contains("2 marks cleared because the rows are no longer listed"))
     }
 }

@@ -49,7 +49,7 @@ struct TableViewTests {
         let all = names(driver).count
         driver.type("/-r [a")
         #expect(names(driver).count == all)
-        #expect(driver.text.contains("a ] is missing"))
+        #expect(driver.text.contains("missing closing ]"))
     }
 
     @Test func `a pattern that matches no task empties the list`() {
@@ -148,7 +148,10 @@ struct TableViewTests {
         driver.command("nodes")
         #expect(driver.model.table?.columns.map(\.id) == [.name, .status, .engine])
         driver.command("columns colour")
-        #expect(driver.prompt?.error?.contains("colour is no column here: name, status") == true)
+        #expect(
+            driver.prompt?.error?.contains("no such column: colour (available: name, status)")
+                == true
+        )
         driver.type("<esc>")
         driver.command("columns")
         #expect(driver.model.table?.columnChoice == nil)
@@ -265,7 +268,7 @@ struct TableViewTests {
         var driver = driver("images")
         #expect(driver.text.contains("shop/web"))
         driver.type("d")
-        #expect(driver.text.contains("Named by"))
+        #expect(driver.text.contains("Used by"))
         driver.command("rm image shop/web:4")
         #expect(driver.prompt?.error?.contains("docker image rm") == true)
     }

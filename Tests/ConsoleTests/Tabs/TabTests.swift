@@ -266,7 +266,11 @@ struct TabTests {
         driver.type(":scale worker 2<enter><tab><tab><enter>")
         driver.type(":tab close<enter>")
         #expect(driver.tabs.tabs.count == 2)
-        #expect(driver.text.contains("1 operation in flight: again closes all the same"))
+        #expect(
+            driver.text.contains(
+                "1 operation in progress; repeat the command to close the tab anyway"
+            )
+        )
         driver.type(":tab close<enter>")
         #expect(driver.tabs.tabs.count == 1)
     }
@@ -286,7 +290,7 @@ struct TabTests {
     @Test func `shows two tabs side by side if the screen is wide enough`() {
         var driver = two()
         driver.type(":split<enter>")
-        #expect(driver.text.contains("side by side needs 160 columns, and there are 120"))
+        #expect(driver.text.contains("split view needs 160 columns, but the terminal has 120"))
         driver.send(.input(.resize(Size(columns: 200, rows: 50))))
         driver.type(":split<enter>")
         #expect(driver.text.contains("skep  SIMULATED"))

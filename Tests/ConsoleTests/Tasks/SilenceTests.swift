@@ -25,7 +25,7 @@ struct SilenceTests {
         }
         let id = builder.task(web, slot: 1, on: nil, .new)
         let task = try #require(builder.store.task(id))
-        #expect(WaitReason.reason(task, in: builder.store) == "port 8080/tcp belongs to other")
+        #expect(WaitReason.reason(task, in: builder.store) == "port 8080/tcp is in use by other")
         builder.remove(other)
         #expect(WaitReason.reason(task, in: builder.store) == nil)
     }
@@ -54,12 +54,12 @@ struct SilenceTests {
         try live.create("web", replicas: 8) { $0.task.networks = [.init(target: tiny.id)] }
         live.run(.seconds(10))
         live.command("tasks web")
-        #expect(live.words.contains("waits for an address on tiny"))
-        #expect(live.findings.contains { $0.reason == "waits for an address on tiny" })
+        #expect(live.words.contains("waiting for an IP address on tiny"))
+        #expect(live.findings.contains { $0.reason == "waiting for an IP address on tiny" })
         live.command("why web")
-        #expect(live.words.contains("Network tiny has no address left"))
+        #expect(live.words.contains("Network tiny has no free addresses"))
         live.command("whatif scale web 9")
-        #expect(live.words.contains("✗ waits: no address or port is free for it"))
+        #expect(live.words.contains("✗ waits: no address or port is available"))
     }
 
     @Test
@@ -75,7 +75,7 @@ struct SilenceTests {
         let service = try #require(builder.store.service(agent))
         #expect(
             RolloutDescriber().outlook(of: service, in: builder.snapshot).stall
-                == "no task is left to update: Swarm leaves the state so until the next update"
+                == "no tasks left to update, but Swarm keeps this status until the next update"
         )
         builder.task(agent, slot: 0, on: node)
         #expect(RolloutDescriber().outlook(of: service, in: builder.snapshot).stall == nil)

@@ -73,7 +73,7 @@ struct RawTextTests {
         driver.show(demo.builder)
         #expect(try json(driver)["JoinTokens"]?["Worker"]?.text == shown)
         driver.send(.swarmJSON(nil))
-        #expect(driver.text.contains("the cluster does not tell it"))
+        #expect(driver.text.contains("the cluster did not return this data"))
     }
 
     @Test mutating func `an image's raw view lists its services, tasks and nodes`() throws {
@@ -92,7 +92,7 @@ struct RawTextTests {
         let node = try #require(task.nodeID)
         #expect(image["Nodes"]?.elements.map { $0["ID"]?.text } == [node.description])
         driver.type("y")
-        #expect(driver.text.contains("Named by"))
+        #expect(driver.text.contains("Used by"))
         driver.type("y")
         #expect(driver.text.contains("json of postgres:16"))
     }
@@ -137,7 +137,7 @@ struct RawTextTests {
         var driver = driver("events")
         driver.type("Y")
         guard case .text(let page) = driver.model.pages.top.body else {
-            Issue.record("no text is open")
+            Issue.record("string index is open is out of range")
             return
         }
         let events = driver.model.events.events
@@ -175,7 +175,7 @@ struct RawTextTests {
             driver.command("events")
             #expect(driver.model.events.events.isEmpty)
             driver.type(key)
-            #expect(driver.text.contains("no event is chosen"), "\(key)")
+            #expect(driver.text.contains("no event is selected"), "\(key)")
             #expect(driver.model.surface == .eventPage)
         }
     }
@@ -190,8 +190,8 @@ struct RawTextTests {
             let isRaw = key == "d" && command != "messages"
             let words =
                 isRaw
-                ? "this screen is in words already; y shows it raw"
-                : "\(key) does nothing on this screen; ? lists its keys"
+                ? "this screen is already a description; press y for the raw form"
+                : "\(key) has no action on this screen; press ? to list the keys"
             #expect(driver.model.messages.entries.last?.words.string == words, "\(command)")
             #expect(driver.model.surface == surface)
             // The next key dismisses the message.
@@ -231,7 +231,7 @@ struct RawTextTests {
         #expect(aliases["Own"]?["w"]?.text == "tasks \"shop_web\"")
         #expect(aliases["BuiltIn"]?["settings"]?.text == "swarm")
         driver.type("d")
-        #expect(driver.text.contains("The console's"))
+        #expect(driver.text.contains("Built-in aliases"))
     }
 
     @Test mutating func `J goes from an image to its stack if it has exactly one`() {

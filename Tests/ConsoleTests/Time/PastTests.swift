@@ -125,10 +125,17 @@ struct PastTests {
         var (driver, _) = story()
         driver.type("<f8>")
         driver.command("why worker")
-        #expect(driver.text.contains("the scheduler knows the present only: F8 goes there"))
+        #expect(
+            driver.text.contains(
+                "placement is not available in the history: press F8 to return to the present"
+            )
+        )
         #expect(driver.takeEffects().isEmpty)
         driver.command("whatif drain node2")
-        #expect(driver.prompt?.error == "only the present is looked ahead of: F8 goes there")
+        #expect(
+            driver.prompt?.error
+                == "forecasts are not available in the history: press F8 to return to the present"
+        )
     }
 
     @Test func `branch is confirmed in the present and starts a new timeline`() throws {
@@ -149,7 +156,7 @@ struct PastTests {
             return
         }
         driver.send(.outcome(id, .success(CommandOutcome(createdID: "/home/ann/other"))))
-        #expect(driver.text.contains("what came after it is kept in /home/ann/other"))
+        #expect(driver.text.contains("the discarded history is saved in /home/ann/other"))
         demo = DemoCluster()
         demo.builder.era = 1
         demo.builder.clock.isPaused = true
@@ -163,7 +170,7 @@ struct PastTests {
         settings.isForgotten = true
         var (driver, _) = story(settings: settings)
         driver.type("<f8><lt><lt>B")
-        #expect(driver.text.contains("Both go when this cluster's console ends."))
+        #expect(driver.text.contains("Both files are deleted when this cluster's console exits."))
         driver.type("<tab><enter>")
         guard case .branch(_, let id)? = driver.takeEffects().first else {
             Issue.record("nothing was asked for")
@@ -172,7 +179,7 @@ struct PastTests {
         driver.send(.outcome(id, .success(CommandOutcome(createdID: "/tmp/other"))))
         #expect(
             driver.text.contains(
-                "what came after it is kept until this console ends, in /tmp/other"
+                "the discarded history is saved in /tmp/other until this console exits"
             )
         )
     }
@@ -183,7 +190,7 @@ struct PastTests {
         #expect(driver.text.contains("THE PAST"))
         driver.type("B")
         #expect(driver.dialog == nil)
-        #expect(driver.text.contains("a live cluster's time is everybody's"))
+        #expect(driver.text.contains("the clock of a live cluster cannot be changed"))
     }
 
     @Test func `bounds the history and thins out older snapshots`() throws {

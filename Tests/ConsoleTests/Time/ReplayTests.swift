@@ -31,7 +31,7 @@ struct ReplayTests {
     ) -> ConsoleDriver {
         var demo = DemoCluster()
         demo.builder.source = source
-        demo.builder.readOnlyReason = "this is a recording: nothing can be changed"
+        demo.builder.readOnlyReason = "this is a recording, so it is read-only"
         demo.builder.forecasts = .estimate
         var snapshot = demo.builder.snapshot
         snapshot.clock = ClockState(isPaused: !status.isPlaying, speed: 2)
@@ -112,7 +112,9 @@ struct ReplayTests {
         var driver = driver(status())
         driver.type("B")
         #expect(
-            driver.text.contains("a recording holds what was shown, not a cluster that could go on")
+            driver.text.contains(
+                "a recording contains only snapshots, so it cannot be resumed as a cluster"
+            )
         )
         driver.command("scale worker 9")
         #expect(driver.dialog == nil)
@@ -134,7 +136,7 @@ struct ReplayTests {
         #expect(driver.text.contains("REPLAY"))
         driver.type("<enter>")
         #expect(driver.dialog == nil)
-        #expect(driver.text.contains("this is a recording: nothing can be changed"))
+        #expect(driver.text.contains("this is a recording, so it is read-only"))
         driver.command("why shop_web.1")
         #expect(
             driver.takeEffects().contains { effect in
@@ -143,7 +145,7 @@ struct ReplayTests {
         )
         driver.type("<esc>")
         driver.command("scale shop_web 9")
-        #expect(driver.prompt?.error == "this is a recording: nothing can be changed")
+        #expect(driver.prompt?.error == "this is a recording, so it is read-only")
         driver.type("<esc>")
         driver.command("volumes")
         #expect(!driver.text.contains("makes it"))

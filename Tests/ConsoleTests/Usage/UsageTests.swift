@@ -105,7 +105,7 @@ import Testing
         var driver = ConsoleDriver(demo.builder)
         driver.command("describe service shop_api")
         driver.measure(demo.builder.store) { _ in (0.25, 100 << 20) }
-        #expect(driver.text.contains("after a minute of looking"))
+        #expect(driver.text.contains("available after one minute of observation"))
         for _ in 0..<13 {
             driver.pass(.seconds(5))
             driver.measure(demo.builder.store) { _ in (0.25, 100 << 20) }
@@ -170,7 +170,9 @@ extension UsageReading {
             "read": .string(moment.rfc3339), "cpu_stats": ["cpu_usage": ["total_usage": 0]],
             "memory_stats": ["usage": 1_000_000],
         ]
-        guard let reading = UsageReading(statistics) else { fatalError("no reading") }
+        guard let reading = UsageReading(statistics) else {
+            fatalError("no usage reading is available")
+        }
         return reading
     }
 }

@@ -79,7 +79,7 @@ final class Lab: Sendable {
     }
 
     func powerOn(_ number: Int) async throws {
-        guard let pid = hub.pid else { throw LabError(text: "the switch is gone") }
+        guard let pid = hub.pid else { throw LabError(text: "the switch no longer exists") }
         try await machines[number - 1].powerOn(switch: pid, group: group)
     }
 

@@ -54,7 +54,9 @@ final class RealMachine: Sendable {
                 ["\(number)", folder, group]
             )
         }
-        guard let pid = enclosure.pid else { throw LabError(text: "node\(number) is gone") }
+        guard let pid = enclosure.pid else {
+            throw LabError(text: "node\(number) no longer exists")
+        }
         let wiring = """
             # The kernel takes its time with the link of a machine that has just lost its power.
             nsenter --net=/proc/\(hub)/ns/net ip link del p\(number) 2>/dev/null
@@ -75,7 +77,7 @@ final class RealMachine: Sendable {
             if answer.code == 0 { return }
             guard ContinuousClock.now < deadline else {
                 let log = (try? String(contentsOfFile: folder + "/log", encoding: .utf8)) ?? ""
-                throw LabError(text: "node\(number) does not answer: \(log.suffix(2000))")
+                throw LabError(text: "node\(number) does not respond: \(log.suffix(2000))")
             }
             try await Task.sleep(for: .milliseconds(100))
         }
@@ -85,7 +87,9 @@ final class RealMachine: Sendable {
     ///
     /// Background processes exit with the machine.
     func run(_ line: String) async throws -> ShellAnswer {
-        guard let pid = enclosure.pid else { throw LabError(text: "node\(number) is gone") }
+        guard let pid = enclosure.pid else {
+            throw LabError(text: "node\(number) no longer exists")
+        }
         let inside = "nsenter --net=/proc/\(pid)/ns/net --pid=/proc/\(pid)/ns/pid_for_children"
         var environment = Lab.environment
         environment["LINE"] = line

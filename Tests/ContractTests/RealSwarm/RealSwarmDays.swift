@@ -155,7 +155,7 @@ struct RealSwarmDays {
         .init(line: "skep rollout undo shop --to 1 --wait --timeout 90s"),
         .init(
             line: "skep promote node4 --timeout 60s && skep demote node4 --timeout 60s",
-            says: ["node4 is a worker"],
+            says: ["node4 is now a worker"],
             question: "node inspect node4 --format {{.Spec.Role}}",
             answer: "worker"
         ),
@@ -215,7 +215,7 @@ struct RealSwarmDays {
         _ = try engine.file("next.yml", next)
         let day = ScriptDay(
             line: "skep deploy -c next.yml shop --wait --timeout 100s",
-            says: ["the cluster does not answer", "shop_web: done"],
+            says: ["the cluster is unreachable", "shop_web: done"],
             question: "service ls --format '{{.Name}} {{.Replicas}}'",
             answer: "shop_web 5/5",
             isEventual: true

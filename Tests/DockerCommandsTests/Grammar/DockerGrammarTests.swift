@@ -151,7 +151,7 @@ struct DockerGrammarTests {
 
             Run 'docker node update --help' for more information
 
-            Did you mean 'docker node update a', and so on for each?
+            Did you mean 'docker node update a', repeated for each argument?
             """
         ),
         (

@@ -130,7 +130,7 @@ struct DockerNotesTests {
             try Self.calls("docker swarm init --advertise-addr $ip")
         }
         #expect(
-            failure?.message == "variables ($ip) cannot be used here: type the value itself"
+            failure?.message == "variables ($ip) is not supported: type the value itself"
         )
     }
 }

@@ -98,7 +98,7 @@ struct ShellScriptTests {
     }
 
     @Test(arguments: [
-        ("docker a &", "& for the background"),
+        ("docker a &", "running in the background (&)"),
         ("docker a `docker b`", "` (backtick)"),
         ("for i in 1 2; do docker a; done", "loops (for)"),
         ("if docker a; then docker b; fi", "conditions (if)"),
@@ -111,22 +111,22 @@ struct ShellScriptTests {
         ("(docker a)", "("),
         ("docker a $((1 + 1))", "$((…))"),
         ("sudo docker a", "sudo"),
-        ("docker a)", "a ) without its ("),
-        (String(repeating: "$(", count: 10_000), "so many $(…) in each other"),
+        ("docker a)", "an unmatched )"),
+        (String(repeating: "$(", count: 10_000), "nesting $(…) this deeply"),
     ])
     func `rejects unsupported shell syntax and names it in the error`(line: String, form: String) {
         let failure = #expect(throws: CommandFailure.self) { try ShellScript.read(line) }
-        #expect(failure?.message.hasPrefix("\(form) cannot be used here") == true)
+        #expect(failure?.message.hasPrefix("\(form) is not supported") == true)
     }
 
     @Test(arguments: [
-        ("docker 'a", "the line ends before the closing '"),
-        ("docker \"a", "the line ends before the closing \""),
-        ("docker $(docker a", "the line ends before the closing )"),
-        ("docker a |", "there is no command beside |"),
-        ("| docker a", "there is no command beside |"),
-        ("docker a &&", "there is no command beside &&"),
-        ("docker a >", "there is no file name behind >"),
+        ("docker 'a", "missing closing '"),
+        ("docker \"a", "missing closing \""),
+        ("docker $(docker a", "missing closing )"),
+        ("docker a |", "missing command before or after |"),
+        ("| docker a", "missing command before or after |"),
+        ("docker a &&", "missing command before or after &&"),
+        ("docker a >", "missing file name after >"),
     ])
     func `reports the missing part of an incomplete line`(line: String, message: String) {
         let failure = #expect(throws: CommandFailure.self) { try ShellScript.read(line) }

@@ -56,7 +56,7 @@ import Testing
 
     @Test func `prints a command's error on its own line`() async {
         #expect(
-            await run("echo a | wc -w; echo b") == ("wc: only -l can be used here\nb\n", 0)
+            await run("echo a | wc -w; echo b") == ("wc: only -l is supported\nb\n", 0)
         )
         #expect(
             await run("echo a > $(echo b c); echo d").text
@@ -187,7 +187,7 @@ import Testing
     @Test(arguments: ["nan", "inf", "1e300", "-1e300", "soon"])
     func `rejects an invalid time`(time: String) async {
         let (text, status) = await run("docker service logs --since=\(time) web")
-        #expect(text == "invalid value for a time: \(time)\n")
+        #expect(text == "invalid time value: \(time)\n")
         #expect(status == 1)
     }
 
