@@ -74,7 +74,7 @@ struct ContractTests {
     @Test(
         .timeLimit(.minutes(30)),
         .enabled(if: Installed.hasDockerPy, "SKIPPED: python3 with docker-py is not installed"),
-        .enabled(if: isChosen(sdk), "SKIPPED: only some scripts were asked for")
+        .enabled(if: isChosen(sdk), "SKIPPED: SKEP_CONTRACT_SCRIPTS does not include sdk")
     )
     func `API-11 API-12 docker-py gets the same responses as from a real engine`() async throws {
         let client = try #require(Self.clients.first)

@@ -42,7 +42,7 @@ import Testing
             """
         let script = try ContractScript(name: "a", "progress: $ docker x")
         guard case .command(let command) = script.steps.first else {
-            Issue.record("no command")
+            Issue.record("the first step is not a command")
             return
         }
         #expect(
@@ -55,7 +55,7 @@ import Testing
     @Test func `API-12 ignores line order in sorted output`() throws {
         let script = try ContractScript(name: "a", "sorted: $ docker x")
         guard case .command(let command) = script.steps.first else {
-            Issue.record("no command")
+            Issue.record("the first step is not a command")
             return
         }
         #expect(Normalizer.lines("b\na\n\n", for: command) == ["a", "b"])
@@ -112,7 +112,7 @@ import Testing
 /// Tests how known differences are removed, and what happens when they no longer occur.
 @Suite struct KnownDifferencesTests {
     private static let page = """
-        ### Held by the contract suite
+        ### Differences checked by the contract suite
 
         | difference | scripts | a real engine | skep | why |
         |---|---|---|---|---|

@@ -12,7 +12,7 @@ import Testing
     .serialized,
     .enabled(
         if: Lab.obstacle == nil && PrivateRegistry.obstacle == nil,
-        "SKIPPED: no private registry was used: \(Lab.obstacle ?? PrivateRegistry.obstacle ?? "")"
+        "SKIPPED: cannot test with a private registry: \(Lab.obstacle ?? PrivateRegistry.obstacle ?? "")"
     )
 )
 struct RegistryTests {
@@ -49,7 +49,10 @@ struct RegistryTests {
             let deadline = ContinuousClock.now + .seconds(120)
             var text = ""
             repeat {
-                try #require(ContinuousClock.now < deadline, "docker \(words) says: \(text)")
+                try #require(
+                    ContinuousClock.now < deadline,
+                    "timed out; docker \(words) printed: \(text)"
+                )
                 text = try await docker(words)
             } while !isWanted(text)
         }
@@ -79,7 +82,10 @@ struct RegistryTests {
             while true {
                 let store = await session.snapshot().store
                 if let service = store.services.first(where: { $0.name == name }) { return service }
-                try #require(ContinuousClock.now < deadline, "\(name) is never seen")
+                try #require(
+                    ContinuousClock.now < deadline,
+                    "timed out waiting for service \(name)"
+                )
                 try await Task.sleep(for: .milliseconds(20))
             }
         }
@@ -102,7 +108,7 @@ struct RegistryTests {
                     try await Task.sleep(for: .milliseconds(100))
                 }
             }
-            throw LabError(text: "the session never reads the newest \(name)")
+            throw LabError(text: "the session did not load the latest version of \(name)")
         }
     }
 

@@ -49,7 +49,7 @@ final class Console {
     // MARK: - Actions
 
     func see(_ words: String...) throws {
-        let what = words.map { "\"\($0)\"" }.joined(separator: " beside ")
+        let what = words.map { "\"\($0)\"" }.joined(separator: " next to ")
         try terminal.wait(for: what) { $0.row(with: words) != nil }
     }
 
@@ -174,8 +174,8 @@ final class Console {
             if lines.allSatisfy({ isSeen($0, terminal.picture) }), told() == lines { return }
         }
         throw TerminalFault.neverSeen(
-            what: "\(what), on the screen as docker says it:\n\(lines.joined(separator: "\n"))",
-            reason: "they do not agree",
+            what: "\(what), matching this output of docker:\n\(lines.joined(separator: "\n"))",
+            reason: "timed out before docker and the screen both showed it",
             screen: terminal.picture.framed
         )
     }

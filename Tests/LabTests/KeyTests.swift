@@ -7,7 +7,7 @@ extension LabTests {
         throws
     {
         let skep = try attach()
-        try skep.agree(to: "lock on", "Lock")
+        try skep.agree(to: "lock on", "Enable")
         try skep.command("unlock-key")
         try skep.see(try key("m1"))
         try skep.agree(to: "rotate unlock-key", "Rotate")
@@ -18,21 +18,25 @@ extension LabTests {
         try other.command("unlock SWMKEY-1-wrong")
         try other.see("invalid key")
         try other.command("unlock \(try key("m1"))")
-        try other.nodesAgree(via: "m3", "all back", where: Self.isWell)
+        try other.nodesAgree(via: "m3", "all nodes ready again", where: Self.isWell)
         try lab.script("kill", "m3", "dockerd")
         try other.see("STALE")
         try lab.script("start", "m3")
         try other.see("the engine is locked: run :unlock KEY to unlock it")
         try other.command("unlock \(try key("m1"))")
         try other.seeNo("STALE")
-        try other.nodesAgree(via: "m3", "all back again", where: Self.isWell)
+        try other.nodesAgree(
+            via: "m3",
+            "all nodes ready after the second restart",
+            where: Self.isWell
+        )
         try other.command("ops")
         try other.see("Unlock the engine")
         try other.seeNo("SWMKEY")
         try other.leave()
-        try skep.agree(to: "lock off", "Unlock")
+        try skep.agree(to: "lock off", "Disable")
         try skep.command("unlock-key")
-        try skep.see("autolock is already disabled")
+        try skep.see("No unlock key is set because autolock is disabled")
         try skep.leave()
     }
 
@@ -101,10 +105,10 @@ extension LabTests {
             let containers = lab.lines("m1", "ps", "-q", "--filter", "name=\(service)")
             return containers.flatMap { lab.lines("m1", "exec", $0, "cat", "/run/data") }
         }
-        try skep.tasksAgree(of: service, "it runs", where: Self.all(1, of: "lab/web:1"))
+        try skep.tasksAgree(of: service, "a running task", where: Self.all(1, of: "lab/web:1"))
         #expect(data() == ["one"])
         try skep.agree(to: "rotate \(kind) \(name) \(skep.folder)/second", "Rotate")
-        try skep.tasksAgree(of: service, "it has the new data") { lines in
+        try skep.tasksAgree(of: service, "a task with the new data") { lines in
             Self.all(1, of: "lab/web:1")(lines) && data() == ["two"]
         }
         try skep.agree(to: "rm \(kind) \(name)", "Remove")

@@ -9,18 +9,22 @@ extension LabTests {
         try skep.tasksAgree(of: "slow", "four tasks", where: Self.all(4, of: "lab/web:1"))
         try skep.agree(to: "image slow lab/web:2", "Update")
         try skep.command("rollout slow")
-        try skep.see("update under way")
-        try skep.agree(to: "hold slow", "Hold")
-        try skep.see("update HELD")
+        try skep.see("update in progress")
+        try skep.agree(to: "pause-update slow", "Pause")
+        try skep.see("update PAUSED")
+        // The console shows the user's update config, while Docker has the delay that pauses it.
+        try skep.see("1 at a time · delay 500ms")
+        let delay = ["service", "inspect", "slow", "-f", "{{.Spec.UpdateConfig.Delay}}"]
+        #expect(lab.lines("m1", delay) == ["720h0m0s"])
         // One more slot starts and then the update waits, so a four-slot update cannot finish.
-        try skep.see("1 at a time · delay 720h")
         try skep.see("queued")
         let format = "{{.UpdateStatus.State}}"
         #expect(lab.lines("m1", "service", "inspect", "slow", "-f", format) == ["updating"])
         try skep.agree(to: "resume slow", "Resume")
         try skep.see("1 at a time · delay 500ms")
-        try skep.see("update complete", "4/4 new")
-        try skep.tasksAgree(of: "slow", "all updated", where: Self.all(4, of: "lab/web:2"))
+        try skep.see("update complete", "4/4 updated")
+        #expect(lab.lines("m1", delay) == ["500ms"])
+        try skep.tasksAgree(of: "slow", "all tasks updated", where: Self.all(4, of: "lab/web:2"))
         try skep.leave()
         try lab.docker("m1", "service", "rm", "slow")
     }
@@ -79,14 +83,14 @@ extension LabTests {
         }
         var before = tasks()
         try skep.agree(to: "env work TIER=front", "Update")
-        try skep.tasksAgree(of: "work", "all with the variable") {
+        try skep.tasksAgree(of: "work", "all tasks with the variable") {
             Self.all(6, of: "lab/web:1")($0) && before.isDisjoint(with: tasks())
         }
         let format = "{{json .Spec.TaskTemplate.ContainerSpec.Env}}"
         #expect(lab.lines("m1", "service", "inspect", "work", "-f", format) == [#"["TIER=front"]"#])
         before = tasks()
         try skep.agree(to: "update work", "Update")
-        try skep.tasksAgree(of: "work", "all replaced") {
+        try skep.tasksAgree(of: "work", "all tasks replaced") {
             Self.all(6, of: "lab/web:1")($0) && before.isDisjoint(with: tasks())
         }
         // The attached engine has only its own node's containers.
@@ -104,7 +108,7 @@ extension LabTests {
         )
         before = tasks()
         try skep.agree(to: "kill \(own)", "Kill")
-        try skep.tasksAgree(of: "work", "another in its place") {
+        try skep.tasksAgree(of: "work", "a replacement task") {
             Self.all(6, of: "lab/web:1")($0) && tasks() != before
         }
         try skep.agree(to: "rm service work", "Remove")
@@ -142,7 +146,7 @@ extension LabTests {
         try skep.seeNoRow("w2")
         #expect(lab.lines("m1", "node", "ls", "-q").count == 4)
         try lab.script("up", "--tls")
-        try skep.nodesAgree("w2 is back") { $0.contains("w2 ready active") }
+        try skep.nodesAgree("w2 ready again") { $0.contains("w2 ready active") }
         try skep.leave()
     }
 }

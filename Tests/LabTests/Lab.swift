@@ -17,7 +17,7 @@ final class Lab: Sendable {
         let told = run(script, ["need", "--tls"], within: environment(folder: "/nowhere"))
         guard told.code != 0 else { return "" }
         // Report the skip prominently, because a skipped test proves nothing.
-        let words = "SKIPPED LabTests, a real swarm cannot be begun here:\n\(told.errors)\n"
+        let words = "SKIPPED LabTests: cannot start a real swarm on this machine:\n\(told.errors)\n"
         FileHandle.standardError.write(Data(words.utf8))
         return told.errors
     }()

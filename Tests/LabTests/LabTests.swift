@@ -7,7 +7,7 @@ import Testing
 /// After each action, the screen must match the Docker CLI.
 @Suite(
     .serialized,
-    .enabled(if: Lab.lacks.isEmpty, "SKIPPED: a real swarm needs root and dockerd, see make lab")
+    .enabled(if: Lab.lacks.isEmpty, "SKIPPED: a real swarm needs root and dockerd (see make lab)")
 )
 struct LabTests {
     let lab: Lab
@@ -55,10 +55,10 @@ struct LabTests {
         try skep.agree(to: "image web lab/web:2", "Update")
         try skep.command("rollout web")
         try skep.see("lab/web:1 → lab/web:2")
-        for count in 1...3 { try skep.see("\(count)/4 new") }
-        try skep.tasksAgree(of: "web", "all updated", where: Self.all(4, of: "lab/web:2"))
+        for count in 1...3 { try skep.see("\(count)/4 updated") }
+        try skep.tasksAgree(of: "web", "all tasks updated", where: Self.all(4, of: "lab/web:2"))
         try skep.agree(to: "rollback web", "Roll back")
-        try skep.tasksAgree(of: "web", "rolled back", where: Self.all(4, of: "lab/web:1"))
+        try skep.tasksAgree(of: "web", "all tasks rolled back", where: Self.all(4, of: "lab/web:1"))
         try skep.command("rollout web")
         try skep.see("rollback completed")
         try skep.leave()
@@ -70,16 +70,16 @@ struct LabTests {
         try createService("shop")
         try skep.tasksAgree(of: "shop", "four tasks", where: Self.all(4, of: "lab/web:1"))
         try skep.agree(to: "drain w1", "Drain")
-        try skep.tasksAgree(of: "shop", "none on w1") { lines in
+        try skep.tasksAgree(of: "shop", "no tasks on w1") { lines in
             Self.all(4, of: "lab/web:1")(lines) && !lines.contains { $0.contains(" w1 ") }
         }
         try skep.nodesAgree("w1 drained") { $0.contains("w1 ready drained") }
         try skep.agree(to: "activate w1", "Activate")
         try skep.nodesAgree("w1 active") { $0.contains("w1 ready active") }
         try skep.agree(to: "promote w1", "Promote")
-        try skep.nodesAgree("w1 a manager") { $0.contains("w1 ready active reachable") }
+        try skep.nodesAgree("w1 as a manager") { $0.contains("w1 ready active reachable") }
         try skep.agree(to: "demote w1", "Demote")
-        try skep.nodesAgree("w1 a worker") { $0.contains("w1 ready active") }
+        try skep.nodesAgree("w1 as a worker") { $0.contains("w1 ready active") }
         try skep.leave()
         try lab.docker("m1", "service", "rm", "shop")
     }
@@ -99,11 +99,11 @@ struct LabTests {
             "200ms",
             "lab/web:1"
         )
-        try skep.tasksAgree(of: "far", "it runs", where: Self.all(1, of: "lab/web:1"))
+        try skep.tasksAgree(of: "far", "a running task", where: Self.all(1, of: "lab/web:1"))
         let container = try #require(lab.lines("w2", "container", "ls", "-q").first)
         try lab.docker("w2", "container", "rm", "-f", container)
         try skep.see("\\_ far.1", "failed")
-        try skep.tasksAgree(of: "far", "it runs again", where: Self.all(1, of: "lab/web:1"))
+        try skep.tasksAgree(of: "far", "a replacement task", where: Self.all(1, of: "lab/web:1"))
         try skep.leave()
         try lab.docker("m1", "service", "rm", "far")
     }
@@ -119,14 +119,18 @@ struct LabTests {
         )
         try skep.command("deploy app.yml app")
         try skep.see("app_site")
-        try skep.see("enter carries it out")
+        try skep.see("press enter to confirm and deploy")
         try skep.terminal.type("<enter>")
         try skep.agree("Deploy")
-        try skep.tasksAgree(of: "app_site", "it runs", where: Self.all(2, of: "lab/web:1"))
+        try skep.tasksAgree(
+            of: "app_site",
+            "two running tasks",
+            where: Self.all(2, of: "lab/web:1")
+        )
         try skep.command("edit service app_site")
         try skep.see("+", "lab/web:3")
-        try skep.agree("Send")
-        try skep.tasksAgree(of: "app_site", "it is edited", where: Self.all(2, of: "lab/web:3"))
+        try skep.agree("Update")
+        try skep.tasksAgree(of: "app_site", "the edited image", where: Self.all(2, of: "lab/web:3"))
         try skep.command("stack rm app")
         try skep.see("type app to confirm")
         try skep.agree("Remove")
@@ -140,12 +144,12 @@ struct LabTests {
         let skep = try attach()
         try lab.script("kill", "w2", "dockerd")
         try lab.script("partition", "w1")
-        try skep.nodesAgree("both down") {
+        try skep.nodesAgree("both workers down") {
             $0.contains("w1 down active") && $0.contains("w2 down active")
         }
         try lab.script("heal")
         try lab.script("start", "w2")
-        try skep.nodesAgree("both back") {
+        try skep.nodesAgree("both workers ready") {
             $0.contains("w1 ready active") && $0.contains("w2 ready active")
         }
         try skep.leave()
@@ -164,7 +168,7 @@ struct LabTests {
             "lab/web:1"
         )
         let skep = try attach()
-        try skep.tasksAgree(of: "near", "it runs", where: Self.all(1, of: "lab/web:1"))
+        try skep.tasksAgree(of: "near", "a running task", where: Self.all(1, of: "lab/web:1"))
         try skep.useShell(in: "near.1")
         try skep.leave()
         try lab.docker("m1", "service", "rm", "near")
@@ -174,18 +178,18 @@ struct LabTests {
         let leader = try #require(lab.leader())
         let other = leader == "m2" ? "m3" : "m2"
         let skep = try Console(to: lab.tcp(leader), of: lab, environment: lab.environment())
-        try skep.nodesAgree(via: leader, "all well") {
+        try skep.nodesAgree(via: leader, "all nodes healthy") {
             $0.contains("\(leader) ready active leader")
         }
         try lab.script("kill", leader)
         try skep.see("STALE")
         try skep.seeNo("STALE")
-        try skep.nodesAgree(via: other, "another leader") { lines in
+        try skep.nodesAgree(via: other, "a new leader") { lines in
             lines.contains { $0.hasSuffix(" leader") && !$0.hasPrefix(leader) }
                 && lines.contains("\(leader) down active unreachable")
         }
         try lab.script("start", leader)
-        try skep.nodesAgree(via: other, "all back") { lines in
+        try skep.nodesAgree(via: other, "all nodes ready again") { lines in
             lines.allSatisfy { $0.contains(" ready ") }
                 && !lines.contains { $0.contains("unreachable") }
         }
@@ -196,15 +200,17 @@ struct LabTests {
         let leader = try #require(lab.leader())
         let others = ["m1", "m2", "m3"].filter { $0 != leader }
         let skep = try Console(to: lab.socket(leader), of: lab)
-        try skep.nodesAgree(via: leader, "all well") { !$0.contains { $0.contains("unreachable") } }
+        try skep.nodesAgree(via: leader, "all nodes healthy") {
+            !$0.contains { $0.contains("unreachable") }
+        }
         for other in others { try lab.script("kill", other) }
         try skep.see("STALE")
         try skep.command("drain w1")
-        try skep.see("does not answer")
+        try skep.see("the cluster is unreachable")
         try skep.terminal.type("<esc>")
         for other in others { try lab.script("start", other) }
         try skep.seeNo("STALE")
-        try skep.nodesAgree(via: leader, "all back") { lines in
+        try skep.nodesAgree(via: leader, "all nodes ready again") { lines in
             lines.allSatisfy { $0.contains(" ready ") }
                 && !lines.contains { $0.contains("unreachable") }
         }

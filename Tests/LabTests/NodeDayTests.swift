@@ -33,14 +33,14 @@ extension LabTests {
             of: lab,
             environment: lab.environment().merging(own) { $1 }
         )
-        try skep.tasksAgree(of: "day", "they run", where: Self.all(5, of: "lab/web:1"))
+        try skep.tasksAgree(of: "day", "five running tasks", where: Self.all(5, of: "lab/web:1"))
         try skep.terminal.type("U")
         for node in Self.nodeNames { try skep.see("│day@\(node)", "%", "K") }
         try skep.command("why crash.1")
-        try skep.see("crash.1 died", "with exit code 3")
+        try skep.see("crash.1 exited with code 3")
         try skep.see("last words")
         try skep.command("disks")
-        try skep.see("5 of 5 nodes have told")
+        try skep.see("5 of 5 nodes reported")
         try skep.command("forward day@w1 80")
         let port = try skep.port(of: "day@w1")
         #expect(Self.page(at: port).contains("web 1 on "))
@@ -56,9 +56,9 @@ extension LabTests {
             $0.contains { $0.hasSuffix(" leader") && !$0.hasPrefix("m3") }
         }
         try skep.command("disks")
-        try skep.see("3 of 5 nodes have told")
+        try skep.see("3 of 5 nodes reported")
         try skep.command("prune")
-        try skep.see("stays", "crash.1")
+        try skep.see("kept", "crash.1")
         try skep.see("Nodes that did not respond")
         // Other tests need the images.
         try skep.see("[ Cancel ]")
@@ -66,12 +66,12 @@ extension LabTests {
         try skep.terminal.seeNo("[ Cancel ]")
         // The prompt responds immediately, even while nodes are unreachable.
         try skep.terminal.type(":serv")
-        try skep.terminal.wait(for: "the keys", within: .seconds(5), settling: false) {
+        try skep.terminal.wait(for: "the typed command", within: .seconds(5), settling: false) {
             $0.contains(":serv")
         }
         try skep.terminal.type("<esc>")
         try lab.script("heal")
-        try skep.nodesAgree("all back") { $0.allSatisfy { $0.contains(" ready ") } }
+        try skep.nodesAgree("all nodes ready again") { $0.allSatisfy { $0.contains(" ready ") } }
 
         try skep.command("checks")
         try skep.see("swarm checks")
@@ -96,7 +96,7 @@ extension LabTests {
             return lab.lines("m1", ["service", "ps", "spread"] + running).count { $0 == node }
         }
         try skep.agree(to: "drain w1", "Drain")
-        try skep.tasksAgree(of: "spread", "none on w1") { lines in
+        try skep.tasksAgree(of: "spread", "no tasks on w1") { lines in
             Self.all(5, of: "lab/web:1")(lines) && !lines.contains { $0.contains(" w1 ") }
         }
         try skep.agree(to: "activate w1", "Activate")
@@ -105,7 +105,7 @@ extension LabTests {
         // Nodes that were partitioned long enough have lost their tasks too.
         let empty = Self.nodeNames.count { count(on: $0) == 0 }
         try skep.agree(to: "rebalance spread", "Rebalance")
-        try skep.see("rebalance complete: \(empty) task moved")
+        try skep.see("rebalance complete: \(empty) task")
         #expect(Self.nodeNames.allSatisfy { count(on: $0) == 1 })
     }
 

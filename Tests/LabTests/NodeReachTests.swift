@@ -42,8 +42,8 @@ extension LabTests {
         let own = try settings(way: address, to: "w1")
         let environment = lab.environment().merging(own) { $1 }
         let skep = try Console(to: lab.tcp("m1"), of: lab, environment: environment)
-        try skep.tasksAgree(of: "reach", "they run", where: Self.all(5, of: "lab/web:1"))
-        try skep.command("reach")
+        try skep.tasksAgree(of: "reach", "five running tasks", where: Self.all(5, of: "lab/web:1"))
+        try skep.command("access")
         try skep.see("all nodes are reachable")
         try skep.see("w1", "ssh://root@")
         try skep.see("w2", "tcp://")
@@ -53,17 +53,17 @@ extension LabTests {
         try lab.script("partition", "m3")
         try lab.script("partition", "w2")
         for node in ["w1", "m2"] { try skep.useShell(in: "reach@\(node)") }
-        try skep.command("reach")
+        try skep.command("access")
         try skep.see("3/5 nodes are reachable")
         // Without quorum, a manager cannot describe itself but is still reachable.
         try lab.script("partition", "m2")
         try skep.see("does not have a leader")
-        try skep.command("reach m1")
-        try skep.see("m1 was reached")
+        try skep.command("access m1")
+        try skep.see("connected to m1 in")
         try lab.script("heal")
-        try skep.nodesAgree("all back") { $0.allSatisfy { $0.contains(" ready ") } }
-        try skep.command("reach w2")
-        try skep.see("w2 was reached")
+        try skep.nodesAgree("all nodes ready again") { $0.allSatisfy { $0.contains(" ready ") } }
+        try skep.command("access w2")
+        try skep.see("connected to w2 in")
         try skep.leave()
         try lab.docker("m1", "service", "rm", "reach")
     }

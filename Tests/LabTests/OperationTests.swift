@@ -151,7 +151,7 @@ extension LabTests {
         defer { cleanUp(["db", "own"]) }
         try skep("wait", "own")
         let specs = ["db", "own"].map { spec($0, ".TaskTemplate") }
-        #expect(try skep("drain", node, "--safe", "--dry-run").contains("db: will be down"))
+        #expect(try skep("drain", node, "--safe", "--dry-run").contains("db will be down"))
         try skep("drain", node, "--safe")
         #expect(
             try String(contentsOfFile: directory + "/log", encoding: .utf8)

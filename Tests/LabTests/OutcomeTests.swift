@@ -45,15 +45,15 @@ extension LabTests {
         var book = OutcomeBook(session: session, service: name)
         try await book.rest(with: 6)
         // w1 is not the attached engine. Its tasks move to the other nodes.
-        try await book.record("drain of w1") { try Self.drain("w1", in: $0) }
+        try await book.record("Drain w1") { try Self.drain("w1", in: $0) }
         try lab.docker("m1", "node", "update", "--availability", "active", "w1")
-        try await book.record("scale 6 → 10") { store in
+        try await book.record("Scale from 6 to 10 replicas") { store in
             try Self.update(name, in: store) { $0.mode = .replicated(replicas: 10) }
         }
-        try await book.record("update of 10, two at a time, delay 1 s, monitor 2 s") { store in
+        try await book.record("Update 10 replicas (parallelism 2, delay 1s, monitor 2s)") { store in
             try Self.update(name, in: store) { $0.task.container.image = "lab/web:2" }
         }
-        try await book.record("rollback of it") { store in
+        try await book.record("Roll back that update") { store in
             let service = try #require(store.service(named: name))
             return .rollbackService(service.id, version: service.meta.version)
         }
@@ -61,21 +61,21 @@ extension LabTests {
         try await book.rest()
         try lab.docker("m1", "service", "update", "--detach", "--image", "lab/web:3", name)
         try await book.change()
-        try await book.record("drain of w1 while an update of 10 is under way", isAtRest: false) {
+        try await book.record("Drain w1 during an update of 10 replicas", isAtRest: false) {
             try Self.drain("w1", in: $0)
         }
         try lab.docker("m1", "node", "update", "--availability", "active", "w1")
         try lab.docker("m1", "service", "update", "--detach", "--update-order", "start-first", name)
-        try await book.record("update of 10, start first") { store in
+        try await book.record("Update 10 replicas (start-first)") { store in
             try Self.update(name, in: store) { $0.task.container.image = "lab/web:1" }
         }
-        try await book.record("scale 10 → 6") { store in
+        try await book.record("Scale from 10 to 6 replicas") { store in
             try Self.update(name, in: store) { $0.mode = .replicated(replicas: 6) }
         }
         // Pick a machine that has a task and is not the attached engine.
         let lost = try #require(await book.busyNode(among: ["w1", "w2", "m3", "m2"]))
         try await book.record(
-            "loss of \(lost)'s power",
+            "Power off \(lost)",
             instead: { try lab.script("kill", lost) }
         ) { store in
             let node = try #require(store.nodes.first { $0.description.hostname == lost })
@@ -260,7 +260,7 @@ struct OutcomeBook {
             calmSince = since
             if ContinuousClock.now - since > .seconds(6) { return }
         }
-        Issue.record("the swarm does not come to rest")
+        Issue.record("timed out waiting for the service to converge")
     }
 
     // MARK: - Reading the store
@@ -319,12 +319,13 @@ struct OutcomeBook {
     // MARK: - Writing
 
     var table: String {
-        var text = "| deed | moves | lowest running | at rest after |\n|---|---|---|---|\n"
+        var text =
+            "| Action | Moves | Minimum running tasks | Time to converge |\n|---|---|---|---|\n"
         for row in rows {
             let (said, came) = (row.forecast, row.outcome)
             let moves =
                 said.moves == came.moves
-                ? "\(said.moves.count), the same" : "\(said.moves.count) / \(came.moves.count)"
+                ? "\(said.moves.count) (same slots)" : "\(said.moves.count) / \(came.moves.count)"
             let seconds = [said.duration, came.duration]
                 .map { String(format: "%.1f s", $0) }.joined(separator: " / ")
             text += "| \(row.deed) | \(moves) | \(said.lowest) / \(came.lowest) | \(seconds) |\n"

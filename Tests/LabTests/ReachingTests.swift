@@ -22,8 +22,8 @@ extension LabTests {
     @Test func `attaches to an engine over TLS and opens a shell over the same transport`() throws {
         try createService("safe", on: "m2")
         let skep = try Console(to: lab.tcp("m2"), of: lab, environment: lab.environment())
-        try skep.nodesAgree("all well") { $0.count == 5 }
-        try skep.tasksAgree(of: "safe", "it runs", where: Self.all(1, of: "lab/web:1"))
+        try skep.nodesAgree("all nodes healthy") { $0.count == 5 }
+        try skep.tasksAgree(of: "safe", "a running task", where: Self.all(1, of: "lab/web:1"))
         try skep.useShell(in: "safe.1")
         try skep.leave()
         try lab.docker("m1", "service", "rm", "safe")
@@ -38,7 +38,7 @@ extension LabTests {
             environment: ["DOCKER_CONFIG": config]
         )
         try skep.see("LIVE", "prod")
-        try skep.nodesAgree("all well") { $0.count == 5 }
+        try skep.nodesAgree("all nodes healthy") { $0.count == 5 }
         try skep.leave()
     }
 
@@ -49,17 +49,21 @@ extension LabTests {
         }
         // An accepted client gets as far as the missing terminal.
         #expect(told(lab.environment()).contains("not a terminal"))
-        #expect(told([:]).contains("speaks TLS only: set DOCKER_TLS_VERIFY=1"))
-        #expect(told(lab.environment("impostor")).contains("signed by nobody that is trusted here"))
-        #expect(told(lab.environment("stranger")).contains("it wants a certificate, and another"))
+        #expect(told([:]).contains("requires TLS: set DOCKER_TLS_VERIFY=1"))
+        #expect(told(lab.environment("impostor")).contains("not signed by a trusted CA"))
+        #expect(told(lab.environment("stranger")).contains("rejected the client certificate"))
         #expect(
-            told(lab.environment("nowhere")).contains("no ca.pem in \(lab.certificates("nowhere"))")
+            told(lab.environment("nowhere")).contains(
+                "\(lab.certificates("nowhere")) has no ca.pem"
+            )
         )
         let config = try lab.makeContext("strange", for: "m1", as: "stranger")
         let words = lab.refusal(["--context", "strange"], ["DOCKER_CONFIG": config])
         #expect(words.contains("docker context inspect strange"))
         #expect(
-            lab.refusal([lab.tcp("w1")], lab.environment()).contains("is a worker of its swarm")
+            lab.refusal([lab.tcp("w1")], lab.environment()).contains(
+                "is a worker: attach to a manager"
+            )
         )
     }
 
@@ -84,13 +88,13 @@ extension LabTests {
             of: lab,
             environment: ["PATH": folder + ":/usr/local/bin:/usr/bin:/bin"]
         )
-        try skep.nodesAgree("all well") { $0.count == 5 }
-        try skep.tasksAgree(of: "shell", "it runs", where: Self.all(1, of: "lab/web:1"))
+        try skep.nodesAgree("all nodes healthy") { $0.count == 5 }
+        try skep.tasksAgree(of: "shell", "a running task", where: Self.all(1, of: "lab/web:1"))
         try skep.command("exec shell.1 hostname")
         try skep.seeNo("STALE")
         try skep.leave()
         try lab.docker("m1", "service", "rm", "shell")
-        #expect(lab.refusal([address]).contains("cannot reach \(address) by ssh"))
+        #expect(lab.refusal([address]).contains("cannot connect to \(address) over ssh"))
     }
 
     @Test func `a read-only console changes nothing`() throws {

@@ -60,7 +60,10 @@ extension LabTests {
             try used("cpu_stats", "cpu_usage", "total_usage")
             / used("cpu_stats", "system_cpu_usage")
             * Double(later.count(["cpu_stats", "online_cpus"]))
-        #expect(Self.isClose(usage.processors, docker), "\(usage.processors) beside \(docker)")
+        #expect(
+            Self.isClose(usage.processors, docker),
+            "skep: \(usage.processors), docker: \(docker)"
+        )
         await engine.close()
     }
 

@@ -12,7 +12,7 @@ extension LabTests {
         let creation = ["service", "create", "--detach", "--name", "twin", "--replicas", "0"]
         _ = try lab.run(on: "m1", creation + ["lab/web:1"])
         let skep = try Console(to: lab.tcp("m1"), of: lab, environment: lab.environment())
-        try skep.nodesAgree("all well") { $0.count == 5 }
+        try skep.nodesAgree("all nodes healthy") { $0.count == 5 }
         skep.terminal.resize(columns: 240, rows: 45)
 
         defer {

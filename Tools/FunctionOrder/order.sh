@@ -33,7 +33,7 @@ terminal new-session -d -x 200 -y 50 sh
 begin demo --seed 7
 await shows updating
 await lacks updating
-for list in deck services nodes tasks; do
+for list in dashboard services nodes tasks; do
     terminal send-keys ":$list" Enter
     for key in j j k Down Up; do sleep 0.2; terminal send-keys "$key"; done
 done

@@ -33,7 +33,7 @@ struct ContractRun {
         guard !first.isClean else { return }
         guard !first.all.isEmpty, !Limits.isTimeUp else { return warn(first) }
         Issue.record(
-            "\(script.name) is told once more, as it differed:\n\(first.all.first?.text ?? "")",
+            "rerunning \(script.name) because its output differed:\n\(first.all.first?.text ?? "")",
             severity: .warning
         )
         var standing = first
@@ -57,7 +57,7 @@ struct ContractRun {
     /// Reports inconclusive findings as warnings.
     private func warn(_ findings: Findings) {
         for finding in findings.all {
-            Issue.record("did not differ each time: \(finding.text)", severity: .warning)
+            Issue.record("did not differ in every run: \(finding.text)", severity: .warning)
         }
         if let stop = findings.stop {
             Issue.record("\(script.name): \(stop)", severity: .warning)
@@ -67,13 +67,13 @@ struct ContractRun {
     /// Runs the script once.
     private func attempt() async -> Findings {
         defer { Whereabouts.shared.leave(name) }
-        Whereabouts.shared.enter(name, "machines start")
+        Whereabouts.shared.enter(name, "starting the machines")
         var findings = Findings()
         do {
             try await Lab.with(script.nodes) { lab in
                 try await ServedCluster.with(script.nodes) { cluster in
                     try await tell(lab, cluster, &findings)
-                    Whereabouts.shared.enter(name, "machines stop")
+                    Whereabouts.shared.enter(name, "stopping the machines")
                 }
             }
         } catch let error as LabError {
@@ -137,8 +137,8 @@ struct ContractRun {
             }
         }
         for row in known where !met.contains(row.name) {
-            let advice = "was not met; take it out of docs/dev/fidelity.md"
-            let text = "\(script.name): \(row.name) \(advice)"
+            let advice = "did not occur. Remove it from docs/dev/fidelity.md"
+            let text = "\(script.name): the known difference \(row.name) \(advice)"
             findings.all.append(.init(place: .row(row.name), text: text))
         }
     }

@@ -79,12 +79,12 @@ struct ContractScript: Equatable, Sendable {
             case ("quiet", nil, nil): command.isQuiet = true
             case ("set", let name?, nil): command.variable = String(name)
             case ("until", nil, let text?): command.awaited = String(text)
-            default: throw Mistake(line: number, text: "unknown word: \(match.0)")
+            default: throw Mistake(line: number, text: "unknown modifier: \(match.0)")
             }
             rest = rest[match.range.upperBound...]
         }
         guard let match = rest.wholeMatch(of: /(?:node(\d))?\$ (.+)/) else {
-            throw Mistake(line: number, text: "neither a command nor anything else: \(line)")
+            throw Mistake(line: number, text: "expected a command or a directive: \(line)")
         }
         if let node = match.1.flatMap({ Int($0) }) { command.node = node }
         command.text = String(match.2)

@@ -52,7 +52,9 @@ final class Enclosure: Sendable {
             let isReady = poll(&watched, 1, Int32(Self.patience)) > 0
             let piece = isReady ? sayings.availableData : Data()
             guard !piece.isEmpty else {
-                throw LabError(text: "no namespaces: \(String(decoding: said, as: UTF8.self))")
+                throw LabError(
+                    text: "cannot create the namespaces: \(String(decoding: said, as: UTF8.self))"
+                )
             }
             said += piece
         }

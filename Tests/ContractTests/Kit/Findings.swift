@@ -16,10 +16,10 @@ struct Findings: Equatable {
 
         var description: String {
             switch self {
-            case .muchDiffers: "too much differed"
+            case .muchDiffers: "stopped after too many differences"
             case .timeIsUp(let told, let steps):
-                "SKIPPED: the time was up after \(told) of \(steps) steps"
-            case .noRealMachines(let why): "SKIPPED: there were no real machines: \(why)"
+                "SKIPPED: reached the time limit after \(told) of \(steps) steps"
+            case .noRealMachines(let why): "SKIPPED: the real machines are unavailable: \(why)"
             }
         }
     }

@@ -15,7 +15,7 @@ struct KnownDifferences: Equatable, Sendable {
         var reason: String
     }
 
-    static let heading = "### Held by the contract suite"
+    static let heading = "### Differences checked by the contract suite"
 
     init(rows: [Row] = []) { self.rows = rows }
 

@@ -8,7 +8,7 @@ import ProgramKit
 final class Lab: Sendable {
     /// The reason that a lab cannot be created on this machine, or `nil`.
     static let obstacle: String? = {
-        guard geteuid() == 0 else { return "only root can start a dockerd of its own" }
+        guard geteuid() == 0 else { return "starting dockerd requires root" }
         let missing = ["dockerd", "docker", "ip", "iptables", "unshare", "nsenter", "busybox"]
             .filter { Installed.path(of: $0) == nil }
         return missing.isEmpty ? nil : "not installed: \(missing.joined(separator: ", "))"

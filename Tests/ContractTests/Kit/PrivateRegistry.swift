@@ -46,7 +46,9 @@ struct PrivateRegistry {
             cat \(path).log; exit 1
             """
         )
-        guard answer.code == 0 else { throw LabError(text: "no registry: \(answer.text)") }
+        guard answer.code == 0 else {
+            throw LabError(text: "cannot start the registry: \(answer.text)")
+        }
     }
 
     /// Kills one machine's registry server.
@@ -78,7 +80,7 @@ struct PrivateRegistry {
         )
         let repository = name.prefix(upTo: name.lastIndex(of: ":") ?? name.endIndex)
         guard let digest = digests.split(separator: "\n").first(where: { $0.hasPrefix(repository) })
-        else { throw LabError(text: "no digest of \(name): \(digests)") }
+        else { throw LabError(text: "no digest found for \(name): \(digests)") }
         return name + digest.dropFirst(repository.count)
     }
 

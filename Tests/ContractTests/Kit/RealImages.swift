@@ -173,7 +173,9 @@ actor RealImages {
 
     private static func shell(_ text: String, in folder: String) async throws -> String {
         let answer = try await ShellRun.run("cd \(folder) && \(text)", environment: Lab.environment)
-        guard answer.code == 0 else { throw LabError(text: "images: \(answer.text)") }
+        guard answer.code == 0 else {
+            throw LabError(text: "cannot build the images: \(answer.text)")
+        }
         return answer.text.trimmingCharacters(in: .whitespacesAndNewlines)
     }
 }

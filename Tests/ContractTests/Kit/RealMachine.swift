@@ -58,7 +58,7 @@ final class RealMachine: Sendable {
             throw LabError(text: "node\(number) no longer exists")
         }
         let wiring = """
-            # The kernel takes its time with the link of a machine that has just lost its power.
+            # The kernel is slow to remove the link of a machine that was just powered off.
             nsenter --net=/proc/\(hub)/ns/net ip link del p\(number) 2>/dev/null
             set -e
             ip link add p\(number) netns \(hub) type veth peer name eth0 netns \(pid)
@@ -68,7 +68,9 @@ final class RealMachine: Sendable {
             && ip route add default via 192.168.99.254'
             """
         let wired = try await ShellRun.run(wiring, environment: Lab.environment)
-        guard wired.code == 0 else { throw LabError(text: "no link: \(wired.text)") }
+        guard wired.code == 0 else {
+            throw LabError(text: "cannot create the network link: \(wired.text)")
+        }
         enclosure.proceed()
         let ping = "docker -H unix://\(socket) version -f '{{.Server.Version}}'"
         let deadline = ContinuousClock.now + .seconds(30)

@@ -169,7 +169,7 @@ final class LocalMachine: Sendable {
         let deadline = ContinuousClock.now + .seconds(180)
         while case let answer = try await answer(to: line), answer.text != text {
             guard ContinuousClock.now < deadline else {
-                throw await failure("\(line): \(answer.whole), not \(text)")
+                throw await failure("\(line): expected \(text), got \(answer.whole)")
             }
             try await Task.sleep(for: .milliseconds(200))
         }

@@ -7,7 +7,7 @@ import Testing
 @Suite(
     .enabled(
         if: Lab.obstacle == nil,
-        "SKIPPED: skep local was not tried on an engine: \(Lab.obstacle ?? "")"
+        "SKIPPED: cannot test skep local on an engine: \(Lab.obstacle ?? "")"
     )
 )
 struct LocalReplicaTests {
@@ -16,7 +16,7 @@ struct LocalReplicaTests {
     @Test(
         .enabled(
             if: Runtime.hasPodman,
-            "SKIPPED: nothing was tried on Podman: install podman and aardvark-dns"
+            "SKIPPED: the Podman tests require podman and aardvark-dns"
         )
     )
     func `a cluster keeps its runtime and needs its engine to shut down`() async throws {
@@ -25,17 +25,17 @@ struct LocalReplicaTests {
             let other = try await machine.run(
                 "! skep local --plain --state $HOME/state --runtime docker"
             )
-            #expect(other.contains("has the runtime podman: end it with skep local down"))
+            #expect(other.contains("uses the podman runtime: remove it with `skep local down`"))
             try await machine.kill("engine")
             let down = try await machine.run("! skep local down --state $HOME/state")
-            #expect(down.contains("start podman system service"))
+            #expect(down.contains("Start the engine with `podman system service"))
             try await machine.startEngine()
             try await machine.startSkep()
         }
     }
 
     @Test(
-        .enabled(if: Installed.path(of: "curl") != nil, "SKIPPED: no curl"),
+        .enabled(if: Installed.path(of: "curl") != nil, "SKIPPED: curl is not installed"),
         arguments: Runtime.found
     )
     func `an update of ten replicas under load drops no request`(runtime: Runtime) async throws {
@@ -87,7 +87,10 @@ struct LocalReplicaTests {
             let before = try await settle(machine, count)
             try await machine.killSkep()
             try await machine.startSkep()
-            #expect(try await settle(machine, count) == before, "they were not taken over")
+            #expect(
+                try await settle(machine, count) == before,
+                "skep did not adopt the running replicas"
+            )
             try await machine.boot()
             try await machine.startSkep()
             try await settle(machine, count)

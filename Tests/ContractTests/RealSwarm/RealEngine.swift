@@ -75,7 +75,7 @@ struct RealEngine {
     func inspect(_ kind: String, _ name: String) async throws -> JSONValue {
         let text = try await docker("\(kind) inspect \(name)")
         guard let object = try JSONValue(bytes: Array(text.utf8)).elements.first else {
-            throw LabError(text: "no \(kind) \(name)")
+            throw LabError(text: "\(kind) \(name) not found")
         }
         return object
     }
@@ -87,7 +87,7 @@ struct RealEngine {
 
     /// Waits until `count` tasks of a stack are running and returns their IDs.
     func runningTasks(of stack: String, count: Int) async throws -> [String] {
-        try await awaited("\(stack) with \(count) running tasks") {
+        try await awaited("\(count) running tasks in \(stack)") {
             // Docker returns an error if the stack has no tasks yet.
             let listed = try? await docker(
                 "stack ps --no-trunc -f desired-state=running "
@@ -112,7 +112,7 @@ struct RealEngine {
             if let value = try await look() { return value }
             try await Task.sleep(for: .milliseconds(100))
         }
-        throw LabError(text: "there is no \(what) yet")
+        throw LabError(text: "timed out waiting for \(what)")
     }
 
     /// Returns the stored specs of a stack's services, with IDs replaced by names.
@@ -140,7 +140,7 @@ struct RealEngine {
     /// Removes a stack and waits until all of its objects are deleted.
     func remove(_ stack: String) async throws {
         let label = "label=com.docker.stack.namespace=\(stack)"
-        try await awaited("end of \(stack)") {
+        try await awaited("the removal of \(stack)") {
             _ = try? await docker("stack rm \(stack)")
             // Some containers have a grace period of days.
             _ = try? await docker("rm -f $(docker -H unix://\(socket) ps -aq -f \(label))")
@@ -157,7 +157,7 @@ struct RealEngine {
     func restart() async throws {
         try await lab.machines[0].powerOff()
         try await lab.powerOn(1)
-        try await awaited("answer of the swarm") {
+        try await awaited("the swarm to respond") {
             (try? await docker("node ls")) == nil ? nil : ()
         }
     }

@@ -10,7 +10,7 @@ import Testing
     .serialized,
     .enabled(
         if: Lab.obstacle == nil,
-        "SKIPPED: skep was not tried on a real swarm: \(Lab.obstacle ?? "")"
+        "SKIPPED: cannot test skep on a real swarm: \(Lab.obstacle ?? "")"
     )
 )
 struct RealSwarm {
@@ -79,16 +79,16 @@ struct RealSwarm {
             }
             try await engine.deployBySkep(bound, as: "shop")
             try await engine.deployBySkep(free, as: "shop")
-            try await mustLive("a stack with a constraint, then without")
+            try await mustLive("after deploying with and then without a constraint")
 
             try await engine.docker(
                 "service update -d --constraint-add node.role==manager shop_web"
             )
             try await engine.docker("service rollback -d shop_web")
-            try await mustLive("docker adds a constraint to skep's stack, and takes it back")
+            try await mustLive("after docker added a constraint and rolled it back")
 
             try await engine.deployBySkep(free, as: "shop")
-            try await mustLive("the same stack after that")
+            try await mustLive("after redeploying the same stack")
 
             try await engine.deployBySkep(bound, as: "shop")
             try await engine.withSession { session in
@@ -110,7 +110,7 @@ struct RealSwarm {
                     )
                 )
             }
-            try await mustLive("the block deleted in an editor")
+            try await mustLive("after deleting the placement in an editor")
         }
     }
 
@@ -172,7 +172,9 @@ struct RealSwarm {
                         environment: item.environment
                     )
                 } catch {
-                    Issue.record("\(item.name): docker deploys it, skep does not: \(error)")
+                    Issue.record(
+                        "\(item.name): docker deployed the stack, but skep failed: \(error)"
+                    )
                 }
                 let found = try await engine.specs(of: "shop")
                 #expect(found == wanted, "\(item.name)")

@@ -10,7 +10,7 @@ import Testing
     .serialized,
     .enabled(
         if: Lab.obstacle == nil,
-        "SKIPPED: no script was run on a real swarm: \(Lab.obstacle ?? "")"
+        "SKIPPED: cannot run scripts on a real swarm: \(Lab.obstacle ?? "")"
     )
 )
 struct RealSwarmDays {
@@ -64,7 +64,7 @@ struct RealSwarmDays {
         .init(
             line: "skep deploy -c stop.yml shop --wait --timeout 90s",
             code: 1,
-            says: ["shop_web: update paused: shop_web.", "its last lines:\n      cannot start"],
+            says: ["shop_web: update paused: shop_web.", "last log lines:\n      cannot start"],
             question: state,
             answer: "paused"
         ),
@@ -78,14 +78,14 @@ struct RealSwarmDays {
         .init(
             line: "skep deploy -c lost.yml lost --wait --timeout 2s",
             code: 124,
-            says: ["no suitable node", "the time is up"],
+            says: ["no suitable node", "skep: timed out\n"],
             question: "service ls --format '{{.Replicas}}' -f name=lost_web",
             answer: "0/1"
         ),
         .init(
             line: "timeout --preserve-status -s INT 3 skep scale lost_web=2 --wait",
             code: 130,
-            says: ["interrupted", "the cluster goes on as it was told last"],
+            says: ["interrupted", "The cluster continues to apply any changes already sent"],
             question: "service ls --format '{{.Replicas}}' -f name=lost_web",
             answer: "0/2"
         ),
@@ -134,7 +134,7 @@ struct RealSwarmDays {
         ),
         .init(
             line: "skep rebalance --timeout 90s",
-            says: ["1 of 1 task moved"],
+            says: ["1 of 1 tasks moved"],
             question: "node ps node4 --format {{.Name}} -f desired-state=running | wc -l",
             answer: "1"
         ),
@@ -200,7 +200,7 @@ struct RealSwarmDays {
         try await engine.awaited(what) { try await condition() ? () : nil }
         try await engine.lab.machines[number - 1].powerOff()
         if isGoneLong {
-            try await engine.awaited("loss of node\(number)") {
+            try await engine.awaited("node\(number) to go down") {
                 let line = "node inspect node\(number) --format {{.Status.State}}"
                 return try await engine.docker(line).contains("down") ? () : nil
             }
@@ -221,7 +221,7 @@ struct RealSwarmDays {
             isEventual: true
         )
         async let end: Void = day.pass(on: engine)
-        try await restart(1, of: engine, when: "update") {
+        try await restart(1, of: engine, when: "the update") {
             try await engine.docker(Self.command).contains("web next")
         }
         try await end
@@ -240,7 +240,7 @@ struct RealSwarmDays {
         async let end: Void = both.pass(on: engine)
         for number in [4, 5] {
             // node4 returns before the managers mark it as down, and node5 returns afterward.
-            try await restart(number, of: engine, when: "command", isGoneLong: number == 5) {
+            try await restart(number, of: engine, when: "the command", isGoneLong: number == 5) {
                 engine.hasFile("node\(number)")
             }
         }
@@ -250,7 +250,7 @@ struct RealSwarmDays {
                 line: "skep maintenance node5 \(times) -- sh -c 'exit 255'",
                 code: 1,
                 says: [
-                    "ended with 255 for node5, which has not restarted", "--resume to continue",
+                    "exited with code 255, but node5 did not restart", "--resume to continue",
                 ],
                 question: Self.availability("node5"),
                 answer: "drain"
@@ -283,7 +283,7 @@ struct RealSwarmDays {
                 isEventual: true
             )
             async let end: Void = day.pass(on: engine)
-            try await restart(1, of: engine, when: "service") {
+            try await restart(1, of: engine, when: "the service") {
                 try await engine.docker("service ls -q").isEmpty == false
             }
             try await end

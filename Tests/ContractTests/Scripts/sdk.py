@@ -1,6 +1,6 @@
-"""Drives a swarm through docker-py and prints what comes of it, a part at a time.
+"""Runs docker-py calls against a swarm and prints the results. Each argument names a group of calls.
 
-The suite runs it against a real engine and against skep's, and compares what is printed.
+The contract suite runs this script against a real engine and against skep, and compares the output.
 """
 import sys
 import time
@@ -19,7 +19,7 @@ def until(condition, seconds=40):
     end = time.time() + seconds
     while not condition():
         if time.time() > end:
-            print("never:", condition.__name__)
+            print("timed out waiting for:", condition.__name__)
             return
         time.sleep(0.25)
 
@@ -27,13 +27,13 @@ def until(condition, seconds=40):
 def refused(call, *arguments, **words):
     try:
         call(*arguments, **words)
-        print("not refused")
+        print("not rejected")
     except APIError as error:
         print(type(error).__name__, error.response.status_code, error.explanation)
 
 
 def current(object, call):
-    """Reads an object and changes it, again where the swarm's own writes came between."""
+    """Reloads an object and updates it. Retries if the swarm changed the object in between."""
     for _ in range(40):
         object.reload()
         try:
@@ -163,7 +163,7 @@ def events():
     network.remove()
     until_ = int(time.time()) + 3
     for event in client.events(since=since, until=until_, decode=True, filters={"scope": "swarm"}):
-        # What was done before may still come to its end.
+        # Ignore late events from the earlier calls.
         if event["Actor"]["Attributes"].get("name", "").startswith("event"):
             print(event["Type"], event["Action"], event["Actor"]["Attributes"], event["scope"])
 
