@@ -1,6 +1,6 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate simulate-flaws simulate-nightly deps fuzz
-.PHONY: run demo build casts test unit lint format golden screens fidelity bench function-order clean
+.PHONY: run demo build casts screenshot test unit lint format golden screens fidelity bench function-order clean
 
 # Color diagnostics are a compiler flag, so without this, piping the output would trigger a full rebuild.
 BUILD_FLAGS ?= --no-color-diagnostics
@@ -151,6 +151,10 @@ bench: build ## run the benchmarks of docs/dev/performance.md and print "name va
 casts: build ## play Journeys/*.journey and record them as asciicasts in .build/casts
 	swift build --product skep-casts $(BUILD_FLAGS)
 	@.build/debug/skep-casts --binary $(SKEP) Journeys/*.journey
+
+screenshot: build ## regenerate the README's picture from the real program
+	swift build --product skep-casts $(BUILD_FLAGS)
+	@.build/debug/skep-casts --binary $(SKEP) --svg --output docs/images docs/images/*.journey
 
 lab: ## start a real five-node Docker Swarm (TCP=1 or TLS=1; needs root and dockerd, installs nothing)
 	@lab/lab.sh up $(if $(TLS),--tls,$(if $(TCP),--tcp))

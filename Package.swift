@@ -258,7 +258,7 @@ let package = Package(
             swiftSettings: house
         ),
         tool("FuzzCommand", ["ClusterFuzzer", "SwarmStore", "Basics", argumentParser]),
-        tool("CastCommand", ["Basics", "JourneyKit", "TerminalKit", argumentParser]),
+        tool("CastCommand", ["Basics", "JourneyKit", "TerminalKit", "Theming", argumentParser]),
         tool("ScreenReview", ["Theming", "Cells", "Basics", "ProgramKit"]),
         .target(name: "CMeasure", path: "Tools/CMeasure"),
         tool(

@@ -21,6 +21,9 @@ struct JourneyCasts: ParsableCommand {
     @Option(help: "Maximum length of a recorded pause, in seconds.")
     var idle = 2.0
 
+    @Flag(help: "Write an SVG screenshot of the last caption instead of a recording.")
+    var svg = false
+
     @Argument(help: "Journey scripts (*.journey).")
     var scripts: [String]
 
@@ -37,15 +40,21 @@ struct JourneyCasts: ParsableCommand {
             }
             let name = URL(fileURLWithPath: script).deletingPathExtension().lastPathComponent
             let stage = try JourneyStage(binary: program) { try template.copy(to: $0) }
-            let recorder = CastRecorder(title: journey.title, idle: idle)
+            let (recorder, screenshot) = (
+                CastRecorder(title: journey.title, idle: idle), Screenshot()
+            )
             do {
-                try JourneyPlayer(journey, on: stage, watcher: recorder).play()
+                try JourneyPlayer(journey, on: stage, watcher: svg ? screenshot : recorder).play()
             } catch {
                 throw ValidationError("\(script): \(error)")
             }
-            let path = "\(output)/\(name).cast"
-            try recorder.text.write(toFile: path, atomically: true, encoding: .utf8)
-            print("\(path): \(Int(recorder.length.components.seconds)) s, \(journey.title)")
+            let path = "\(output)/\(name).\(svg ? "svg" : "cast")"
+            try (svg ? screenshot.svg : recorder.text).write(
+                toFile: path,
+                atomically: true,
+                encoding: .utf8
+            )
+            print("\(path): \(journey.title)")
         }
     }
 }
