@@ -22,11 +22,11 @@ struct RolloutSummary {
 
     /// Returns the lines in order of importance.
     func lines(width: Int) -> [Line] {
-        [
-            verdict + progress(width: max(8, min(40, width / 4))), aftermath, watch, ways, images,
-            said, configuration,
-        ]
-        .filter { !$0.isEmpty }
+        // The bar shrinks so that the counts after it stay visible.
+        let free = width - verdict.width - progress(width: 0).width
+        let bar = progress(width: max(8, min(40, width / 4, free)))
+        return [verdict + bar, aftermath, watch, ways, images, said, configuration]
+            .filter { !$0.isEmpty }
     }
 
     /// The type and status of the rollout.
