@@ -84,22 +84,27 @@ struct FaultCommandTests {
 
     @Test(arguments: [
         ("fault", "usage: fault kill|start|isolate NODE"),
-        ("fault explode node1", "fault knows isolate, kill, latency, loss, partition and start"),
-        ("fault kill", "which node? fault kill NODE"), ("fault kill node9", "node node9 not found"),
+        (
+            "fault explode node1",
+            "the choices are isolate, kill, latency, loss, partition and start"
+        ),
+        ("fault kill", "missing node; usage: fault kill NODE"),
+        ("fault kill node9", "node node9 not found"),
         ("fault partition dc1", "two sides are required, for example: fault partition dc1 dc2"),
         ("fault partition dc1 node2", "node2 is on both sides of dc1 and node2"),
         ("fault partition dc1 dc9", "no such node or zone: dc9; the zones are dc1, dc2"),
-        ("fault partition node1 node2 node3", "a side of several is written with commas"),
+        ("fault partition node1 node2 node3", "separate the nodes on one side with commas"),
         (
             "fault latency dc1 dc2",
             "two sides are required, for example: fault latency dc1 dc2 400ms"
         ),
-        ("fault latency dc1 dc2 fast", "fast is no time of a link: write 400ms"),
+        ("fault latency dc1 dc2 fast", "invalid duration fast; use up to 10m, such as 400ms"),
         ("fault latency dc1 dc2 1s jitter", "usage: fault latency"),
         ("fault loss dc1 dc2 120%", "invalid loss rate 120%; use 0% to 100%"),
-        ("fault node1 sideways", "fault knows"), ("heal node3", "node3 is not isolated"),
-        ("heal dc1", "heal dc1 what?"),
-        ("heal dc1 dc2", "nothing was done to the link between dc1 and dc2"),
+        ("fault node1 sideways", "unknown fault node1; the choices are"),
+        ("heal node3", "node3 is not isolated"),
+        ("heal dc1", "dc1 includes a zone, so name the other side"),
+        ("heal dc1 dc2", "the link between dc1 and dc2 has no fault"),
     ])
     func `rejects an invalid fault inline with the cause and a fix`(
         line: String,
@@ -135,16 +140,18 @@ struct FaultCommandTests {
     @Test
     func `RFT-22 predicts the remaining managers and the election time when the leader is lost`() {
         let text = dialog("fault kill node1")
-        #expect(text.contains("quorum now:   3 managers, 3 reachable, tolerates 1 loss"))
-        #expect(text.contains("quorum then:  3 managers, 2 reachable, tolerates no loss"))
+        #expect(text.contains("quorum before: 3 managers, 3 reachable, tolerates 1 failure"))
+        #expect(text.contains("quorum after:  3 managers, 2 reachable, tolerates no failures"))
         #expect(
-            text.contains("node1 is the leader; 2 of 3 remain and elect a new leader in 10-20s")
+            text.contains(
+                "node1 is the leader; 2 of 3 managers remain and elect a new leader in 10-20s"
+            )
         )
     }
 
     @Test func `RFT-22 losing a follower keeps the leader`() {
         let text = dialog("fault kill node2")
-        #expect(text.contains("survives no loss"))
+        #expect(text.contains("tolerates no failures"))
         #expect(!text.contains("a new leader"))
     }
 
@@ -156,16 +163,18 @@ struct FaultCommandTests {
         #expect(
             text.contains("Without quorum, you cannot make changes and tasks are not replaced.")
         )
-        #expect(text.contains("node1 gives up leading"))
+        #expect(text.contains("node1 steps down as leader"))
     }
 
     @Test func `RFT-22 an isolated leader briefly stays leader while the others hold an election`()
     {
         let text = dialog("fault isolate node1")
         #expect(
-            text.contains("node1 is the leader; 2 of 3 remain and elect a new leader in 10-20s")
+            text.contains(
+                "node1 is the leader; 2 of 3 managers remain and elect a new leader in 10-20s"
+            )
         )
-        #expect(text.contains("node1 may take itself for the leader a while longer"))
+        #expect(text.contains("node1 may briefly still act as leader"))
         #expect(text.contains("$ ip link set eth0 down"))
     }
 
@@ -174,14 +183,14 @@ struct FaultCommandTests {
         #expect(text.contains("between dc1 (node1, node2 and node3)"))
         #expect(text.contains("and dc2 (node4)"))
         #expect(text.contains("node4 is marked down after about 15s"))
-        #expect(text.contains("tasks there run on, and are started anew where they may"))
+        #expect(text.contains("tasks will keep running there. Swarm starts replacements"))
         #expect(!text.contains("a new leader"))
         #expect(text.contains("$ iptables -A INPUT -s dc2 -j DROP"))
     }
 
     @Test func `predicts that a node goes down only with very high latency or loss`() {
-        #expect(!dialog("fault latency dc1 dc2 400ms").contains("seen down"))
-        #expect(dialog("fault latency dc1 dc2 400ms").contains("800ms there and back"))
+        #expect(!dialog("fault latency dc1 dc2 400ms").contains("marked down"))
+        #expect(dialog("fault latency dc1 dc2 400ms").contains("800ms round trip"))
         #expect(dialog("fault latency dc1 dc2 3s").contains("node4 is marked down after about 15s"))
         #expect(dialog("fault loss dc1 dc2 60%").contains("node4 is marked down after about 15s"))
     }
@@ -192,17 +201,17 @@ struct FaultCommandTests {
         demo.builder.topology.strayed = [demo.nodes[3]]
         demo.builder.change(demo.nodes[3]) { $0.status.state = .down }
         let text = dialog("heal", demo)
-        #expect(text.contains("dc1 – dc2: cut, no longer"))
+        #expect(text.contains("dc1 – dc2: restored (was cut)"))
         #expect(text.contains("Reconnecting within seconds: node4."))
-        #expect(text.contains("one too many"))
-        #expect(dialog("heal").contains("refused: no link has a fault"))
+        #expect(text.contains("Old tasks that were already replaced are then stopped."))
+        #expect(dialog("heal").contains("rejected: no link has a fault"))
     }
 
     @Test func `faults work without quorum but other changes do not`() {
         var demo = demo
         demo.lose(2, 3)
         #expect(faults("fault start node2", demo) == [.powerOn(demo.nodes[1])])
-        #expect(dialog("fault start node2", demo).contains("The quorum is back"))
+        #expect(dialog("fault start node2", demo).contains("Quorum is restored"))
         #expect(dialog("drain node4", demo).contains("the managers have no quorum"))
         var driver = ConsoleDriver(demo.builder)
         driver.command("kill worker.1")

@@ -33,10 +33,10 @@ struct ForecastScreenTests {
         #expect(driver.text.contains("Expected result: calculating …"))
         driver.send(.forecast(id, .success(demo.drain())))
         #expect(driver.text.contains("Expected result"))
-        #expect(driver.text.contains("node4 → node5  after 1.9 s"))
-        #expect(driver.text.contains("✗ waits:"))
-        #expect(driver.text.contains("Converges in about 2.3 s"))
-        #expect(driver.text.contains("shop_web: 6 running → at least 5 for 1.9 s → 6"))
+        #expect(driver.text.contains("node4 → node5  after 1.9s"))
+        #expect(driver.text.contains("✗ pending:"))
+        #expect(driver.text.contains("Converges in about 2.3s"))
+        #expect(driver.text.contains("shop_web: 6 running → at least 5 for 1.9s → 6"))
     }
 
     @Test func `a stalled forecast names the updates that never finish`() throws {
@@ -50,11 +50,11 @@ struct ForecastScreenTests {
         forecast.lastMove = .seconds(18)
         driver.send(.forecast(id, .success(forecast)))
         #expect(
-            driver.text.contains("no task changes after 18.0 s, though not all is at rest")
+            driver.text.contains("Stalls after 18.0s without converging")
         )
         forecast.services[0].update = .updating
         driver.send(.forecast(id, .success(forecast)))
-        #expect(driver.text.contains("but updates do not end: \(forecast.services[0].name)"))
+        #expect(driver.text.contains("with unfinished updates: \(forecast.services[0].name)"))
     }
 
     @Test func `typing replaces the pending forecast request and esc cancels it`() throws {
@@ -87,8 +87,8 @@ struct ForecastScreenTests {
         #expect(asked(&driver).isEmpty)
         driver.pass(.seconds(4))
         let second = try #require(asked(&driver).first?.1)
-        #expect(driver.text.contains("Converges in about 2.3 s"))
-        #expect(driver.text.contains("working it out anew"))
+        #expect(driver.text.contains("Converges in about 2.3s"))
+        #expect(driver.text.contains("Expected result · refreshing …"))
         driver.send(.forecast(second, .failure(EngineError(status: 500, message: "too far"))))
         #expect(driver.text.contains("✗ too far"))
     }
@@ -136,14 +136,14 @@ struct ForecastScreenTests {
         let calm = Forecast(basis: .exact, start: demo.builder.now, managers: managers)
         driver.send(.forecast(id, .success(calm)))
         #expect(driver.text.contains("No tasks move."))
-        #expect(driver.text.contains("all at rest"))
+        #expect(driver.text.contains("Converges in about 0.0s"))
     }
 
     @Test func `requests no forecast from a cluster that does not support forecasts`() {
         var driver = ConsoleDriver()
         driver.command("drain node4")
         #expect(driver.takeEffects() == [])
-        #expect(!driver.text.contains("Forecast"))
+        #expect(!driver.text.contains("Expected result"))
         driver.type("<esc>")
         driver.command("whatif drain node4")
         #expect(driver.prompt?.error == "this cluster does not support forecasts")
@@ -179,7 +179,7 @@ struct ForecastScreenTests {
             default: false
             }
         }
-        #expect(driver.text.contains("working it out") == isAsked)
+        #expect(driver.text.contains("Expected result: calculating") == isAsked)
         #expect(driver.text.contains("No forecast: ") == !isAsked)
     }
 
@@ -217,7 +217,7 @@ struct ForecastScreenTests {
                 .success(SpecEdit(before: edit.before, after: #"{"Mode": 7}"#))
             )
         )
-        #expect(driver.text.contains("No forecast: what was written is not understood"))
+        #expect(driver.text.contains("No forecast: skep cannot parse the edited spec"))
     }
 
     @Test
@@ -241,7 +241,7 @@ struct ForecastScreenTests {
         let demo = ForecastDemo()
         var driver = driver(demo)
         driver.command("whatif rm node node1")
-        #expect(driver.text.contains("it is a manager: demote it first"))
+        #expect(driver.text.contains("demote the node first: a manager cannot be removed"))
         driver.command("whatif safe-drain node4")
         guard case .rehearse(.safeDrain(_, 1), let id)? = driver.takeEffects().last else {
             Issue.record("no rehearsal")
@@ -250,7 +250,7 @@ struct ForecastScreenTests {
         var forecast = demo.drain(.rehearsal)
         forecast.obstacles = ["shop_db: no suitable node"]
         driver.send(.forecast(id, .success(forecast)))
-        #expect(driver.text.contains("a rehearsal: skep's own steps"))
+        #expect(driver.text.contains("dry run: skep ran each of its steps"))
         #expect(driver.text.contains("✗ stops and needs your decision: shop_db: no suitable node"))
     }
 
@@ -258,7 +258,8 @@ struct ForecastScreenTests {
 
     @Test(arguments: [
         ("whatif drain node2", "Drain node node2"), ("whatif scale shop_web 10", "Scale service"),
-        ("whatif kill node3", "node3"), ("whatif image shop_web shop/web:9", "Image of service"),
+        ("whatif kill node3", "node3"),
+        ("whatif image shop_web shop/web:9", "Change the image of service"),
         ("whatif node rm node5", "Remove node node5"), ("whatif demote node2", "Demote node node2"),
         ("whatif rollback worker", ""), ("whatif stack rm shop", "Remove stack shop"),
     ])
@@ -274,18 +275,18 @@ struct ForecastScreenTests {
         #expect(driver.dialog == nil)
         #expect(driver.text.contains(title), "\(driver.text)")
         driver.send(.forecast(id, .success(demo.drain())))
-        #expect(driver.text.contains("exact: a copy of this cluster was run ahead"))
+        #expect(driver.text.contains("exact: simulated on a copy of this cluster"))
         #expect(driver.takeCommands() == [])
     }
 
     @Test(arguments: [
         ("whatif", "usage: whatif COMMAND"),
-        ("whatif nodes", "whatif looks ahead of changes only"),
+        ("whatif nodes", "whatif needs a command that makes a change"),
         ("whatif drain node9", "node node9 not found"),
-        ("whatif scale shop_web", "nothing to look ahead of"),
+        ("whatif scale shop_web", "nothing to forecast"),
         ("whatif lock on", "No forecast: this change does not affect tasks or managers."),
-        ("whatif edit service shop_web", "edit itself shows a forecast"),
-        ("whatif whatif drain node2", "whatif looks ahead of changes only"),
+        ("whatif edit service shop_web", "use edit without whatif"),
+        ("whatif whatif drain node2", "whatif needs a command that makes a change"),
         ("whatif kill node2,node9", "task node2,node9 not found"),
         ("why nobody", "task nobody not found"),
     ])
@@ -330,7 +331,7 @@ struct ForecastScreenTests {
         driver.command("why shop_db")
         #expect(driver.takeEffects() == [.askPlacement(.task(task))])
         driver.send(.placement(.task(task), .success(demo.placement(of: task))))
-        #expect(driver.text.contains("✗ No node takes it: "))
+        #expect(driver.text.contains("✗ No suitable node: "))
         #expect(driver.text.contains("availability is drain"))
         driver.type("<esc>")
         driver.command("why shop_web")
@@ -354,7 +355,7 @@ struct ForecastScreenTests {
         var driver = driver(demo)
         driver.command("why shop_web")
         driver.send(.placement(.next(demo.shop.web), .success(demo.nextOfWeb())))
-        #expect(driver.text.contains("no quorum: nothing is placed until it is back"))
+        #expect(driver.text.contains("no quorum and cannot schedule tasks until it is restored"))
         #expect(driver.text.contains("ip-10-0-12-101.internal "))
     }
 
@@ -376,7 +377,7 @@ struct ForecastScreenTests {
                 "▲ The task cannot be scheduled until its network addresses are allocated"
             )
         )
-        #expect(!driver.text.contains("would take it:"))
+        #expect(!driver.text.contains("The task would run on"))
         #expect(driver.text.contains("shop_default: 1 of 253 addresses are in use"))
     }
 
@@ -415,7 +416,7 @@ struct ForecastScreenTests {
         driver.show(demo.builder)
         #expect(driver.takeEffects() == [])
         driver.send(.placement(.task(task), .success(demo.placement(of: task, isEstimate: true))))
-        #expect(driver.text.contains("an estimate"))
+        #expect(driver.text.contains("Nodes (estimate)"))
         demo.shop.builder.task(demo.shop.worker, slot: 10, on: demo.shop.nodes[0])
         driver.show(demo.builder)
         #expect(driver.takeEffects() == [.askPlacement(.task(task))])

@@ -25,12 +25,12 @@ struct LiveForecastTests {
         try live.create("new", replicas: 0) { $0.endpoint = endpoint }
         live.command("whatif scale new 1")
         #expect(live.words.contains("new.1 new on node1"))
-        #expect(!live.words.contains("waits"))
+        #expect(!live.words.contains("✗ pending"))
         try live.update("new") { $0.mode = .replicated(replicas: 1) }
         live.run(.seconds(1))
         live.command("why new")
-        #expect(live.words.contains("s at most: what holds it is stopping"))
-        #expect(live.words.contains("8080/tcp is old.1's, which is stopping"))
+        #expect(live.words.contains("s, after a stopping task exits"))
+        #expect(live.words.contains("8080/tcp is used by old.1 (stopping)"))
         live.run(.seconds(10))
         live.command("services")
         #expect(live.words.contains("new 1/1 ● running"))
@@ -60,7 +60,7 @@ struct LiveForecastTests {
         try live.create("a") { $0.task.placement.constraints = ["node.labels.for==a"] }
         live.run(.seconds(20))
         live.command("update a")
-        #expect(live.words.contains("but updates do not end: a"))
+        #expect(live.words.contains("with unfinished updates: a"))
     }
 
     @Test func `a forecast opens with the worst outcome, or says that nothing is lost`()
@@ -71,11 +71,11 @@ struct LiveForecastTests {
         try live.create("db")
         live.run(.seconds(20))
         live.command("whatif pause node3")
-        #expect(live.words.contains("✓ No task moves"))
+        #expect(live.words.contains("✓ No tasks move"))
         live.command("whatif image web web:crash")
         #expect(live.words.contains("✗ The update of web does not complete"))
         live.command("whatif image db other:2.0")
-        #expect(live.words.contains("✗ No replica of db runs for up to"))
+        #expect(live.words.contains("✗ db will be down for up to"))
         try live.update("web") { $0.task.placement.maxReplicas = 1 }
         live.run(.seconds(20))
         live.command("whatif scale web 5")
@@ -83,7 +83,7 @@ struct LiveForecastTests {
             live.words.contains("▲ 2 tasks cannot be scheduled, including web.4: no suitable node")
         )
         live.command("whatif image web other:2.0")
-        #expect(live.words.contains("✓ It works; fewer replicas run for up to"))
+        #expect(live.words.contains("✓ The change succeeds; fewer replicas of web run for up to"))
     }
 
     @Test func `w shows which filter rejects a task on how many nodes, and a fix`() throws {
@@ -94,11 +94,11 @@ struct LiveForecastTests {
         live.run(.seconds(5))
         live.command("why far")
         #expect(live.words.contains("✗ No suitable node: constraints not satisfied on 3 nodes"))
-        #expect(live.words.contains("what helps: a label on a node (L there)"))
+        #expect(live.words.contains("to fix: label a node (L on the node)"))
         try live.update("far") { $0.task.placement.constraints = [] }
         live.run(.seconds(20))
         live.command("why far.1")
-        #expect(live.words.contains("✓ It is on node"))
+        #expect(live.words.contains("✓ The task is on node"))
     }
 
     @Test func `a forecast's duration ends at the last task change and ignores internal events`()
@@ -111,7 +111,7 @@ struct LiveForecastTests {
         }
         live.run(.seconds(20))
         live.command("whatif image one plain:2.0")
-        #expect(live.words.contains("no task changes after 0."))
-        #expect(live.words.contains("but updates do not end: one"))
+        #expect(live.words.contains("Stalls after 0."))
+        #expect(live.words.contains("with unfinished updates: one"))
     }
 }

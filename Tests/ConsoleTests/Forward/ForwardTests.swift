@@ -29,7 +29,7 @@ struct ForwardTests {
         #expect(driver.takeEffects().contains(.copy("http://localhost:8080")))
         driver.type("^d")
         #expect(driver.takeEffects() == [.stopAsking(id)])
-        #expect(driver.text.contains("no port is open"))
+        #expect(driver.text.contains("no forwarded ports"))
     }
 
     @Test func `keys act on the selected forward, and forwards stay open on other pages`() throws {

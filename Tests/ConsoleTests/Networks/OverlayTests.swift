@@ -22,7 +22,7 @@ struct OverlayScreenTests {
         driver.command("lookup api from shop_web")
         #expect(driver.takeEffects() == [.resolve(NameQuery("api", from: demo.webTasks[0]))])
         #expect(driver.text.contains("lookup of api"))
-        #expect(driver.text.contains("asking …"))
+        #expect(driver.text.contains("resolving …"))
     }
 
     @Test func `lookup defaults to the selected task, or to any task that can resolve the name`() {
@@ -45,8 +45,8 @@ struct OverlayScreenTests {
         ("lookup api from worker.9", "task worker.9 not found"),
         ("request node2", "missing port: use request node2:PORT"),
         ("request node9:80", "node node9 not found"),
-        ("request shop_web:80", "shop_web is a service: say which task asks"),
-        ("request node1:0", "0 is no port"), ("request node1:99999", "99999 is no port"),
+        ("request shop_web:80", "shop_web is a service: use request shop_web:80 from TASK"),
+        ("request node1:0", "invalid port 0:"), ("request node1:99999", "invalid port 99999:"),
         ("request node1:80 many", "invalid number of requests: many"),
     ])
     func `rejects an invalid lookup or request inline with the reason`(
@@ -64,7 +64,7 @@ struct OverlayScreenTests {
         driver.command("lookup api from shop_web")
         driver.send(.nameAnswer(NameQuery("api", from: demo.webTasks[0]), demo.virtualAnswer))
         let text = driver.text
-        #expect(text.contains("a service's virtual address on shop_default"))
+        #expect(text.contains("the virtual IP of a service on shop_default"))
         #expect(text.contains("10.0.1.3"))
         #expect(text.contains("service shop_api"))
     }
@@ -105,7 +105,7 @@ struct OverlayScreenTests {
         #expect(
             driver.text.contains("node2:8010 → ingress 10.0.0.3 → node1 10.0.0.21:80 shop_web.1")
         )
-        #expect(driver.text.contains("2 of 6 answered with an error"))
+        #expect(driver.text.contains("2 of 6 requests returned an error"))
         driver.type("<enter>")
         #expect(driver.takeCommands() == [command])
         driver.command("ops")
@@ -133,7 +133,7 @@ struct OverlayScreenTests {
         )
         report.failure = .noRoute("node5 is down or not in the swarm")
         driver.send(.outcome(OperationID(number: 1), .success(CommandOutcome(requests: report))))
-        #expect(driver.text.contains("✗ No answer: no route to host"))
+        #expect(driver.text.contains("✗ No response: no route to host"))
         #expect(driver.text.contains("node5 is down or not in the swarm"))
     }
 
@@ -197,7 +197,7 @@ struct OverlayScreenTests {
         let text = driver.text
         #expect(text.contains("Load balancers (2)"))
         #expect(text.contains("10.0.1.51"))
-        #expect(text.contains("also api"))
+        #expect(text.contains("aliases: api"))
         #expect(text.contains("*:8010->80/tcp"))
     }
 

@@ -86,7 +86,7 @@ import Testing
         let refusal = EngineError(status: 503, message: "node5 is not this machine")
         driver.send(.nodes(id, .storage(.holdings(demo.nodes[4], .failure(refusal)))))
         let text = driver.text
-        #expect(text.contains("4 of 5 nodes have told"))
+        #expect(text.contains("4 of 5 nodes reported"))
         #expect(text.contains("node5  node5 is not this machine"))
         #expect(text.contains("shop_db.1.x"))
         #expect(text.contains("20G"))
@@ -150,7 +150,7 @@ import Testing
         var driver = ConsoleDriver(demo.builder)
         driver.command("image shop_web shop/web:5")
         let id = try #require(calls(&driver).first).id
-        #expect(!driver.text.contains("the image takes about"))
+        #expect(!driver.text.contains("the image needs about"))
         answer(&driver, id, free: 100 << 20)
         #expect(driver.text.contains("node1 has 100M free, but the image needs about 200M"))
     }
@@ -161,7 +161,7 @@ import Testing
         let id = try #require(calls(&driver).first).id
         #expect(driver.text.contains("Loading: 0 of 5 nodes reported"))
         answer(&driver, id)
-        #expect(driver.text.contains("What runs stays, and what a rollback needs."))
+        #expect(driver.text.contains("Keeps everything that running tasks or rollbacks need."))
         for _ in 0..<3 where driver.dialog?.focus != .accept { driver.type("<tab>") }
         driver.type("<enter><enter>")
         guard case (.prune(let plan), let work)? = calls(&driver).last else {

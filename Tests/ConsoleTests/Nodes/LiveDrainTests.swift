@@ -24,7 +24,7 @@ struct LiveDrainTests {
                 "web: 1 task cannot move because port 9002 is in use on the other nodes"
             )
         )
-        #expect(!live.words.contains("task moves") && live.words.contains("✗ waits"))
+        #expect(!live.words.contains("task moves") && live.words.contains("✗ pending"))
     }
 
     @Test(arguments: UInt64(1)...20)

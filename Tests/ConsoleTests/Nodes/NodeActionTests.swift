@@ -87,12 +87,13 @@ struct NodeActionTests {
         driver.type("r")
         let text = driver.text
         #expect(text.contains("3 tasks move"))
+        // The constraint wraps onto a second line.
         #expect(
             text.contains(
-                "shop_db: 1 task cannot move because no other node satisfies "
-                    + "node.labels.disk == ssd"
+                "shop_db: 1 task cannot move because no other node satisfies node.labels.disk"
             )
         )
+        #expect(text.contains("│ == ssd"))
         #expect(text.contains("single-replica services will be down until replaced: shop_db"))
         #expect(text.contains("Global tasks stop here and are not replaced: shop_proxy"))
         #expect(text.contains("volume shop_data stays behind"))
@@ -102,14 +103,18 @@ struct NodeActionTests {
     @Test func `a drained manager keeps its vote`() {
         var driver = driver(at: 1)
         driver.type("r")
-        #expect(driver.text.contains("It stays a leader and keeps its vote"))
+        #expect(driver.text.contains("The node remains a leader and keeps its vote"))
     }
 
     @Test func `the role dialog promotes a worker and shows the quorum before and after`() throws {
         var driver = driver(at: 5)
         driver.type("M")
-        #expect(driver.text.contains("3 managers · survives 1 loss → 4 managers · survives 1 loss"))
-        #expect(driver.text.contains("an even number of managers survives no more than 3 would"))
+        #expect(
+            driver.text.contains(
+                "3 managers · tolerates 1 failure → 4 managers · tolerates 1 failure"
+            )
+        )
+        #expect(driver.text.contains("4 managers tolerate no more failures than 3"))
         driver.type("<tab><enter>")
         #expect(try driver.takeCommands() == [update(5) { $0.role = .manager }])
     }
@@ -118,9 +123,11 @@ struct NodeActionTests {
         var driver = driver(at: 1)
         driver.type("M")
         #expect(
-            driver.text.contains("3 managers · survives 1 loss → 2 managers · survives no loss")
+            driver.text.contains(
+                "3 managers · tolerates 1 failure → 2 managers · tolerates no failures"
+            )
         )
-        #expect(driver.text.contains("it is the leader"))
+        #expect(driver.text.contains("the node is the leader"))
         driver.type("<tab><enter>")
         #expect(try driver.takeCommands() == [update(1) { $0.role = .worker }])
     }
@@ -133,7 +140,7 @@ struct NodeActionTests {
         }
         var driver = driver(at: 2, demo.builder)
         driver.type("M")
-        #expect(driver.text.contains("refused: it would lose the quorum"))
+        #expect(driver.text.contains("rejected: the swarm would lose its quorum"))
         driver.type("<tab><enter><enter>")
         #expect(driver.takeEffects() == [])
     }
@@ -143,7 +150,7 @@ struct NodeActionTests {
         builder.node("alone", role: .manager, leader: true)
         var driver = driver(at: 1, builder)
         driver.type("M")
-        #expect(driver.text.contains("refused: the node is the last manager of the swarm"))
+        #expect(driver.text.contains("rejected: the node is the last manager of the swarm"))
     }
 
     @Test func `the label editor saves the field's final content`() throws {
@@ -152,7 +159,7 @@ struct NodeActionTests {
         #expect(driver.dialog?.field.text == "disk=ssd zone=b")
         driver.type("^uzone=c tier=front")
         #expect(driver.text.contains("label disk ssd → none"))
-        #expect(driver.text.contains("constraints of shop_db no longer hold"))
+        #expect(driver.text.contains("no longer meets the constraints of shop_db"))
         driver.type("<enter>")
         #expect(
             try driver.takeCommands() == [update(4) { $0.labels = ["zone": "c", "tier": "front"] }]
@@ -175,7 +182,7 @@ struct NodeActionTests {
     @Test func `ROL-20 a manager must be demoted before it is removed`() {
         var driver = driver(at: 2)
         driver.type("^d")
-        #expect(driver.text.contains("refused: it is a manager: demote it first"))
+        #expect(driver.text.contains("rejected: demote the node first: a manager cannot be"))
         driver.type("node2<enter><enter>")
         #expect(driver.takeEffects() == [])
     }
@@ -183,11 +190,11 @@ struct NodeActionTests {
     @Test func `RFT-22 the dialog for powering off a manager shows the effect on quorum`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("fault node1 off")
-        #expect(driver.text.contains("now:   3 managers, 3 reachable, tolerates 1 loss"))
-        #expect(driver.text.contains("then:  3 managers, 2 reachable, tolerates no loss"))
+        #expect(driver.text.contains("before: 3 managers, 3 reachable, tolerates 1 failure"))
+        #expect(driver.text.contains("after:  3 managers, 2 reachable, tolerates no failures"))
         #expect(
             driver.text.contains(
-                "node1 is the leader; 2 of 3 remain and elect a new leader in 10-20s"
+                "node1 is the leader; 2 of 3 managers remain and elect a new leader in 10-20s"
             )
         )
         driver.type("<tab><enter>")

@@ -118,7 +118,7 @@ struct PostMortemTests {
         for words in [
             "web.1 was killed: it exceeded its memory limit of 64M",
             "docker service update --limit-memory 128M web", "137: SIGKILL", "OOMKilled",
-            "3.5 s", "1 × task: non-zero exit (1)", "any: replaced after 5.0 s", "heap",
+            "3.5s", "1 × task: non-zero exit (1)", "any: replaced after 5.0s", "heap",
             "Placement",
         ] {
             #expect(text.contains(words), "\(words)")
@@ -191,7 +191,7 @@ struct PostMortemTests {
     }
 
     @Test(arguments: [
-        (0, "exited normally"), (126, "cannot be executed"),
+        (0, "exited normally"), (126, "not executable"),
         (127, "not found"), (137, "SIGKILL"), (139, "SIGSEGV"), (143, "SIGTERM"),
         (159, "signal 31"),
     ])

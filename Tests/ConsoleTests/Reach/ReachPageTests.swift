@@ -30,7 +30,7 @@ struct ReachPageTests {
         driver.command("reach node2")
         let asked = try #require(call(&driver))
         #expect(asked.nodes == [demo.nodes[1]])
-        #expect(driver.text.contains("asking node2"))
+        #expect(driver.text.contains("connecting to node2"))
         let node = ReachedNode(
             address: "ssh://10.0.0.2",
             version: "28.2.2",
@@ -39,7 +39,7 @@ struct ReachPageTests {
             clockLead: .seconds(-3)
         )
         driver.send(.nodes(asked.id, .reach(asked.nodes[0], .success(node))))
-        for words in ["reached in 230ms", "ssh://10.0.0.2", "28.2.2", "3.0s behind"] {
+        for words in ["connected to node2 in 230ms", "ssh://10.0.0.2", "28.2.2", "3.0s behind"] {
             #expect(driver.text.contains(words), "\(words)")
         }
     }
@@ -53,11 +53,11 @@ struct ReachPageTests {
             let reached = ReachedNode(address: "ssh://\(node)", version: "28.2.2")
             driver.send(.nodes(asked.id, .reach(node, .success(reached))))
         }
-        #expect(driver.text.contains("asking: 4/5"))
+        #expect(driver.text.contains("connecting: 4/5"))
         driver.send(.nodes(asked.id, .reach(asked.nodes[0], .failure(Self.refused))))
         #expect(driver.text.contains("4/5 nodes are reachable"))
         #expect(driver.text.contains("Host key verification failed."))
-        #expect(driver.text.contains("ssh 10.0.0.2  shows its key"))
+        #expect(driver.text.contains("ssh 10.0.0.2  shows the host key"))
         for (columns, rows) in Golden.sizes {
             driver.send(.input(.resize(Size(columns: columns, rows: rows))))
             try Golden.check(driver.grid(), "reach")
@@ -69,12 +69,12 @@ struct ReachPageTests {
     @Test func `lists a detached shell and reattaches to it by number`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("shells")
-        #expect(driver.text.contains("no shell was left running"))
+        #expect(driver.text.contains("no detached shells"))
         driver.type("<esc>")
         let task = try #require(demo.builder.store.tasks(of: demo.worker, in: .slot(1)).last)
         let shell = LeftShell(number: 3, task: task.id, command: ["sh"])
         driver.send(.nodes(NodeCallID(number: 0), .shells([shell], ended: nil)))
-        #expect(driver.text.contains(":shells 3 comes back"))
+        #expect(driver.text.contains(":shells 3 to reattach"))
         driver.command("shells")
         #expect(driver.text.contains("sh in worker.1"))
         _ = driver.takeEffects()
