@@ -30,7 +30,7 @@ struct EventLineTests {
         lost.lostContact = LostContact(since: demo.builder.wall, reason: "no\u{1B}[2J route")
         let told = lines.read(lost, at: demo.builder.wall).map(\.string)
         #expect(told.count == 1)
-        #expect(told.first?.contains("does not answer: no·[2J route") == true)
+        #expect(told.first?.contains("is unreachable: no·[2J route") == true)
         #expect(lines.read(lost, at: demo.builder.wall).isEmpty)
         let again = lines.read(demo.builder.snapshot, at: demo.builder.wall).map(\.string)
         #expect(again.first?.hasSuffix("the cluster is reachable again") == true)
@@ -51,7 +51,7 @@ struct EventLineTests {
         try listen(&live, for: 1)
         try live.create("web", replicas: 2, image: "myapp:crash")
         try listen(&live, for: 120)
-        #expect(told.count { $0.contains("web: its tasks end again and again") } == 1)
+        #expect(told.count { $0.contains("web: tasks keep restarting") } == 1)
         #expect(told.count { $0.contains("failed on") } < 6)
         try live.update("web") { $0.task.container.image = "myapp:v2" }
         try listen(&live, for: 120)

@@ -22,7 +22,7 @@ struct StoppingTests {
     @Test func `stops a deployment after the current step and lists done and skipped steps`() {
         var (driver, id) = deploying()
         #expect(driver.text.contains("^k stop"))
-        #expect(driver.text.contains("^k stops it after the step"))
+        #expect(driver.text.contains("press ^k to stop after the current step"))
         driver.type("^k")
         #expect(driver.takeEffects() == [.stopWork(id, awaitsStep: true)])
         #expect(driver.text.contains("stopping after this step"))
@@ -35,11 +35,11 @@ struct StoppingTests {
         )
         #expect(driver.text.contains("Skipped:"))
         #expect(driver.text.contains("Creating service shop_cache"))
-        #expect(driver.text.contains("what was carried out stays"))
-        #expect(driver.text.contains("stopped, 1 step not carried out"))
+        #expect(driver.text.contains("the applied changes remain in effect"))
+        #expect(driver.text.contains("stopped, 1 step skipped"))
         driver.type("^k")
         #expect(driver.takeEffects() == [])
-        #expect(driver.text.contains("stop: it has ended"))
+        #expect(driver.text.contains("stop: the deployment has finished"))
         driver.command("ops")
         #expect(driver.text.contains("▲ stopped after"))
         #expect(driver.text.contains("skipped: Creating service shop_cache"))
@@ -76,7 +76,7 @@ struct StoppingTests {
                 ended: .stopped(left: [], unanswered: "Creating network shop_back")
             )
         )
-        #expect(driver.text.contains("it may have been carried out:"))
+        #expect(driver.text.contains("This step may have been applied:"))
     }
 
     @Test func `stops on the first request when the cluster is unreachable`() {

@@ -80,7 +80,7 @@ struct RebalanceScreenTests {
         first.type("<enter>")
         for _ in 0..<2 { follow(&first, &builder) }
         var driver = ConsoleDriver(builder)
-        #expect(driver.text.contains("a rebalance of web was left half done"))
+        #expect(driver.text.contains("a rebalance of web was interrupted"))
         driver.command("rebalance")
         driver.type("<enter>")
         for _ in 0..<2 { follow(&driver, &builder) }

@@ -22,10 +22,10 @@ struct LiveRolloutTests {
         live.run(.seconds(seconds))
         try live.update("web") { $0.mode = .replicated(replicas: 4) }
         live.run(.seconds(60))
-        #expect(live.words.contains("4/4 new"))
+        #expect(live.words.contains("4/4 updated"))
         live.attachAnew()
         live.command("rollout web")
-        #expect(live.words.contains("4/4 new"))
+        #expect(live.words.contains("4/4 updated"))
     }
 
     @Test(arguments: [10, 30, 60, 120])
@@ -71,16 +71,16 @@ struct LiveRolloutTests {
         throws
     {
         var live = try standing()
-        #expect(live.words.contains("update STANDS"))
+        #expect(live.words.contains("update STALLED"))
         #expect(live.words.contains("max replicas per node limit exceed"))
         #expect(!live.words.contains("left"))
         #expect(
             live.words.contains(
-                "what helps: a rollback, one more node, raise max replicas and use stop-first"
+                "possible fixes: roll back, add a node, raise max replicas and use stop-first"
             )
         )
         live.command("services")
-        #expect(live.words.contains("✗ update stands 0/5"))
+        #expect(live.words.contains("✗ update stalled 0/5"))
     }
 
     @Test(arguments: ["a rollback", "stop-first"])
@@ -98,12 +98,12 @@ struct LiveRolloutTests {
         try live.update("web") { $0.task.container.image = "plain:2.0" }
         live.run(.seconds(20))
         live.command("services")
-        #expect(live.words.contains("✗ update stands 0/5"))
+        #expect(live.words.contains("✗ update stalled 0/5"))
         live.command("why web")
-        #expect(live.words.contains("waits: host-mode port already in use"))
+        #expect(live.words.contains("is pending: host-mode port already in use"))
         live.command("rollout web")
-        #expect(live.words.contains("update STANDS"))
-        #expect(live.words.contains("what helps: a rollback, stop-first"))
+        #expect(live.words.contains("update STALLED"))
+        #expect(live.words.contains("possible fixes: roll back, use stop-first"))
         if way == "a rollback" {
             let service = try live.service("web")
             try live.perform(.rollbackService(service.id, version: service.meta.version))
@@ -111,7 +111,7 @@ struct LiveRolloutTests {
             try live.update("web") { $0.update?.order = .stopFirst }
         }
         live.run(.seconds(90))
-        #expect(live.words.contains("5/5 new"))
+        #expect(live.words.contains("5/5 updated"))
     }
 
     @Test func `a forecast explains a failing update that leaves the old tasks running`() throws {
@@ -133,9 +133,9 @@ struct LiveRolloutTests {
         live.run(.seconds(10))
         live.command("rollout a")
         #expect(live.words.contains("no updates yet"))
-        #expect(live.words.contains("0/3 new, 3 without a node"))
-        #expect(live.words.contains("only a forced update (r)"))
-        #expect(!live.words.contains("at work"))
+        #expect(live.words.contains("0/3 updated, 3 pending"))
+        #expect(live.words.contains("needs a forced update (r)"))
+        #expect(!live.words.contains("in progress"))
     }
 
     @Test(arguments: ["a rollback", "add a node", "raise max replicas and use stop-first"])
@@ -155,7 +155,7 @@ struct LiveRolloutTests {
         }
         live.run(.seconds(90))
         #expect(live.words.contains("complete"))
-        #expect(live.words.contains("5/5 new"))
+        #expect(live.words.contains("5/5 updated"))
     }
 }
 

@@ -40,11 +40,11 @@ struct PartialRolloutTests {
         }
         live.run(.seconds(15))
         for words in accounts(live) {
-            #expect(words.contains("1/5 new") && !words.contains("nothing to replace"))
+            #expect(words.contains("1/5 updated") && !words.contains("already up to date"))
         }
         live.run(.seconds(200))
         for words in accounts(live) {
-            #expect(words.contains("complete") && words.contains("5/5 new"))
+            #expect(words.contains("complete") && words.contains("5/5 updated"))
         }
     }
 
@@ -58,12 +58,12 @@ struct PartialRolloutTests {
         }
         live.run(.seconds(15))
         for words in accounts(live) {
-            #expect(words.contains("4/5 new, batch 2 of 2"))
+            #expect(words.contains("4/5 updated, batch 2/2"))
             #expect(words.ranges(of: "already up to date").count == 3)
         }
         live.run(.seconds(100))
         for words in accounts(live) {
-            #expect(words.contains("complete") && words.contains("5/5 new"))
+            #expect(words.contains("complete") && words.contains("5/5 updated"))
         }
     }
 
@@ -78,7 +78,7 @@ struct PartialRolloutTests {
         try live.perform(.rollbackService(web.id, version: web.meta.version))
         live.run(.seconds(100))
         for words in accounts(live) {
-            #expect(words.contains("rollback complete") && words.contains("5/5 new"))
+            #expect(words.contains("rollback complete") && words.contains("5/5 updated"))
             #expect(!words.contains("AUTOMATIC"))
         }
     }
@@ -107,17 +107,17 @@ struct PartialRolloutTests {
         try live.update("web") { $0.task.container.image = "myapp:v2" }
         live.run(.seconds(90))
         for words in accounts(live) {
-            #expect(words.contains("update STANDS"))
+            #expect(words.contains("update STALLED"))
             #expect(words.contains("Swarm is waiting for a new task on node4, which is down"))
             #expect(
-                words.contains("what helps: a rollback, a forced update")
+                words.contains("possible fixes: roll back, force an update")
             )
         }
         live.command("why web")
-        #expect(live.words.contains("✗ Swarm waits for a new task on node4"))
+        #expect(live.words.contains("✗ Swarm is waiting for a new task on node4"))
         live.command("services")
         live.type("^z")
-        #expect(live.words.contains("✗ update stands"))
+        #expect(live.words.contains("✗ update stalled"))
         live.command("rollout web")
         let web = try live.service("web")
         if way == "a rollback" {
@@ -140,9 +140,9 @@ struct PartialRolloutTests {
         live.run(.seconds(2))
         live.attachAnew()
         live.command("rollout web")
-        #expect(live.words.contains("0/1 new, 1 at work"))
+        #expect(live.words.contains("0/1 updated, 1 in progress"))
         live.run(.seconds(30))
-        #expect(live.words.contains("1/1 new") && !live.words.contains("at work"))
+        #expect(live.words.contains("1/1 updated") && !live.words.contains("in progress"))
     }
 
     @Test(arguments: [false, true], [5, nil] as [UInt64?])
@@ -158,10 +158,11 @@ struct PartialRolloutTests {
         }
         try live.update("web") { $0.task.container.image = "myapp:v2" }
         live.run(.seconds(20))
-        let ways = "what helps: a rollback, \(replicas == nil ? "" : "one more node, ")stop-first"
+        let ways =
+            "possible fixes: roll back, \(replicas == nil ? "" : "add a node, ")use stop-first"
         live.command("why web")
-        #expect(live.words.contains(ways) && live.words.contains("9002/tcp is web"))
-        #expect(!live.words.contains("would take it"))
+        #expect(live.words.contains(ways) && live.words.contains("9002/tcp is used by web"))
+        #expect(!live.words.contains("The task would run on"))
         let finding = try #require(live.findings.first)
         #expect(finding.reason.contains("port already in use") && finding.reason.hasSuffix(ways))
     }

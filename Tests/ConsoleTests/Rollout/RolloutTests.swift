@@ -25,11 +25,15 @@ struct RolloutTests {
     private func expectStandstill(of demo: DemoCluster) {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services shop")
-        #expect(driver.text.contains("update stands 6/6"))
+        #expect(driver.text.contains("update stalled 6/6"))
         driver.command("describe service shop_web")
-        #expect(driver.text.contains("all are new; Swarm waits"))
+        #expect(driver.text.contains("all slots are updated, but Swarm waits"))
         let findings = ClusterFindings(demo.snapshot, at: demo.builder.wall).about(demo.web)
-        #expect(findings.contains { $0.severity == .warning && $0.reason.hasPrefix("all are new") })
+        #expect(
+            findings.contains {
+                $0.severity == .warning && $0.reason.hasPrefix("all slots are updated")
+            }
+        )
     }
 
     @Test
@@ -229,11 +233,11 @@ struct RolloutTests {
         demo.beginUpdate()
         driver.show(demo.builder)
         driver.command("rollout shop_web")
-        #expect(driver.text.contains("2/6 new, 2 at work"))
+        #expect(driver.text.contains("2/6 updated, 2 in progress"))
         demo.builder.pass(.seconds(2))
         for slot in 3...4 { run(&demo, slot: slot) }
         driver.show(demo.builder)
-        #expect(driver.text.contains("4/6 new"))
+        #expect(driver.text.contains("4/6 updated"))
         #expect(driver.text.contains("monitoring, 5.0s left"))
         for slot in 5...6 {
             demo.builder.task(
@@ -251,7 +255,7 @@ struct RolloutTests {
         var late = demo
         late.builder.pass(.seconds(16))
         driver.show(late.builder)
-        #expect(driver.text.contains("all are new; Swarm waits for a task that was lost"))
+        #expect(driver.text.contains("all slots are updated, but Swarm waits for a lost task"))
         expectStandstill(of: late)
         driver.show(demo.builder)
         demo.builder.pass(.seconds(5))
@@ -274,7 +278,7 @@ struct RolloutTests {
         }
         driver.show(demo.builder)
         #expect(driver.text.contains("update complete 00:19"))
-        #expect(driver.text.contains("6/6 new"))
+        #expect(driver.text.contains("6/6 updated"))
     }
 
     @Test mutating func `UPD-31 an early exit counts as a failure, but its replacement does not`()
@@ -287,7 +291,7 @@ struct RolloutTests {
         driver.show(demo.builder)
         driver.command("rollout shop_web")
         #expect(driver.text.contains("PAUSED"))
-        #expect(driver.text.contains("1 failed, 1 allowed, the second makes it roll back"))
+        #expect(driver.text.contains("1 failed (rolls back after 2 failures)"))
         #expect(driver.text.contains("failed: task: non-zero exit (143): dockerex"))
         demo.builder.task(demo.web, slot: 3, on: demo.nodes[1], .ready, ago: .zero, desired: .ready)
         driver.show(demo.builder)
@@ -297,8 +301,8 @@ struct RolloutTests {
             _ = task.observe(TaskStatus(state: .rejected, timestamp: task.status.timestamp))
         }
         driver.show(demo.builder)
-        #expect(driver.text.contains("1 failed, 1 allowed"))
-        #expect(driver.text.contains("failed (2 tries)"))
+        #expect(driver.text.contains("1 failed (rolls back after 2 failures)"))
+        #expect(driver.text.contains("failed (2 attempts)"))
     }
 
     @Test mutating func `UPD-35 labels an automatic rollback`() throws {
@@ -309,11 +313,11 @@ struct RolloutTests {
         driver.show(demo.builder)
         driver.command("rollout shop_web")
         let text = driver.text
-        #expect(text.contains("AUTOMATIC ROLLBACK under way"))
+        #expect(text.contains("AUTOMATIC ROLLBACK in progress"))
         #expect(text.contains("shop/web:5 failed, rollback to shop/web:4"))
         // Slots 5 and 6 were never updated and slot 4 was not stopped yet. The others must roll
         // back.
-        #expect(text.contains("2/6 new"))
+        #expect(text.contains("2/6 updated"))
         #expect(text.contains("already up to date"))
         #expect(!text.contains("failed: shutdown"))
     }
@@ -327,7 +331,7 @@ struct RolloutTests {
         var driver = ConsoleDriver(demo.builder)
         driver.command("rollout shop_web")
         func progress() -> Substring? {
-            driver.text.split(separator: "\n").first { $0.contains("/6 new") }
+            driver.text.split(separator: "\n").first { $0.contains("/6 updated") }
         }
         let before = try #require(progress())
         let kept = try #require(demo.builder.store.tasks(of: demo.web, in: .slot(6)).last)
@@ -347,12 +351,12 @@ struct RolloutTests {
         demo.beginUpdate()
         var driver = ConsoleDriver(demo.builder)
         driver.command("rollout shop_web")
-        #expect(driver.text.contains("2/6 new"))
+        #expect(driver.text.contains("2/6 updated"))
         // Slot 6 is first marked for removal, as in a simulated cluster. Slot 5 disappears at once.
         let last = try #require(demo.builder.store.tasks(of: demo.web, in: .slot(6)).last)
         demo.builder.change(last.id) { $0.desiredState = .remove }
         driver.show(demo.builder)
-        #expect(driver.text.contains("2/5 new"))
+        #expect(driver.text.contains("2/5 updated"))
         demo.builder.setStatus(
             demo.web,
             UpdateStatus(

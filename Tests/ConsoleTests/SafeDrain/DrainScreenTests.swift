@@ -81,7 +81,7 @@ struct DrainScreenTests {
         for _ in 0..<3 { follow(&driver, &demo) }
         #expect(demo.builder.store.service(demo.api)?.spec == before)
         #expect(demo.builder.store.node(demo.nodes[3])?.spec.availability == .active)
-        #expect(driver.text.contains("given up: specs and node are as they were"))
+        #expect(driver.text.contains("canceled: services and node restored"))
     }
 
     @Test func `continues while the user views history or freezes the display`() {
@@ -91,7 +91,7 @@ struct DrainScreenTests {
         driver.type("<tab><enter>")
         follow(&driver, &demo)
         driver.type("<f8>")
-        #expect(driver.text.contains("THE PAST"))
+        #expect(driver.text.contains("HISTORY"))
         follow(&driver, &demo)
         #expect(demo.builder.store.service(demo.api)?.spec.labels["skep.safe-drain"] != nil)
         driver.type("<f8>F")
@@ -136,7 +136,7 @@ struct DrainScreenTests {
         #expect(lines[api + 1].contains("no suitable node"))
         // D applies to a blocked drain, and this drain is not blocked yet.
         driver.type("D")
-        #expect(driver.text.contains("nothing is held up"))
+        #expect(driver.text.contains("the drain is in progress and is not blocked"))
         demo.builder.change(demo.nodes[3]) { $0.status.state = .down }
         driver.show(demo.builder)
         for _ in 0..<60 { follow(&driver, &demo) }
@@ -149,7 +149,7 @@ struct DrainScreenTests {
         begin(&driver, &demo)
         demo.builder.task(demo.api, slot: 3, on: nil, .new)
         follow(&driver, &demo)
-        #expect(driver.text.contains("moving its tasks"))
+        #expect(driver.text.contains("moving tasks to other nodes"))
         // Only time advances, and no snapshot arrives.
         for _ in 0..<3 { driver.pass(.seconds(6)) }
         #expect(driver.text.contains("no network address is available for its replacement"))
@@ -161,7 +161,7 @@ struct DrainScreenTests {
         begin(&driver, &demo)
         #expect(demo.builder.store.node(demo.nodes[3])?.spec.labels["skep.safe-drain"] == "active")
         var next = ConsoleDriver(demo.builder)
-        #expect(next.text.contains("a safe drain of node4 was left half done"))
+        #expect(next.text.contains("a safe drain of node4 was interrupted"))
         next.command("safe-drain node4")
         next.type("<tab><enter>")
         next.type("x")
@@ -170,14 +170,14 @@ struct DrainScreenTests {
         #expect(demo.builder.store.node(demo.nodes[3])?.spec.labels["skep.safe-drain"] == nil)
         #expect(demo.builder.store.services.allSatisfy { $0.spec.labels["skep.safe-drain"] == nil })
         let reader = ConsoleDriver(demo.builder)
-        #expect(!reader.text.contains("half done"))
+        #expect(!reader.text.contains("was interrupted"))
     }
 
     @Test func `the command asks for confirmation, and cancel changes nothing`() {
         var driver = ConsoleDriver(DemoCluster().builder)
         driver.command("safe-drain node4 2")
         #expect(driver.text.contains("Safe drain of node node4"))
-        #expect(driver.text.contains("shop_db: will be down until its replacement starts"))
+        #expect(driver.text.contains("shop_db will be down until its replacement starts"))
         #expect(driver.text.contains("docker node update --availability pause node4"))
         driver.type("<left><enter>")
         #expect(driver.dialog == nil)

@@ -45,9 +45,11 @@ struct JobAtWorkTests {
         var live = try job(mode)
         for line in ["drain node3", "safe-drain node3"] {
             live.command(line)
-            #expect(live.words.contains("tasks of jobs are not moved"))
-            #expect(!live.words.contains("No tasks run here"))
-            #expect(live.words.contains("when it ends on another node") == (mode == .globalJob))
+            #expect(live.words.contains("job tasks do not move"))
+            #expect(!live.words.contains("No tasks run on this node"))
+            #expect(
+                live.words.contains("global job tasks here are stopped") == (mode == .globalJob)
+            )
             live.type("<esc>")
         }
         try live.set(.drain, of: "node3")
@@ -73,7 +75,7 @@ struct JobAtWorkTests {
         live.command("services")
         try live.perform(.fault(.powerOn(node)))
         live.run(.seconds(60))
-        #expect(live.words.contains("◐ job runs"))
+        #expect(live.words.contains("◐ job running"))
         #expect(live.store.tally(of: try live.service("job").id).running == 5)
     }
 
@@ -85,7 +87,7 @@ struct JobAtWorkTests {
         try live.perform(.updateNode(node.id, version: node.meta.version, spec: spec))
         live.run(.seconds(60))
         live.command("why job")
-        #expect(live.words.contains("only an update (r) runs the job"))
+        #expect(live.words.contains("force an update (r) to run it"))
         #expect(live.findings.contains { $0.words.hasSuffix("never scheduled") })
         try live.update("job") { $0.task.forceUpdate += 1 }
         live.run(.seconds(10))
@@ -104,8 +106,8 @@ struct JobAtWorkTests {
     @Test(arguments: modes) func `JOB-6 a label change reruns the job`(mode: ServiceMode) throws {
         var live = try job(mode)
         live.command("label job a=b")
-        #expect(live.words.contains("The job runs anew from the start"))
-        #expect(!live.words.contains("no task is replaced"))
+        #expect(live.words.contains("The job reruns from the start"))
+        #expect(!live.words.contains("no tasks are replaced"))
         live.type("<enter>")
         #expect(try live.service("job").jobStatus?.iteration == 1)
     }
@@ -124,7 +126,7 @@ struct JobAtWorkTests {
         live.run(.seconds(120))
         let isReplaced = live.store.tasks(of: try live.service("job").id).count > 5
         #expect(words.contains("job tasks are not replaced: job") != isReplaced)
-        #expect(words.contains("it is replaced elsewhere") == isReplaced)
+        #expect(words.contains("and is replaced elsewhere") == isReplaced)
         #expect(words.contains("Global tasks stop here and are not replaced: agent"))
     }
 

@@ -27,9 +27,9 @@ struct JobStandingTests {
         let two = ServiceMode.replicatedJob(maxConcurrent: 2, totalCompletions: 2)
         var live = try job(two, ["sh", "-c", "sleep 3; exit 1"])
         let count = live.store.tasks(of: try live.service("job").id).count
-        #expect(live.words.contains("✗ job fails"))
+        #expect(live.words.contains("✗ job failing"))
         live.command("why job")
-        #expect(!live.words.contains("nothing comes until"))
+        #expect(!live.words.contains("no new task starts until"))
         live.run(.seconds(30))
         #expect(live.store.tasks(of: try live.service("job").id).count > count)
     }
@@ -47,7 +47,7 @@ struct JobStandingTests {
     @Test func `a global job is not complete if its last task fails permanently`() throws {
         let command = "if [ $NODE = node3 ]; then sleep 20; exit 1; fi"
         var live = try job(.globalJob, ["sh", "-c", command])
-        #expect(live.words.contains("✗ 1 ended for good"))
+        #expect(live.words.contains("✗ 1 not restarted"))
         live.command("tasks job")
         #expect(live.words.contains("job@node3"))
     }
@@ -74,7 +74,7 @@ struct JobStandingTests {
         var live = try job(.globalJob, ["sleep", "5"])
         live.command("update job")
         for node in 1...5 { #expect(live.words.contains("job on node\(node) new on node\(node)")) }
-        #expect(live.words.contains("a job ends by itself"))
-        #expect(!live.words.contains("all at rest"))
+        #expect(live.words.contains("jobs run until they complete"))
+        #expect(!live.words.contains("Converges in"))
     }
 }

@@ -9,8 +9,12 @@ import Testing
 /// Applies random changes and node failures, then checks that an idle rollout predicts no progress.
 struct RandomStandingTests {
     private static let port = PortConfig(targetPort: 80, publishedPort: 9002, publishMode: .host)
+    /// Text that predicts progress.
+    ///
+    /// The status follows the pane's corner, unlike Docker's own "update in progress" message.
     private static let promises = [
-        "under way", "about 0", "if nothing fails", "assigning", "preparing", "held ",
+        "┐ update in progress", "┐ rollback in progress", "ROLLBACK in progress", "about 0",
+        "completes in", "assigning", "preparing", "in restart delay", "waiting for old task",
     ]
     /// Seeds in which a node is lost or drained during an update.
     private static let losses: [UInt64] = [

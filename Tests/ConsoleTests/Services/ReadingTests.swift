@@ -98,7 +98,7 @@ struct EventTests {
         let words = words { demo in
             for slot in 10...30 { demo.builder.task(demo.api, slot: slot, on: demo.nodes[0]) }
         }
-        #expect(words == ["shop_api: 21 tasks run now"])
+        #expect(words == ["shop_api: 21 tasks are running"])
     }
 
     @Test mutating func `reports an update's state with the engine's message`() {

@@ -108,7 +108,7 @@ struct RegistryTests {
         driver.type("<enter><enter>")
         _ = driver.takeEffects()
         driver.send(.outcome(OperationID(number: 1), .failure(.outOfSequence)))
-        #expect(driver.text.contains("changed by somebody else"))
+        #expect(driver.text.contains("another client changed this object"))
         driver.type("<enter><enter>")
         #expect(options(&driver) == RequestOptions(sendsRegistryAuth: true))
     }

@@ -110,7 +110,7 @@ struct ServiceActionTests {
         driver.type("^l")
         #expect(driver.text.contains("image shop/web:5 → shop/web:4"))
         #expect(driver.text.contains("environment COLOR blue → none"))
-        #expect(driver.text.contains("It returns to release 1 (shop/web:4)"))
+        #expect(driver.text.contains("The service returns to release 1 (shop/web:4)"))
         driver.type("<tab><enter>")
         let version = try #require(demo.builder.store.service(demo.web)?.meta.version)
         #expect(driver.takeCommands() == [.rollbackService(demo.web, version: version)])
@@ -134,14 +134,14 @@ struct ServiceActionTests {
         demo.builder.update(demo.web) { $0.labels["skep.safe-drain"] = nil }
         var driver = driver(at: 4, demo.builder)
         driver.type("^l")
-        #expect(driver.text.contains("refused: it has no earlier release"))
+        #expect(driver.text.contains("rejected: the service has no earlier release"))
         #expect(!driver.text.contains("none → none"))
     }
 
     @Test func `UPD-61 rejects a rollback without a previous spec and gives the reason`() {
         var driver = driver()
         driver.type("^l")
-        #expect(driver.text.contains("refused: it has no earlier release"))
+        #expect(driver.text.contains("rejected: the service has no earlier release"))
         driver.type("<tab><enter>")
         #expect(driver.takeEffects() == [])
     }
@@ -171,7 +171,7 @@ struct ServiceActionTests {
         var driver = driver()
         driver.type("^d")
         #expect(driver.text.contains("this cannot be undone"))
-        #expect(driver.text.contains("it belongs to stack shop"))
+        #expect(driver.text.contains("the service belongs to stack shop"))
         driver.type("<tab><enter>")
         #expect(driver.takeCommands() == [])
         driver.type("^dshop_web<enter>")

@@ -36,19 +36,23 @@ struct StandstillTests {
         try live.set(.drain, of: "node5")
         live.run(.seconds(20))
         live.command("scale a 3")
-        #expect(live.words.contains("2 tasks without a node: Swarm tries once more after this"))
+        #expect(live.words.contains("2 tasks pending: Swarm retries only once after this change"))
         live.type("<enter>")
         live.run(.seconds(20))
         live.command("activate node5")
-        #expect(live.words.contains("a: waiting tasks go on waiting"))
+        #expect(live.words.contains("a: pending tasks will stay pending"))
         live.type("<enter>")
         live.run(.seconds(30))
         live.command("services")
         #expect(live.words.contains("2 missing, 2 stuck"))
-        #expect(live.findings.first?.reason.ranges(of: "places it no more").count == 1)
+        #expect(live.findings.first?.reason.ranges(of: "no longer schedules this task").count == 1)
         live.command("why a.1")
-        #expect(live.words.contains("Swarm places it no more, only a forced update (r) does"))
-        #expect(!live.words.contains("would take it"))
+        #expect(
+            live.words.contains(
+                "Swarm no longer schedules this task because the service has changed; force an update (r)"
+            )
+        )
+        #expect(!live.words.contains("The task would run on"))
         live.command("update a")
         live.type("<enter>")
         live.run(.seconds(60))
@@ -68,8 +72,8 @@ struct StandstillTests {
         var live = try ends(policy, replicas: replicas, mode: mode)
         #expect(live.words.contains("✗ no restarts left"))
         live.command("why app")
-        #expect(live.words.contains("3 of 3 restarts used: nothing comes until the service is"))
-        #expect(!live.words.contains("would take it") && !live.words.contains("→"))
+        #expect(live.words.contains("3 of 3 restart attempts used; no new task starts until"))
+        #expect(!live.words.contains("The task would run on") && !live.words.contains("→"))
         if mode == nil { live.command("rollout app") }
         #expect(!live.words.contains("queued"))
         live.command("update app")
@@ -81,8 +85,8 @@ struct StandstillTests {
         policy.window = .seconds(2)
         var live = try ends(policy, replicas: 1, mode: nil)
         live.command("why app")
-        #expect(live.words.contains("counted within 2.0 s"))
-        #expect(live.words.contains("never adds up"))
+        #expect(live.words.contains("2 attempts within 2.0s"))
+        #expect(live.words.contains("a limit that is never reached"))
     }
 
     @Test func `dialogs mention pending tasks only if the change affects them`() throws {
@@ -97,14 +101,14 @@ struct StandstillTests {
         }
         live.run(.seconds(10))
         live.command("label node4 for=a")
-        #expect(live.words.contains("▲ a: waiting tasks go on waiting"))
+        #expect(live.words.contains("▲ a: pending tasks will stay pending"))
         live.type("<esc>")
         live.command("rm service a")
-        #expect(!live.words.contains("go on waiting"))
+        #expect(!live.words.contains("will stay pending"))
         live.type("<esc>")
         live.command("why a.1")
-        #expect(live.words.contains("No node takes it"))
-        #expect(live.words.contains("only a forced update (r) does"))
+        #expect(live.words.contains("No suitable node"))
+        #expect(live.words.contains("the service has changed; force an update (r)"))
     }
 
     @Test func `NSN-3 does not predict pending tasks that the change removes`() throws {
@@ -115,11 +119,11 @@ struct StandstillTests {
         }
         live.run(.seconds(20))
         live.command("scale a 3")
-        #expect(live.words.contains("1 task without a node"))
+        #expect(live.words.contains("1 task pending: Swarm retries"))
         live.type("<esc>")
         live.command("scale a 2")
         #expect(live.words.contains("4 → 2 replicas: 2 fewer"))
-        #expect(!live.words.contains("without a node"))
+        #expect(!live.words.contains("pending: Swarm retries"))
         live.type("<enter>")
         live.run(.seconds(20))
         live.command("services")
@@ -131,11 +135,11 @@ struct StandstillTests {
         var live = try ends(policy, with: "true")
         #expect(live.words.contains("● complete"))
         live.type("^z")
-        #expect(live.words.contains("nothing is in trouble"))
+        #expect(live.words.contains("no problems found"))
         live.command("images")
         #expect(live.words.contains("alpine"))
         live.type("^z")
-        #expect(live.words.contains("nothing is in trouble"))
+        #expect(live.words.contains("no problems found"))
     }
 
     @Test
@@ -145,9 +149,9 @@ struct StandstillTests {
         let policy = RestartPolicy(delay: .seconds(5), maxAttempts: 3, window: .seconds(5))
         var live = try ends(policy)
         #expect(live.words.contains("✗ restarting"))
-        #expect(live.findings.first?.reason.contains("never adds up") == true)
+        #expect(live.findings.first?.reason.contains("restart limit is never reached") == true)
         live.command("describe service app")
-        #expect(live.words.contains("never adds up: the window is no longer than the delay"))
+        #expect(live.words.contains("never reached because the window is no longer than the delay"))
     }
 
     @Test func `does not claim that failures are uncounted when they paused an update`() throws {
@@ -157,9 +161,12 @@ struct StandstillTests {
         try live.update("web") { $0.task.container.image = "myapp:crash" }
         live.run(.seconds(60))
         let reasons = live.findings.map(\.reason).joined()
-        #expect(reasons.contains("end soon after") && !reasons.contains("no update counts"))
+        #expect(reasons.contains("exit soon after") && !reasons.contains("Swarm does not count"))
         live.command("rollback web")
-        #expect(live.words.contains("is given up") && !live.words.contains("goes on with this"))
+        #expect(
+            live.words.contains("update is canceled")
+                && !live.words.contains("resumes the paused update")
+        )
     }
 
     @Test func `does not show a release as running if it crashes after the monitor period`() throws
@@ -179,7 +186,7 @@ struct StandstillTests {
             #expect(live.words.contains("✗ restarting"))
             live.command("rollout web")
             #expect(live.words.contains("update complete"))
-            #expect(live.words.contains("4 of 4 end again and again since"))
+            #expect(live.words.contains("4 of 4 keep restarting"))
         }
         // A release that keeps running is reported as healthy again.
         try live.update("web") { $0.task.container.command = ["sleep", "1d"] }

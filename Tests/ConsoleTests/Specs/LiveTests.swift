@@ -41,11 +41,11 @@ struct LiveTests {
         let same = SpecEdit(before: edit.before, after: edit.before + "\n")
         driver.send(.editedSpec(.service(demo.worker), .success(same)))
         #expect(driver.dialog == nil)
-        #expect(driver.text.contains("nothing was changed"))
+        #expect(driver.text.contains("no changes were made"))
         let broken = SpecEdit(before: edit.before, after: "{")
         driver.send(.editedSpec(.service(demo.worker), .success(broken)))
         #expect(driver.dialog?.isReady == false)
-        #expect(driver.text.contains("no JSON"))
+        #expect(driver.text.contains("not valid JSON"))
     }
 
     @Test func `OBJ-4 lists another client's changes by field and asks for confirmation again`()
@@ -58,7 +58,7 @@ struct LiveTests {
         demo.builder.update(demo.worker) { $0.task.container.image = "worker:9" }
         driver.show(demo.builder)
         driver.send(.outcome(OperationID(number: 1), .failure(.outOfSequence)))
-        #expect(driver.text.contains("changed by somebody else"))
+        #expect(driver.text.contains("another client changed this object"))
         #expect(driver.text.contains("→ worker:9"))
         #expect(driver.dialog?.field.text == "6")
         #expect(driver.dialog?.focus != .accept)
@@ -128,7 +128,7 @@ struct LiveTests {
         )
         driver.command("label worker tier=front")
         #expect(driver.text.contains("Labels of service worker"))
-        #expect(driver.text.contains("no task is replaced"))
+        #expect(driver.text.contains("no tasks are replaced"))
         driver.type("<enter><enter>")
         #expect(driver.takeCommands() == [command])
         driver.command("label service worker tier=front")

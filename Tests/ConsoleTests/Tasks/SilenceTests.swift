@@ -59,7 +59,7 @@ struct SilenceTests {
         live.command("why web")
         #expect(live.words.contains("Network tiny has no free addresses"))
         live.command("whatif scale web 9")
-        #expect(live.words.contains("✗ waits: no address or port is available"))
+        #expect(live.words.contains("✗ pending: no address or port is available"))
     }
 
     @Test

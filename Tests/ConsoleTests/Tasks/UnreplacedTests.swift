@@ -41,7 +41,7 @@ struct UnreplacedTests {
         let web = try live.service("web").id
         let old = live.store.currentTask(of: web, in: .slot(1))?.id
         live.command(line.replacing("NODE", with: node))
-        let warnings = ["not replaced, as the restart", "the slot stays empty"]
+        let warnings = ["not replaced because", "so the task will not be replaced"]
         #expect(warnings.contains { live.words.contains($0) } != story.isReplaced)
         if story.policy.condition == .none { #expect(!live.words.contains("task moves:")) }
         let name = [node, "web.1"].first { live.words.contains("type \($0) to confirm") }
