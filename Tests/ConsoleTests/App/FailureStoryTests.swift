@@ -37,7 +37,9 @@ struct FailureStoryTests {
     @Test func `RFT-22 losing the leader of three managers elects a new leader`() {
         var story = Story()
         #expect(
-            story.driver.text.contains("managers 1/3 · 3 managers, 3 reachable, tolerates 1 loss")
+            story.driver.text.contains(
+                "managers 1/3 · 3 managers, 3 reachable, tolerates 1 failure"
+            )
         )
         #expect(story.agree("fault kill node1") == [.fault(.powerOff(story.demo.nodes[0]))])
         var text = story.see { $0.lose(1) }
@@ -46,7 +48,7 @@ struct FailureStoryTests {
         text = story.see { $0.lead(2) }
         #expect(text.contains("★ leader"))
         #expect(text.contains("leader node2"))
-        #expect(text.contains("3 managers, 2 reachable, tolerates no loss"))
+        #expect(text.contains("3 managers, 2 reachable, tolerates no failures"))
         // The old leader lags behind until it restarts.
         story.driver.command("fault start node1")
         #expect(story.driver.dialog != nil)
@@ -68,9 +70,9 @@ struct FailureStoryTests {
             story.see {
                 $0.regain(2)
                 $0.lead(2)
-            }.contains("3 managers, 2 reachable, tolerates no loss")
+            }.contains("3 managers, 2 reachable, tolerates no failures")
         )
-        #expect(story.driver.text.contains("survives no loss"))
+        #expect(story.driver.text.contains("· no fault tolerance"))
     }
 
     @Test func `RFT-20 the cluster recovers after losing all managers`() {
@@ -88,7 +90,7 @@ struct FailureStoryTests {
             $0.lead(3)
         }
         #expect(back.contains("leader node3"))
-        #expect(back.contains("survives 1 loss"))
+        #expect(back.contains("· tolerates 1 failure"))
     }
 
     @Test func `RFT-22 a lone follower cannot become the leader`() {
@@ -118,7 +120,9 @@ struct FailureStoryTests {
         #expect(text.contains("Unreachable from the leader (1)"))
         story.driver.type("h")
         #expect(story.driver.text.contains("Restore all links"))
-        #expect(story.driver.text.contains("one too many"))
+        #expect(
+            story.driver.text.contains("Old tasks that were already replaced are then stopped.")
+        )
         story.driver.type("<tab><enter>")
         #expect(story.driver.takeCommands() == [.fault(.heal)])
         let healed = story.see { demo in
@@ -207,7 +211,7 @@ struct FailureStoryTests {
         story.driver.command("rotate unlock-key")
         #expect(
             story.driver.text.contains(
-                "refused: autolock is disabled; enable it first with :lock on"
+                "rejected: autolock is disabled; enable it first with :lock on"
             )
         )
     }

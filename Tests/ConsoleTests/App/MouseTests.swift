@@ -124,7 +124,7 @@ struct MouseTests {
         driver.send(.input(.mouse(MouseEvent(.press, at: border))))
         driver.send(.input(.mouse(MouseEvent(.drag, at: Position(row: 6, column: 40)))))
         guard case .deck(let deck) = driver.model.pages.top.body else {
-            Issue.record("the deck is not open")
+            Issue.record("the dashboard is not open")
             return
         }
         #expect(deck.split.left == 33)
@@ -132,7 +132,7 @@ struct MouseTests {
         driver.send(.input(.mouse(MouseEvent(.release, at: Position(row: 6, column: 0)))))
         driver.send(.input(.mouse(MouseEvent(.drag, at: Position(row: 6, column: 90)))))
         guard case .deck(let after) = driver.model.pages.top.body else {
-            Issue.record("the deck is not open")
+            Issue.record("the dashboard is not open")
             return
         }
         #expect(after.split.left == DeckSplit.range.lowerBound)
@@ -175,7 +175,7 @@ struct ThemePickerTests {
         driver.command("theme")
         driver.type("k<enter>")
         #expect(driver.takeEffects() == [.setTheme("dark")])
-        #expect(!driver.text.contains("enter keeps"))
+        #expect(!driver.text.contains("enter: apply"))
     }
 
     @Test func `the theme preview shows every style role`() {

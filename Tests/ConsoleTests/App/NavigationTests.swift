@@ -177,7 +177,8 @@ struct NavigationTests {
             driver.command("ops")
         }
         #expect(
-            crumbs(driver) == "deck › services › json of shop_web › why shop_web.1 › operations"
+            crumbs(driver)
+                == "dashboard › services › json of shop_web › why shop_web.1 › operations"
         )
         driver.command("describe service shop_db")
         driver.command("why shop_db.1")
@@ -197,7 +198,7 @@ struct NavigationTests {
         driver.command("ops")
         driver.command("describe service shop_web")
         guard case .text(let page) = driver.model.pages.top.body else {
-            Issue.record("string index is open is out of range")
+            Issue.record("no text page is open")
             return
         }
         #expect(page.top == 3)
@@ -228,7 +229,7 @@ struct NavigationTests {
         driver.type("d")
         driver.command("why shop_web.1")
         let line = crumbs(driver)
-        #expect(line.hasPrefix("deck › … › "))
+        #expect(line.hasPrefix("dashboard › … › "))
         #expect(line.hasSuffix("why shop_web.1"))
         #expect(driver.grid().row(2).count == columns)
         // Clicking the root breadcrumb works even if the path is truncated.

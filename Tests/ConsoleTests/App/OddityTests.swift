@@ -23,14 +23,14 @@ import Testing
         var snapshot = demo.builder.snapshot
         snapshot.unreadable = [odd(1)]
         driver.send(.snapshot(snapshot))
-        #expect(driver.text.contains("service odd1 cannot be read, and is left alone: "))
+        #expect(driver.text.contains("cannot read service odd1, so skep ignores it: "))
         snapshot.unreadable = (1...6).map { odd($0) }
         driver.send(.snapshot(snapshot))
         driver.send(.snapshot(snapshot))
         driver.pass(.seconds(60))
         driver.command("messages")
         for number in 1...6 {
-            #expect(driver.text.split(separator: "odd\(number) cannot").count == 2, "\(number)")
+            #expect(driver.text.split(separator: "service odd\(number),").count == 2, "\(number)")
         }
         #expect(driver.text.contains("cannot read 2 more"))
         #expect(driver.text.contains("·[2Jsideways"))

@@ -8,7 +8,7 @@ struct ViewAddressTests {
     let demo = DemoCluster()
 
     @Test(arguments: [
-        "deck", "services/shop_web", "services/shop_web/tasks",
+        "dashboard", "services/shop_web", "services/shop_web/tasks",
         "services/shop_web/logs", "services/shop_web/rollout", "services/shop_web/describe",
         "services/shop_web/json", "services/shop_web/why", "nodes/node2", "nodes/node2/tasks",
         "nodes/node2/logs", "managers/node1", "tasks/shop_web.1", "tasks/shop_web.1/logs",
@@ -26,6 +26,13 @@ struct ViewAddressTests {
         #expect(other.model.selection == driver.model.selection)
     }
 
+    @Test func `accepts deck as an alias for the dashboard`() {
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("nodes")
+        driver.command("goto deck")
+        #expect(driver.model.address?.text == "dashboard")
+    }
+
     @Test func `an address selects a row or filters the list`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("at services/shop_web")
@@ -35,9 +42,9 @@ struct ViewAddressTests {
     }
 
     @Test(arguments: [
-        ("at servces", "there is no view servces"), ("at services/nope", "service nope not found"),
+        ("at servces", "unknown view servces"), ("at services/nope", "service nope not found"),
         ("at nodes/node1/rollout", "nodes have no rollout view"),
-        ("at things/web", "things is none of"),
+        ("at things/web", "unknown kind things; use one of"),
     ])
     func `explains why an address is invalid`(line: String, words: String) {
         var driver = ConsoleDriver(demo.builder)

@@ -88,7 +88,8 @@ struct CommandLineTests {
         let cases: [(String, ScreenKind)] = [
             ("nodes", .nodes), ("services", .services), ("tasks", .tasks), ("stacks", .stacks),
             ("networks", .networks), ("configs", .configs), ("secrets", .secrets),
-            ("volumes", .volumes), ("deck", .deckServices), ("rollout shop_web", .rollout),
+            ("volumes", .volumes), ("dashboard", .deckServices), ("deck", .deckServices),
+            ("rollout shop_web", .rollout),
             ("logs shop_web", .logs), ("logs worker.1", .logs), ("ops", .operations),
             ("help", .help), ("describe node node1", .describe), ("node", .nodes),
             ("serv", .services),
@@ -137,7 +138,7 @@ struct CommandLineTests {
     @Test func `shows errors inline and keeps the typed command`() {
         let cases = [
             ("fly", "unknown command fly; press ^a to list all commands"),
-            ("re", "re may be resume, requests, request, rebalance, reach, refresh, redraw"),
+            ("re", "re is ambiguous: resume, requests, request, rebalance, refresh, redraw"),
             ("scale", "usage: scale SERVICE N"), ("scale nope 3", "service nope not found"),
             ("scale shop 3", "service shop is ambiguous (4 matches found)"),
             ("scale shop_web many", "invalid replica count: many"),
@@ -145,7 +146,7 @@ struct CommandLineTests {
             ("drain node", "node node is ambiguous (5 matches found)"),
             ("env shop_web nothing", "invalid argument nothing: expected KEY=VALUE or KEY-"),
             ("theme pink", "no such theme: pink (available: dark and nord)"),
-            ("describe cat tom", "cat is none of node, service"),
+            ("describe cat tom", "unknown kind cat; use one of node, service"),
             ("kill worker.9", "task worker.9 not found"),
             ("speed fast", "invalid speed: expected a number from 0.1 to 1000, pause or run"),
             ("speed 0.05", "invalid speed: expected a number from 0.1 to 1000, pause or run"),
@@ -230,7 +231,7 @@ struct CommandLineTests {
         driver.command("services")
         driver.send(.input(.paste("r")))
         #expect(driver.dialog == nil)
-        #expect(driver.text.contains("pasted text goes to inputs only"))
+        #expect(driver.text.contains("cannot paste here: press : or / to open an input first"))
         driver.type(":")
         driver.send(.input(.paste("nodes")))
         #expect(driver.prompt?.editor.text == "nodes")
@@ -290,7 +291,7 @@ struct CommandLineTests {
             )
         )
         #expect(driver.text.contains("~ service shop_web: image: shop/web:4 →"))
-        #expect(driver.text.contains("replaced, for: image)"), "\(driver.text)")
+        #expect(driver.text.contains("(replaces all tasks because of image)"), "\(driver.text)")
     }
 
     @Test func `shows the error when planning fails`() {

@@ -39,7 +39,7 @@ struct DockerLineTests {
         #expect(driver.text.contains("│and more "))
         driver.command("docker service scale shop_web=3")
         driver.send(.dockerOutput(OperationID(number: 2), [end], status: 0))
-        #expect(driver.text.contains("the same by key: s (Scale"))
+        #expect(driver.text.contains("console key: s (Scale"))
     }
 
     @Test func `confirms a change with the same dialog as its key and replies once`() throws {
@@ -121,7 +121,7 @@ struct DockerLineTests {
             .dockerOutput(Self.id, [ShellRun.Piece(text: words, isError: true)], status: nil)
         )
         #expect(driver.text.contains("words end"))
-        #expect(!driver.text.contains("left and right"))
+        #expect(!driver.text.contains("left or right"))
         driver.send(.dockerOutput(Self.id, [ShellRun.Piece(text: row, isError: false)], status: 0))
         #expect(!driver.text.contains("LAST"))
         #expect(driver.text.contains("press left or right to see more columns"))
@@ -129,7 +129,7 @@ struct DockerLineTests {
 
     @Test(arguments: [
         ("docker service update --rollback shop_web", "^l (Roll"),
-        ("docker service update --image a:1 shop_web", "i (Image"),
+        ("docker service update --image a:1 shop_web", "i (Change the image"),
         ("docker service update --image a:1 --env-add A=1 shop_web", nil),
         ("docker service update --limit-cpu 1 shop_web", nil),
         ("docker node update --availability drain node1", "Drain"),
@@ -138,7 +138,7 @@ struct DockerLineTests {
     func `suggests a key only if it performs the entire change`(line: String, key: String?) {
         var driver = Self.typed(line)
         driver.send(.dockerOutput(Self.id, [], status: 0))
-        #expect(driver.text.contains("the same by key") == (key != nil))
+        #expect(driver.text.contains("console key:") == (key != nil))
         if let key { #expect(driver.text.contains(key)) }
     }
 

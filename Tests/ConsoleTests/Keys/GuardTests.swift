@@ -32,7 +32,7 @@ struct GuardTests {
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: 24))
             driver.command("services")
             driver.type("F")
-            #expect(driver.text.contains("HELD at"), "\(columns)")
+            #expect(driver.text.contains("FROZEN at"), "\(columns)")
         }
     }
 
@@ -40,7 +40,7 @@ struct GuardTests {
         var builder = demo.builder
         builder.source = .served(context: "unix:///run/user/1000/skep/docker.sock")
         let driver = ConsoleDriver(builder, size: Size(columns: 80, rows: 24))
-        #expect(driver.text.contains("SIMULATED (served)  docker.s…   managers"))
+        #expect(driver.text.contains("SIMULATED (served)  dock…   managers"))
         let wide = ConsoleDriver(builder, size: Size(columns: 140, rows: 24))
         #expect(wide.text.contains("unix:///run/user/1000/skep/docker.sock   managers"))
     }
@@ -112,7 +112,7 @@ struct GuardTests {
 
     @Test func `shows the session's own reason for being read-only`() {
         var demo = demo
-        demo.builder.readOnlyReason = "this is now a recording"
+        demo.builder.readOnlyReason = "this is a recording"
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("r")
@@ -142,11 +142,9 @@ struct GuardTests {
         driver.command(screen)
         // One dialog opens with a field focused, the other with its button focused.
         driver.type(screen == "services" ? "s^u7" : "r")
-        for (words, keys) in [
-            ("enter does it; esc cancels", "<enter>")
-        ] where driver.text.contains(words) {
-            driver.type(keys)
-        }
+        let verb = screen == "services" ? "scale" : "drain"
+        #expect(driver.text.contains("Enter: \(verb) · Esc: cancel"))
+        driver.type("<enter>")
         #expect(driver.dialog == nil)
         #expect(driver.takeCommands().count == 1)
     }
@@ -225,7 +223,7 @@ struct BoxTests {
         demo.builder.remove(demo.worker)
         driver.show(demo.builder)
         #expect(driver.text.contains("Scale service worker"))
-        #expect(driver.text.contains("refused: the service no longer exists"))
+        #expect(driver.text.contains("rejected: the service no longer exists"))
         #expect(driver.dialog?.focus == .cancel)
         driver.type("rd8<tab>")
         #expect(driver.dialog?.focus == .cancel)
@@ -340,7 +338,7 @@ struct BoxTests {
         _ = driver.takeEffects()
         driver.type("^c")
         #expect(driver.takeEffects() == [])
-        #expect(driver.text.contains("1 operation in flight"))
+        #expect(driver.text.contains("1 operation in progress"))
         driver.type("^c")
         #expect(driver.takeEffects() == [.quit])
     }

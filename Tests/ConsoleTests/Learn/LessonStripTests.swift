@@ -83,16 +83,16 @@ import Testing
     @Test func `shows live progress toward the goal and advice after a mistake`() throws {
         var live = try Self.open()
         #expect(live.words.contains("1 The title step 1 of 2 Make web run."))
-        #expect(live.words.contains("◐ there is no service web"))
+        #expect(live.words.contains("◐ service web does not exist yet"))
         try live.perform(.createService(Self.spec("wob")))
         live.run(.seconds(2))
         #expect(live.words.contains("That one is called wob."))
         try live.perform(.createService(Self.spec("web", replicas: 2)))
         live.run(.milliseconds(100))
-        #expect(live.words.contains("◐ web: 2 wanted, 0 running, 2 starting"))
+        #expect(live.words.contains("◐ web has 0 replicas running, 2 starting, but the goal is 2"))
         live.run(.seconds(20))
         #expect(live.words.contains("It runs: that is web."))
-        #expect(live.words.contains("✔ reached F4 go on"))
+        #expect(live.words.contains("✔ goal reached F4 next"))
         #expect(live.wishes == [.note(step: "web", of: "first")])
     }
 
@@ -182,7 +182,7 @@ import Testing
         live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), refusal: nil)))
         #expect(live.words.contains("You said all."))
         live.type("<f4>")
-        #expect(live.words.contains("That was the whole lesson."))
+        #expect(live.words.contains("Lesson complete."))
         var second = Self.lesson
         second.name = "second"
         live.driver.model.settings.lessons = [Self.lesson, second].map {

@@ -172,7 +172,7 @@ struct LogScreenTests {
         driver.type("<space>")
         driver.send(.logLines(stream, try lines(["more"], from: 30), ended: false))
         #expect(body(driver).last?.contains("line 20") == true)
-        #expect(driver.text.contains("HELD, 1 newer"))
+        #expect(driver.text.contains("FROZEN, 1 newer"))
         driver.type("<space>")
         #expect(body(driver).last?.contains("more") == true)
     }

@@ -177,7 +177,7 @@ struct LogViewTests {
         let all = lines((1...30).map { $0 % 3 == 0 ? "GET /\($0)" : "health \($0)" })
         driver.send(.logLines(stream, all, ended: true))
         driver.type("f!health<enter>")
-        #expect(driver.text.contains("10 of 30 lines only !health"))
+        #expect(driver.text.contains("10 of 30 lines filter: !health"))
         #expect(!driver.text.contains("health 1 "))
         #expect(driver.text.contains("GET /30"))
         driver.type("/GET<enter>")
@@ -195,7 +195,7 @@ struct LogViewTests {
         driver.type("f^u<enter>")
         #expect(driver.text.contains(" 30 lines"))
         driver.type("fno such line<enter>")
-        #expect(driver.text.contains("f changes it"))
+        #expect(driver.text.contains("press f to change it"))
     }
 
     /// Returns the visible rows of the log.
@@ -229,7 +229,7 @@ struct LogViewTests {
         driver.type("ferror<enter><space>")
         driver.send(.logLines(stream, Array(all.suffix(2)), ended: true))
         #expect(driver.text.contains("error 2") && !driver.text.contains("error 3"))
-        #expect(driver.text.contains("HELD, 2 newer"))
+        #expect(driver.text.contains("FROZEN, 2 newer"))
         driver.type("<space>")
         #expect(driver.text.contains("error 3"))
     }
@@ -238,12 +238,13 @@ struct LogViewTests {
         var (driver, stream) = open()
         driver.send(.logLines(stream, lines((1...12).map { "line \($0)" }), ended: true))
         driver.type("o")
-        #expect(driver.text.contains("only node:node1"))
+        #expect(driver.text.contains("filter: node:node1"))
         driver.type("o")
-        #expect(driver.text.contains("only node:node2"))
+        #expect(driver.text.contains("filter: node:node2"))
         for _ in 0..<5 { driver.type("o") }
         #expect(
-            driver.model.logBuffer?.scan.filter.isEmpty == (driver.text.contains(" only ") == false)
+            driver.model.logBuffer?.scan.filter.isEmpty
+                == (driver.text.contains(" filter: ") == false)
         )
     }
 
@@ -308,7 +309,7 @@ struct LogViewTests {
         driver.type("4")
         let reopened = Self.stream(of: &driver)
         driver.send(.logLines(reopened, lines(["line no 1", "other"]), ended: true))
-        #expect(driver.text.contains("1 of 2 lines only"))
+        #expect(driver.text.contains("1 of 2 lines filter:"))
     }
 
     @Test func `does not scroll when following is off`() {

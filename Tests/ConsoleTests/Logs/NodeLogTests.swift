@@ -103,7 +103,7 @@ struct NodeLogTests {
         driver.type("<f8><lt>")
         #expect(driver.text.contains("written in second 2"))
         #expect(!driver.text.contains("written in second 3"))
-        #expect(driver.text.contains("THE PAST: lines until"))
+        #expect(driver.text.contains("HISTORY: lines until"))
         driver.type(">")
         #expect(driver.text.contains("written in second 3"))
         #expect(!driver.text.contains("written in second 4"))
@@ -123,7 +123,7 @@ struct NodeLogTests {
         demo.builder.pass(.seconds(1))
         driver.show(demo.builder)
         driver.command("rollout shop_web")
-        #expect(driver.text.contains("updating") || driver.text.contains("under way"))
+        #expect(driver.text.contains("update in progress"))
         demo.pauseUpdate()
         demo.builder.pass(.seconds(1))
         driver.show(demo.builder)
@@ -174,7 +174,7 @@ struct EventPageTests {
         var driver = ConsoleDriver()
         driver.command("events")
         driver.type("j<enter>")
-        #expect(driver.text.contains("Nothing has happened yet"))
+        #expect(driver.text.contains("No events yet"))
     }
 }
 

@@ -59,19 +59,19 @@ struct PluginTests {
         #expect(driver.text.contains("stopping …"))
         driver.type("<esc>")
         driver.send(.pluginOutput(id, [], status: 143))
-        #expect(driver.text.contains("Look at it · node1 has ended"))
+        #expect(driver.text.contains("Look at it · node1 finished"))
         driver.type("-")
         #expect(driver.text.contains("stopped"))
         driver.type("^k")
         #expect(driver.takeEffects() == [])
-        #expect(driver.text.contains("stop: it has ended"))
+        #expect(driver.text.contains("stop: the plugin is not running"))
     }
 
     @Test func `reports a plugin that fails in the background`() throws {
         var (driver, id) = try running()
         driver.type("<esc>")
         driver.send(.pluginOutput(id, [], status: 3))
-        #expect(driver.text.contains("▲ Look at it · node1 ended with 3"))
+        #expect(driver.text.contains("▲ Look at it · node1 failed with exit code 3"))
     }
 
     @Test func `keeps the start of excessive output and notes the truncation`() throws {

@@ -26,7 +26,7 @@ struct LiveStackTests {
         live.command("stacks")
         let words = live.words
         live.type("^z")
-        return (words, !live.words.contains("nothing is in trouble"))
+        return (words, !live.words.contains("no problems found"))
     }
 
     @Test(arguments: [
@@ -57,7 +57,7 @@ struct LiveStackTests {
             $0.task.resources.reservations.memoryBytes = 1 << 50
             $0.task.forceUpdate = 1
         }
-        #expect(row.words.contains("✗ app: update stands 0/1") && row.isFaulty)
+        #expect(row.words.contains("✗ app: update stalled 0/1") && row.isFaulty)
     }
 
     @Test func `keeps a stack's network that other services use and says so in the dialog`() throws
@@ -77,7 +77,7 @@ struct LiveStackTests {
         #expect(
             live.words.contains("S_default is kept because it is used outside the stack by other")
         )
-        #expect(live.words.contains("With them go 0 networks"))
+        #expect(live.words.contains("This also removes 0 networks"))
         live.type("<esc>")
         try live.perform(.removeService(live.service("S_web").id))
         live.run(.seconds(20))

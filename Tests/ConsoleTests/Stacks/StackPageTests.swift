@@ -94,7 +94,7 @@ struct StackPageTests {
         let made: [SafeText] = ["Creating network s_n", "Creating secret s_key"]
         driver.send(.workProgress(id, [], ended: .halfDone(error, made: made)))
         #expect(driver.text.contains("✗ failed to create service s_a: no"))
-        #expect(driver.text.contains("u takes back what was made"))
+        #expect(driver.text.contains("u to revert the applied steps"))
         _ = driver.takeEffects()
         driver.type("u")
         #expect(driver.text.contains("Revert the partial deployment of stack s"))
@@ -106,7 +106,7 @@ struct StackPageTests {
         driver.type("s<enter>")
         #expect(driver.takeEffects().last == .takeBackStack(OperationID(number: 2), of: id))
         driver.type("u")
-        #expect(driver.text.contains("it is taken back already"))
+        #expect(driver.text.contains("the deployment has already been reverted"))
         driver.type("r")
         #expect(
             driver.takeEffects()

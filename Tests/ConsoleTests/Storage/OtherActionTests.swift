@@ -30,7 +30,7 @@ struct TaskActionTests {
     @Test func `kill removes the container after confirmation`() throws {
         var driver = driver(at: 1)
         driver.type("^d")
-        #expect(driver.text.contains("Another task takes its place after the restart delay of 5s"))
+        #expect(driver.text.contains("A replacement task starts after the restart delay of 5s"))
         driver.type("<tab><enter>")
         #expect(try driver.takeCommands() == [.removeContainer(task(slot: 1).id)])
     }
@@ -109,7 +109,7 @@ struct ObjectActionTests {
         var driver = ConsoleDriver(demo.builder)
         driver.command(kind)
         driver.type("^d")
-        #expect(driver.text.contains("refused: in use by shop_"))
+        #expect(driver.text.contains("rejected: in use by shop_"))
         driver.type("shop_data<tab><tab><enter><enter>")
         #expect(driver.takeEffects() == [])
     }

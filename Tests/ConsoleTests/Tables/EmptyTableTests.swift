@@ -15,8 +15,8 @@ struct EmptyTableTests {
 
     @Test(arguments: [
         ("services", ":deploy FILE NAME"), ("secrets", ":create secret"),
-        ("images", "services name them"), ("volumes", "mounts one"),
-        ("tasks", "services make them"),
+        ("images", "deploy a stack with :deploy"), ("volumes", "created when a service mounts it"),
+        ("tasks", "deploy a stack with :deploy"),
     ])
     func `an empty table suggests a next step`(command: String, words: String) {
         var builder = ClusterBuilder()
@@ -41,7 +41,7 @@ struct EmptyTableTests {
     @Test func `a table emptied by a filter explains how to clear it`() {
         var driver = driver("services", DemoCluster().builder)
         driver.type("/no such thing<enter>")
-        #expect(driver.text.contains("esc takes the filter away"))
+        #expect(driver.text.contains("press esc to clear the filter"))
     }
 
     @Test func `an empty problem list notes that finished tasks are hidden`() {
@@ -57,10 +57,10 @@ struct EmptyTableTests {
         var driver = ConsoleDriver(ClusterBuilder())
         driver.command("services")
         #expect(driver.text.contains("not in a swarm yet"))
-        #expect(driver.text.contains(":run docker swarm init to create one"))
+        #expect(driver.text.contains("create one with :docker swarm init"))
         #expect(!driver.text.contains("NO QUORUM"))
         driver.command("scale web 3")
-        #expect(driver.text.contains("there is no swarm yet"))
+        #expect(driver.text.contains("no swarm yet"))
     }
 
     @Test func `an empty problem list names the configured key that shows all rows`() {
@@ -71,6 +71,6 @@ struct EmptyTableTests {
         var driver = ConsoleDriver(builder, settings: settings)
         driver.command("nodes")
         driver.type("T")
-        #expect(driver.text.contains("nothing is in trouble; T shows all rows, F12 looks over"))
+        #expect(driver.text.contains("no problems found; T shows all rows, F12 checks"))
     }
 }

@@ -87,7 +87,7 @@ struct FilterTests {
     }
 
     @Test(arguments: [
-        ("-r [a", "/-r [a not in effect: a ] is missing"),
+        ("-r [a", "/-r [a not in effect: missing closing ]"),
         ("-r *", "/-r * not in effect: nothing to repeat before *"),
         ("-l =x", "/-l =x not in effect: a label name is required before ="),
     ])
@@ -167,7 +167,7 @@ struct FilterTests {
         var driver = ConsoleDriver(demo.builder)
         driver.command("volumes")
         driver.type("/shop_data<enter>J")
-        #expect(driver.text.contains("it belongs to no stack"))
+        #expect(driver.text.contains("not part of a stack"))
         driver.command("volumes")
         driver.type("/shop_logs<enter>J")
         #expect(driver.model.table?.selection == .stack("shop"))
@@ -179,7 +179,7 @@ struct FilterTests {
             driver.command("nodes")
             driver.type("/")
             driver.send(.input(.paste(SafeText(sanitizing: "zzz " + filter))))
-            #expect(driver.text.contains("ages are not looked at") == isAge, "\(filter)")
+            #expect(driver.text.contains("ages are not searched") == isAge, "\(filter)")
         }
     }
 }

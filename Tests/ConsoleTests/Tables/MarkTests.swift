@@ -48,7 +48,7 @@ struct MarkTests {
         #expect(!driver.text.contains("service shop_proxy ·"))
         // The replica counts differ, so the field is not prefilled.
         #expect(driver.dialog?.field.text == "")
-        #expect(!driver.text.contains("✗ a whole number"))
+        #expect(!driver.text.contains("✗ enter a whole number"))
         driver.type("5")
         #expect(driver.text.contains("shop_api: 3 → 5 replicas"))
         #expect(driver.text.contains("shop_web: 6 → 5 replicas"))
@@ -70,7 +70,7 @@ struct MarkTests {
             driver.type("<space>\(key)")
             #expect(driver.dialog == nil)
             #expect(driver.takeEffects().isEmpty)
-            #expect(driver.text.contains("one at a time; take the marks away first"))
+            #expect(driver.text.contains("one object at a time; clear the marks first"))
             driver.type("g\(key)")
             #expect(driver.dialog != nil || !driver.takeEffects().isEmpty)
         }
@@ -90,13 +90,13 @@ struct MarkTests {
         driver.type("<space><space><space><space><space>r")
         #expect(driver.text.contains("Drain 5 nodes"))
         driver.type("<down><down><down><down><down><down><down><down>")
-        #expect(driver.text.contains("no other node takes tasks"))
+        #expect(driver.text.contains("no other node is available"))
     }
 
     @Test func `skips and reports objects that the action cannot apply to`() {
         var driver = driver("nodes")
         driver.type("jj<space><space>^d")
-        #expect(driver.text.contains("node3: ✗ left out, it is a manager"))
+        #expect(driver.text.contains("node3: ✗ skipped: demote the node first"))
         driver.type("2 nodes<enter><enter>")
         #expect(driver.takeCommands() == [.removeNode(demo.nodes[3], force: true)])
     }
@@ -127,7 +127,7 @@ struct MarkTests {
         demo.builder.remove(demo.web)
         driver.show(demo.builder)
         driver.pass(.seconds(60))
-        #expect(!driver.text.contains("went with the rows"))
+        #expect(!driver.text.contains("cleared because the rows"))
     }
 
     @Test func `clears marks on rows that a filter hides`() {

@@ -107,13 +107,13 @@ struct TableViewTests {
         demo.beginUpdate()
         driver.show(demo.builder)
         let held = driver.text
-        #expect(held.contains("HELD at"))
-        #expect(!held.contains("0 changes unseen"))
+        #expect(held.contains("FROZEN at"))
+        #expect(!held.contains("0 changes hidden"))
         #expect(held.contains("shop/web:4") == before.contains("shop/web:4"))
         #expect(!held.contains("shop/web:5"))
         driver.type("F")
         #expect(driver.text.contains("shop/web:5"))
-        #expect(!driver.text.contains("HELD at"))
+        #expect(!driver.text.contains("FROZEN at"))
     }
 
     @Test func `the display can be unfrozen from every screen`() {
@@ -121,9 +121,9 @@ struct TableViewTests {
             var driver = ConsoleDriver(demo.builder)
             driver.command("freeze")
             driver.command(command)
-            #expect(driver.text.contains("F goes on"), "\(command)")
+            #expect(driver.text.contains("F: resume"), "\(command)")
             driver.type("F")
-            #expect(!driver.text.contains("F goes on"), "\(command)")
+            #expect(!driver.text.contains("F: resume"), "\(command)")
         }
     }
 
@@ -134,7 +134,7 @@ struct TableViewTests {
         driver.show(demo.builder)
         driver.type("r")
         #expect(driver.dialog == nil)
-        #expect(driver.text.contains("is gone"))
+        #expect(driver.text.contains("the service no longer exists"))
     }
 
     // MARK: - Columns
@@ -149,7 +149,7 @@ struct TableViewTests {
         #expect(driver.model.table?.columns.map(\.id) == [.name, .status, .engine])
         driver.command("columns colour")
         #expect(
-            driver.prompt?.error?.contains("no such column: colour (available: name, status)")
+            driver.prompt?.error?.contains("no such column: colour (available: name, status,")
                 == true
         )
         driver.type("<esc>")
@@ -250,7 +250,7 @@ struct TableViewTests {
         #expect(names(driver).contains("shop_web"))
         driver.command("services")
         driver.type("/worker<enter>J")
-        #expect(driver.text.contains("it belongs to no stack"))
+        #expect(driver.text.contains("not part of a stack"))
     }
 
     @Test func `opens a node's volumes from the node`() {
@@ -295,7 +295,7 @@ struct TableViewTests {
 
     @Test mutating func `the events page lists the newest event first`() {
         var driver = driver("events")
-        #expect(driver.text.contains("Nothing has happened yet"))
+        #expect(driver.text.contains("No events yet"))
         demo.beginUpdate()
         driver.show(demo.builder)
         #expect(driver.model.events.events.isEmpty == false)

@@ -128,7 +128,9 @@ struct ReconfigurationTests {
         let before = driver.model.settings
         driver.send(.misconfigured("config.yml:3: unknown key \"teme\""))
         #expect(
-            driver.text.contains("config.yml:3: unknown key \"teme\"; what was read before holds")
+            driver.text.contains(
+                "config.yml:3: unknown key \"teme\"; the previous configuration remains in effect"
+            )
         )
         #expect(driver.model.settings == before)
     }

@@ -98,7 +98,7 @@ struct TabTests {
         driver.type("<f6>")
         _ = driver.take()
         driver.type(":move shop demo<enter>")
-        #expect(driver.text.contains("no other tab is called demo"))
+        #expect(driver.text.contains("no other tab is named demo"))
         driver.type(":move shop prod<enter>")
         #expect(driver.text.contains("skep  LIVE  production"))
         let calls = driver.take().compactMap { effect -> StackCall? in
@@ -282,7 +282,7 @@ struct TabTests {
         _ = driver.take()
         driver.type("^c")
         #expect(driver.take() == [])
-        #expect(driver.text.contains("1 operation in flight in other tabs"))
+        #expect(driver.text.contains("1 operation in progress in other tabs"))
         driver.type("^c")
         #expect(driver.take() == [.quit])
     }

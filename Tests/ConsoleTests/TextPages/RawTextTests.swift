@@ -137,7 +137,7 @@ struct RawTextTests {
         var driver = driver("events")
         driver.type("Y")
         guard case .text(let page) = driver.model.pages.top.body else {
-            Issue.record("string index is open is out of range")
+            Issue.record("no text page is open")
             return
         }
         let events = driver.model.events.events
@@ -240,6 +240,6 @@ struct RawTextTests {
         #expect(driver.model.selection == .stack("shop"))
         driver.command("images")
         driver.type("/worker<enter>J")
-        #expect(driver.text.contains("it belongs to no stack"))
+        #expect(driver.text.contains("not part of a stack"))
     }
 }

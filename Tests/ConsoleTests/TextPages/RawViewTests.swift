@@ -29,7 +29,7 @@ struct RawViewTests {
         #expect(driver.text.contains("json of shop"))
         #expect(driver.text.contains("\"ID\": \"a\""))
         driver.type("y")
-        #expect(driver.text.contains("Parts"))
+        #expect(driver.text.contains("Resources"))
     }
 
     @Test(arguments: ["describe service shop_web", "swarm", "ops", "logs shop_web", "help"])

@@ -59,9 +59,9 @@ struct PastTests {
     @Test func `shows history under a banner and blocks changes`() {
         var (driver, _) = story()
         driver.command("services")
-        #expect(!driver.text.contains("THE PAST"))
+        #expect(!driver.text.contains("HISTORY"))
         driver.type("<f8>")
-        #expect(driver.text.contains("THE PAST"))
+        #expect(driver.text.contains("HISTORY"))
         driver.command("scale shop_web 9")
         #expect(driver.prompt?.error == ConsoleModel.pastReason.english)
         driver.type("<esc>")
@@ -69,7 +69,7 @@ struct PastTests {
         #expect(driver.dialog == nil)
         #expect(driver.text.contains(ConsoleModel.pastReason.english))
         driver.type("<f8>")
-        #expect(!driver.text.contains("THE PAST"))
+        #expect(!driver.text.contains("HISTORY"))
         driver.command("scale shop_web 9")
         #expect(driver.dialog != nil)
         #expect(driver.takeCommands() == [])
@@ -149,7 +149,7 @@ struct PastTests {
         driver.type("<esc>")
         driver.pass(.seconds(300))
         driver.type("<lt><lt><lt>B")
-        #expect(driver.text.contains("what happened since then, 5m"))
+        #expect(driver.text.contains("all changes in the last 5m"))
         driver.type("<tab><enter>")
         guard case .branch(moment, let id)? = driver.takeEffects().first else {
             Issue.record("nothing was asked for")
@@ -187,7 +187,7 @@ struct PastTests {
     @Test func `a live cluster's history can be viewed but not branched`() {
         var (driver, _) = story(live: true)
         driver.type("<f8>")
-        #expect(driver.text.contains("THE PAST"))
+        #expect(driver.text.contains("HISTORY"))
         driver.type("B")
         #expect(driver.dialog == nil)
         #expect(driver.text.contains("the clock of a live cluster cannot be changed"))

@@ -62,8 +62,8 @@ struct ReplayTests {
     @Test func `explains that a recording has no operations log`() {
         var driver = driver(status())
         driver.command("ops")
-        #expect(driver.text.contains("A recording does not hold what was asked"))
-        #expect(!driver.text.contains("Nothing was asked of the cluster from here yet"))
+        #expect(driver.text.contains("Recordings do not include the operation log"))
+        #expect(!driver.text.contains("No operations have been started from this console yet"))
     }
 
     @Test(arguments: [
@@ -148,7 +148,7 @@ struct ReplayTests {
         #expect(driver.prompt?.error == "this is a recording, so it is read-only")
         driver.type("<esc>")
         driver.command("volumes")
-        #expect(!driver.text.contains("makes it"))
+        #expect(!driver.text.contains("a volume is created when"))
     }
 
     @Test func `seeking backward discards later events`() {

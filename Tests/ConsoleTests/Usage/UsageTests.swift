@@ -95,9 +95,9 @@ import Testing
         driver.send(
             .nodes(call.id, .usage(UsageReply(refusals: [demo.nodes[1]: refusal])))
         )
-        #expect(driver.line("node2")?.contains("no answer") == true)
-        #expect(driver.line("node3")?.contains("no answer") == false)
-        #expect(driver.text.contains("node2 tells nothing of what is used there"))
+        #expect(driver.line("node2")?.contains("no data") == true)
+        #expect(driver.line("node3")?.contains("no data") == false)
+        #expect(driver.text.contains("cannot load resource usage from node2"))
     }
 
     @Test func `a service's page suggests limits after a minute`() throws {
