@@ -44,6 +44,8 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     var savedUpdate: UpdateConfig?
     var appliedUpdate: UpdateConfig?
     var savedMaxReplicas: UInt64?
+    /// Set if the spec had no placement block before the operation.
+    var addedPlacement: Bool?
     /// Only the first release's rebalance added a replica.
     var savedReplicas: UInt64?
 
@@ -81,6 +83,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         // The block stays when the constraints are removed, as it does on a real engine.
         if marked.task.blocks.contains(.placement) {
             marked.task.emptyBlocks.shown.insert(.placement)
+            if !spec.task.blocks.contains(.placement) { marker.addedPlacement = true }
         }
         if let maxReplicas {
             marker.savedMaxReplicas = spec.task.placement.maxReplicas
@@ -104,6 +107,10 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
             spec.update = spec.update?.reverting(appliedUpdate, to: savedUpdate)
         }
         if let savedMaxReplicas { spec.task.placement.maxReplicas = savedMaxReplicas }
+        // A leftover empty block is a placement change, which can replace all tasks (UPD-3).
+        if addedPlacement == true, spec.task.placement == Placement() {
+            spec.task.emptyBlocks.shown.remove(.placement)
+        }
         if let savedReplicas, let replicas = spec.mode.replicas, replicas > 0,
             replicas - 1 == savedReplicas
         {
