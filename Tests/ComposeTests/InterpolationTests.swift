@@ -90,7 +90,7 @@ private func refusal(
         let error = #expect(throws: ComposeError.self) {
             try load(service(""), dotEnv: "V0=xx\n" + doubling)
         }
-        #expect(error?.message.hasSuffix("longer than 4194304 characters") == true)
+        #expect(error?.message.hasSuffix("4194304 characters after expanding variables") == true)
     }
 
     @Test func `does not interpolate keys and warns once per unset variable`() throws {
@@ -117,7 +117,7 @@ private func refusal(
         #expect(stack.spec()?.endpoint?.ports.map(\.publishedPort) == [8080])
         #expect(
             refusal(service("deploy:\n  replicas: $N"), environment: ["N": "many"])
-                == "a.yml:5: services.web.deploy.replicas: expected a whole number, found the text \"many\""
+                == "a.yml:5: services.web.deploy.replicas: expected an integer, found the string \"many\""
         )
     }
 

@@ -277,7 +277,7 @@ import Testing
     @Test func `reports an error in the file that contains it`() {
         #expect(
             refusal(service(""), service("hostname: [a]"), rules: .compose)
-                == "b.yml:4: services.web.hostname: expected a text, found a list"
+                == "b.yml:4: services.web.hostname: expected a string, found a list"
         )
     }
 }

@@ -151,8 +151,8 @@ import Testing
         #expect(stack.container?.hostname == "-3")
         #expect(
             stack.warnings.map(\.message) == [
-                ".env is ignored, as in docker stack deploy, though it sets HOST: set that "
-                    + "outside, or use --rules compose",
+                ".env is ignored, as in docker stack deploy, but it sets HOST: export the "
+                    + "variables, or use --rules compose",
                 "The \"HOST\" variable is not set. Defaulting to a blank string.",
             ]
         )

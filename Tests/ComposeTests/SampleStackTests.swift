@@ -35,7 +35,11 @@ import Testing
         paths: [String]
     ) throws {
         let stack = try Repository.stack(paths)
-        #expect(stack.warnings.allSatisfy { $0.message.contains("!override means nothing") })
+        #expect(
+            stack.warnings.allSatisfy {
+                $0.message.contains("!override is only supported by docker compose")
+            }
+        )
         let specs = try #require(stack.specs())
         #expect(specs.count == stack.services.count)
         #expect(specs.allSatisfy { ServiceValidation.refusal(of: $0) == nil })

@@ -48,7 +48,7 @@ import Testing
         ),
         (
             "profiles: [a]",
-            "4: services.web: `profiles` is for Compose alone; docker stack deploy does not know it"
+            "4: services.web: `profiles` is only supported by Compose, not by docker stack deploy"
         ),
         (
             "mem_limit: 1g",
@@ -58,13 +58,13 @@ import Testing
             "extends: x",
             "4: services.web: unsupported option extends: Support for `extends` is not implemented yet."
         ),
-        ("hostname: [a]", "4: services.web.hostname: expected a text, found a list"),
+        ("hostname: [a]", "4: services.web.hostname: expected a string, found a list"),
         (
             "user: 1000",
             "4: services.web.user: expected a string (put it in quotes), found the number 1000"
         ),
-        ("networks: web", "4: services.web.networks: expected a mapping, found the text \"web\""),
-        ("cap_add: A", "4: services.web.cap_add: expected a list, found the text \"A\""),
+        ("networks: web", "4: services.web.networks: expected a mapping, found the string \"web\""),
+        ("cap_add: A", "4: services.web.cap_add: expected a list, found the string \"A\""),
         (
             "command: [a, 1]",
             "4: services.web.command[1]: expected a string (put it in quotes), found the number 1"
@@ -77,7 +77,7 @@ import Testing
         ),
         (
             "deploy:\n  replicas: two",
-            "5: services.web.deploy.replicas: expected a whole number, found the text \"two\""
+            "5: services.web.deploy.replicas: expected an integer, found the string \"two\""
         ),
         (
             "deploy:\n  mode: globall",
@@ -101,31 +101,31 @@ import Testing
         ),
         (
             "stop_grace_period: 10x",
-            "4: services.web.stop_grace_period: \"10x\" is no duration; write it as \"1m30s\" or \"500ms\""
+            "4: services.web.stop_grace_period: invalid duration \"10x\"; use a value such as \"1m30s\" or \"500ms\""
         ),
         (
             "deploy:\n  resources:\n    limits: {memory: 10Q}",
-            "6: services.web.deploy.resources.limits.memory: \"10Q\" is no size; write it as \"100M\" or \"1g\""
+            "6: services.web.deploy.resources.limits.memory: invalid size \"10Q\"; use a value such as \"100M\" or \"1g\""
         ),
         (
             "deploy:\n  resources:\n    limits: {cpus: half}",
-            "6: services.web.deploy.resources.limits.cpus: \"half\" is no number of cores; write it as \"0.50\""
+            "6: services.web.deploy.resources.limits.cpus: invalid number of cores \"half\"; use a value such as \"0.50\""
         ),
         (
             "ports: [\"80:x\"]",
-            "4: services.web.ports[0]: \"80:x\" is no port: invalid containerPort: x"
+            "4: services.web.ports[0]: invalid port \"80:x\": invalid containerPort: x"
         ),
         (
             "ports: [\"70000:80\"]",
-            "4: services.web.ports[0]: \"70000:80\" is no port: invalid hostPort: 70000"
+            "4: services.web.ports[0]: invalid port \"70000:80\": invalid hostPort: 70000"
         ),
         (
             "ports: [\"80/xyz\"]",
-            "4: services.web.ports[0]: \"80/xyz\" is no port: invalid proto: xyz"
+            "4: services.web.ports[0]: invalid port \"80/xyz\": invalid proto: xyz"
         ),
         (
             "ports: [\"1-3:1-2\"]",
-            "4: services.web.ports[0]: \"1-3:1-2\" is no port: invalid ranges specified for container and host Ports: 1-2 and 1-3"
+            "4: services.web.ports[0]: invalid port \"1-3:1-2\": invalid ranges specified for container and host Ports: 1-2 and 1-3"
         ),
         (
             "ports: [[80]]",
@@ -163,7 +163,7 @@ import Testing
         ),
         (
             "extra_hosts: [a]",
-            "4: services.web.extra_hosts[0]: expected \"host:address\", found the text \"a\""
+            "4: services.web.extra_hosts[0]: expected \"host:address\", found the string \"a\""
         ),
         (
             "healthcheck: {test: a, disable: true}",
@@ -203,10 +203,13 @@ import Testing
         ),
         (
             "services: {\"we b\": {image: a}}",
-            "1: services: \"we b\" is no name: letters, digits, dots, dashes and underscores only"
+            "1: services: invalid name \"we b\": use only letters, digits, dots, dashes and underscores"
         ),
         ("services: [web]", "1: services: expected a mapping, found a list"),
-        ("services: {web: nginx}", "1: services.web: expected a mapping, found the text \"nginx\""),
+        (
+            "services: {web: nginx}",
+            "1: services.web: expected a mapping, found the string \"nginx\""
+        ),
         (
             "version: 3.7\nservices: {web: {image: a}}",
             "1: version: expected a string such as \"3.8\" (put it in quotes), found the "
@@ -223,7 +226,7 @@ import Testing
         ),
         (
             "services: {web: {image: a}}\nsecrets: {s: {content: x}}",
-            "2: secrets.s: `content` is for Compose alone; docker stack deploy does not know it"
+            "2: secrets.s: `content` is only supported by Compose, not by docker stack deploy"
         ),
         (
             "services: {web: {image: a}}\nvolumes: {v: {external: true, driver: nfs}}",
@@ -239,11 +242,11 @@ import Testing
         ),
         (
             "services: {web: {image: a}}\nnetworks: {n: {enable_ipv6: true}}",
-            "2: networks.n: `enable_ipv6` is for Compose alone; docker stack deploy does not know it"
+            "2: networks.n: `enable_ipv6` is only supported by Compose, not by docker stack deploy"
         ),
         (
             "include: [x]\nservices: {web: {image: a}}",
-            "1: `include` is for Compose alone; docker stack deploy does not know it"
+            "1: `include` is only supported by Compose, not by docker stack deploy"
         ),
     ])
     func `reports a top-level error with its line number`(text: String, expected: String) {

@@ -63,7 +63,8 @@ import Testing
         )
         #expect(refusal("- a\n") == "a.yml:1: top-level object must be a mapping, found a list")
         #expect(
-            refusal("web") == "a.yml:1: top-level object must be a mapping, found the text \"web\""
+            refusal("web")
+                == "a.yml:1: top-level object must be a mapping, found the string \"web\""
         )
         #expect(refusal("", rules: .compose) == "a.yml:1: the file is empty")
         #expect(

@@ -73,7 +73,7 @@ struct ConfigReaderTests {
         #expect(
             problems == [
                 "config.yml:2: alias \"q\" would override the quit command; choose another name",
-                "config.yml:3: an alias is one word, not \"\"",
+                "config.yml:3: invalid alias \"\": the name must be a single word",
             ]
         )
         #expect(configuration.aliases.map(\.name) == ["Q"])
@@ -112,8 +112,8 @@ struct ConfigReaderTests {
     @Test(arguments: [
         ("ftp://far", "config.yml:4: invalid bind address format"),
         ("-oProxyCommand=x", "config.yml:4: "), ("{usr: ann}", "config.yml:4: unknown key \"usr\""),
-        ("{user: -l}", "config.yml:4: \"-l\" is no user"),
-        ("{context: far, user: ann}", "config.yml:4: node \"w\" has a docker context"),
+        ("{user: -l}", "config.yml:4: invalid user \"-l\""),
+        ("{context: far, user: ann}", "config.yml:4: node \"w\": context cannot be combined"),
     ])
     func `reports an invalid node connection with its line number`(way: String, problem: String) {
         let (_, problems) = read("contexts:\n  p:\n    nodes:\n      w: \(way)\n")
@@ -180,13 +180,13 @@ struct ConfigReaderTests {
         let (_, problems) = read(
             "plugins:\n  p:\n    key: d\n    in: nodes\n    command: 'true'\n"
         )
-        #expect(problems.first?.contains("key d is wanted by describe and plugin.p") == true)
+        #expect(problems.first?.contains("key d is bound to both describe and plugin.p") == true)
     }
 
     @Test func `reports invalid YAML with its line number`() {
         let (_, problems) = read("theme: dark\nkeys: [\n")
         #expect(problems.count == 1)
-        #expect(problems.first?.contains("this is not YAML") == true)
+        #expect(problems.first?.contains("invalid YAML") == true)
     }
 
     @Test func `the template sets no options and is valid when uncommented`() {

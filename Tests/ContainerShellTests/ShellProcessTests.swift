@@ -62,7 +62,8 @@ import Testing
         let result = kit.sh(line)
         #expect(result.code == 152 || result.code == 2)
         #expect(
-            result.error.contains("without a pause") || result.error.contains("nested too deep")
+            result.error.contains("a loop that never waits")
+                || result.error.contains("nesting is too deep")
         )
     }
 

@@ -33,7 +33,7 @@ import Testing
                 }
             }
         }
-        #expect(error?.message == "the engine: no answer in time")
+        #expect(error?.message == "engine connection failed: no answer in time")
         await connection.close()
         await engine.stop()
     }

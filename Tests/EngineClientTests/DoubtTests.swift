@@ -95,7 +95,7 @@ import Testing
         do throws(EngineError) {
             outcome = try await session.perform(command(service))
             #expect(fate == .taken)
-            #expect(outcome?.warnings.first?.contains("was carried out") == true)
+            #expect(outcome?.warnings.first?.contains("the change was applied, but") == true)
         } catch {
             #expect(fate == .lost)
             #expect(error.message.hasSuffix("the change was not applied"), "\(error)")

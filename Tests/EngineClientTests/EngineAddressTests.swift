@@ -52,7 +52,7 @@ import Testing
     ])
     func `rejects an invalid address with docker's error message`(text: String, words: String) {
         #expect(throws: AttachFailure.badAddress(words)) { try EngineAddress(text) }
-        #expect(AttachFailure.badAddress(words).description.contains("give unix://"))
+        #expect(AttachFailure.badAddress(words).description.contains("use unix://"))
     }
 
     @Test func `parses SSH destinations as the docker command does`() throws {
@@ -210,7 +210,9 @@ import Testing
         #expect(throws: AttachFailure.noAuthority("/nowhere")) {
             try contexts.target(host: "tcp://a:2376", context: nil)
         }
-        #expect(AttachFailure.noAuthority("/nowhere").description.contains("no ca.pem in /nowhere"))
+        #expect(
+            AttachFailure.noAuthority("/nowhere").description.contains("/nowhere has no ca.pem")
+        )
         // A local socket needs no certificate authority.
         let own = try contexts.target(host: "unix:///a.sock", context: nil)
         #expect(own.address == .socket(path: "/a.sock"))
@@ -220,7 +222,7 @@ import Testing
         let address = try EngineAddress("tcp://a:2376")
         let plain = EngineTarget(address: address, name: "tcp://a:2376")
         let named = EngineTarget(address: address, name: "prod")
-        #expect(plain.certificateAdvice.hasPrefix("DOCKER_CERT_PATH"))
-        #expect(named.certificateAdvice.hasPrefix("docker context inspect prod"))
+        #expect(plain.certificateAdvice.hasPrefix("Check that DOCKER_CERT_PATH"))
+        #expect(named.certificateAdvice.hasPrefix("Run docker context inspect prod"))
     }
 }

@@ -110,7 +110,7 @@ import Testing
             if before.spec.labels["step"] != after.spec.labels["step"] {
                 // The change was applied and only the response was lost, so the error must not
                 // claim that it failed.
-                #expect(error.message.contains("is not known"), words)
+                #expect(error.message.contains("is unknown whether"), words)
                 #expect(!wasLost || before.meta.version == shown.meta.version, words)
             }
         }
@@ -127,7 +127,7 @@ import Testing
         let seen = await stage.session.snapshot()
         let lost = try #require(seen.lostContact)
         #expect(lost.since - before < .seconds(1))
-        #expect(lost.reason.contains("no other"))
+        #expect(lost.reason.contains("retrying this socket only"))
         #expect(seen.store.service(service) != nil)
         try await stage.served.scale(service, to: 4)
         await #expect(throws: EngineError.self) {

@@ -183,10 +183,10 @@ import Testing
     private static let troubles: [(script: String?, words: String)] = [
         (#"echo '{"Username":"u","Secret":"hunter2"}'; exit 3"#, "exit status 3"),
         ("echo no key for hunter2 >&2; echo hunter2; exit 1", "exit status 1"),
-        ("echo hunter2", "output is not valid JSON"),
+        ("echo hunter2", "output is not JSON"),
         ("echo hunter2; sleep 600 & wait", "no answer within"),
         ("while :; do echo hunter2; done", "docker-credential-broken"),
-        (nil, "docker-credential-broken is not on the PATH"),
+        (nil, "broken is set in Docker's config.json but was not found in PATH"),
     ]
 
     @Test(arguments: troubles.indices)
@@ -210,8 +210,8 @@ import Testing
     }
 
     @Test(arguments: [
-        (#"{"auths":{"a.test":{"auth":"aHVudGVyMg=="}}}"#, "the auth of a.test in "),
-        (#"{"auths":{"a.test":"hunter2""#, "is not JSON"),
+        (#"{"auths":{"a.test":{"auth":"aHVudGVyMg=="}}}"#, "invalid auth for a.test in "),
+        (#"{"auths":{"a.test":"hunter2""#, "is not valid JSON"),
     ])
     func `names an invalid configuration file without quoting it`(config: String, words: String)
         async throws

@@ -190,7 +190,8 @@ import Testing
                 $0.mode = .replicated(replicas: 2)
             }
         }
-        #expect(error?.message.contains("docker-credential-gone is not on the PATH") == true)
+        let reason = "docker-credential-gone is set in Docker's config.json but was not found"
+        #expect(error?.message.contains(reason) == true)
         #expect(stage.front.takeCalls().isEmpty)
         #expect(try await stage.seen(id).spec.mode == .replicated(replicas: 1))
         await stage.stop()

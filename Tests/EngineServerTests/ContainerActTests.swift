@@ -92,7 +92,7 @@ import Testing
         let container = try await kit.container(of: "web:1.0")
         let answer = try await kit.send("POST", "/containers/\(container)/\(call)")
         #expect(answer.status == status)
-        #expect(status == 304 || answer.message.hasPrefix("skep does not "))
+        #expect(status == 304 || answer.message.hasPrefix("skep cannot "))
     }
 
     @Test func `API-12 stats are marked as simulated and end with the container`()

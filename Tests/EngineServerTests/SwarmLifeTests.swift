@@ -33,7 +33,7 @@ import Testing
         #expect(try await kit.send("POST", leave, to: "node1").status == 200)
         let early = try await kit.send("POST", "/swarm/init", [:], to: "node1")
         #expect(early.status == 501)
-        #expect(early.message.contains("has machines"))
+        #expect(early.message.contains("still has nodes"))
         #expect(try await kit.send("POST", leave, to: "node2").status == 200)
         let second = try await Self.begun(kit)
         #expect(second.node != first.node)

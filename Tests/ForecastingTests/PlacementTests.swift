@@ -38,12 +38,12 @@ struct PlacementTests {
         #expect(task.nodeID == nil)
         let rows = try rows(stage, .task(task.id))
         #expect(rows["node1"]?.refusal == .constraints)
-        #expect(rows["node1"]?.reason == "asks node.role == worker")
+        #expect(rows["node1"]?.reason == "needs node.role == worker")
         #expect(rows["node2"]?.refusal == .resources)
         #expect(rows["node2"]?.reason == "needs 2 CPU, 1 left")
         #expect(rows["node3"]?.refusal == .ready)
         #expect(rows["node3"]?.reason == "availability is pause")
-        #expect(rows["node4"]?.reason == "asks node.hostname != node4")
+        #expect(rows["node4"]?.reason == "needs node.hostname != node4")
     }
 
     @Test func `a global service's own tasks do not block their nodes`() throws {

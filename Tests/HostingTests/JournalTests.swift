@@ -281,7 +281,11 @@ import Testing
             if let message { refusals.append(message) } else { accepted.insert("web\(number)") }
         }
         #expect(!refusals.isEmpty)
-        #expect(refusals.allSatisfy { $0.contains("no space left on the disk of \(folder.path)") })
+        #expect(
+            refusals.allSatisfy {
+                $0.contains("no space left on the disk that holds \(folder.path)")
+            }
+        )
         #expect(await Set(host.store.services.map(\.name)) == accepted)
         await kit.run(host, .seconds(60))
         #expect(await host.running("web0") == 2)

@@ -174,7 +174,10 @@ import Testing
         let reopened = try await kit.reopen()
         #expect(await reopened.store.services.map(\.name) == ["a"])
         let note = try #require(reopened.notes.first)
-        #expect(note.contains("cluster.sqlite was damaged: input") && note.contains("(2 that are"))
+        #expect(
+            note.contains("cluster.sqlite was damaged: input")
+                && note.contains("(2 still recorded)")
+        )
         #expect(reopened.notes.count == 1)
         await reopened.close()
         let kept = folder.path + "/cluster.sqlite.branch-1"
@@ -207,7 +210,7 @@ import Testing
         journal.close()
         let before = folder.bytes(of: "cluster.sqlite")
         let message = await failure { _ = try await kit.open() }
-        #expect(message?.contains("was written by another version of skep") == true)
+        #expect(message?.contains("was written by an incompatible version of skep") == true)
         #expect(folder.bytes(of: "cluster.sqlite") == before)
         #expect(!folder.names.contains { $0.contains("branch") })
     }
@@ -226,7 +229,7 @@ import Testing
         )
         journal.close()
         let message = await failure { _ = try await kit.open() }
-        #expect(message?.contains("was written by another version of skep") == true)
+        #expect(message?.contains("was written by an incompatible version of skep") == true)
         let again = try Journal(path: folder.state.journalPath)
         #expect(try again.snapshotNumbers().count == 1)
     }

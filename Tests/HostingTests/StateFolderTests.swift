@@ -121,7 +121,7 @@ import Darwin
             let message = await failure {
                 _ = try await ClusterHost.open(configuration, clock: ManualClock())
             }
-            #expect(message?.hasPrefix("the folder \(path) cannot be used: ") == true)
+            #expect(message?.hasPrefix("cannot use the directory \(path): ") == true)
         }
     }
 }
@@ -201,7 +201,7 @@ import Darwin
             }
             let reopened = try await kit.open()
             let message = await failure { try await reopened.createSecret("two", "2") }
-            #expect(message?.contains("sealed with another key") == true)
+            #expect(message?.contains("encrypted with a different key") == true)
             try await reopened.createService(key == nil ? "a" : "b")
             await reopened.close()
         }

@@ -63,7 +63,7 @@ import Testing
         let host = try await kit.openSwarm()
         let now = await host.now
         let words = await failure { _ = try await host.branch(at: now + .seconds(1)) }
-        #expect(words?.contains("can go back to") == true)
+        #expect(words?.contains("cannot be rewound to") == true)
         #expect(await host.snapshot().era == 0)
         #expect(await host.now == now)
     }

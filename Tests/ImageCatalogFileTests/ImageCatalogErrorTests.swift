@@ -44,7 +44,10 @@ import Testing
             "exactly one of start, every, request, stop"
         ),
         ("images: {web: {tags: [a], logs: [{stop: yes}]}}", "exactly one of line, lines, one_of"),
-        ("images: {web: {tags: [a], logs: [{every: 1s, line: '{{no}}'}]}}", "{{no}} means nothing"),
+        (
+            "images: {web: {tags: [a], logs: [{every: 1s, line: '{{no}}'}]}}",
+            "invalid placeholder {{no}}"
+        ),
         ("images: {web: {tags: [a], logs: [{every: 1s, line: '{{tag'}]}}", "closed by }}"),
         (
             "images: {web: {tags: [a], logs: [{every: 1s, burst: 3000, gap: 1ms, line: x}]}}",
@@ -52,11 +55,11 @@ import Testing
         ),
         ("images: {web: {tags: [a], health: {fails_after: x requests}}}", "a number of requests"),
         ("images: {web: {tags: [a], health_check: off}}", "is not none, or a mapping"),
-        ("images: {web: {}}", "images › web: it needs tags"),
-        ("images: [web]", "images: it must be a mapping"),
-        ("images: {web: {tags: latest}}", "images › web › tags: it must be a mapping"),
+        ("images: {web: {}}", "images › web: requires tags"),
+        ("images: [web]", "images: must be a mapping"),
+        ("images: {web: {tags: latest}}", "images › web › tags: must be a mapping"),
         ("images: {web: {tags: [a], exits: {after: 1s}}}", "must be a list"),
-        ("images: {web: {tags: [a], exits: [{after: 1s}]}}", "it needs after and code"),
+        ("images: {web: {tags: [a], exits: [{after: 1s}]}}", "requires after and code"),
     ])
     func `an invalid value's error describes the expected format`(text: String, words: String)
         throws
@@ -69,7 +72,7 @@ import Testing
     @Test func `reports the location of invalid YAML`() throws {
         let message = try #require(error("images:\n  web: {tags: [a\n"))
         #expect(message.hasPrefix("mine.yml:"))
-        #expect(message.contains("not valid YAML"))
+        #expect(message.contains("invalid YAML"))
     }
 
     @Test func `an empty file is an empty catalog`() throws {

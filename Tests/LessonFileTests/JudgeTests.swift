@@ -84,14 +84,16 @@ private struct Pupil {
     @Test func `reports which parts of a goal currently hold`() throws {
         var pupil = try Pupil()
         let goal = "{service: web, image: nginx:1.27, running: all}"
-        #expect(try pupil.verdict(goal).findings.map(\.english) == ["there is no service web"])
+        #expect(
+            try pupil.verdict(goal).findings.map(\.english) == ["service web does not exist yet"]
+        )
         try pupil.perform(.createService(Self.service("web", 3)))
         pupil.pass(.milliseconds(200))
         let early = try pupil.verdict(goal)
         #expect(!early.holds)
         #expect(
             early.findings.map(\.english) == [
-                "web: image nginx:1.27", "web: 3 wanted, 0 running, 3 starting",
+                "web uses nginx:1.27", "web has 0 replicas running, 3 starting, but the goal is 3",
             ]
         )
         pupil.pass(.seconds(20))
@@ -169,7 +171,7 @@ private struct Pupil {
         try pupil.perform(.removeService(web.id))
         let late = try pupil.verdict(goal)
         #expect(!late.holds)
-        #expect(late.findings.map(\.english).first?.hasPrefix("has happened: ") == true)
+        #expect(late.findings.map(\.english).first?.hasPrefix("must not happen, but did: ") == true)
     }
 
     @Test func `does not report an unscheduled task as starting`() throws {
@@ -179,7 +181,7 @@ private struct Pupil {
         try pupil.perform(.createService(spec))
         pupil.pass(.seconds(5))
         let words = try pupil.verdict("{service: web, running: all}").findings.map(\.english)
-        #expect(words == ["web: 2 wanted, 0 running, 2 without a node"])
+        #expect(words == ["web has 0 replicas running, 2 pending, but the goal is 2"])
     }
 
     @Test func `schedules a recheck when elapsed time can change the result`() throws {

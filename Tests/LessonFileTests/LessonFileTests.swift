@@ -84,14 +84,14 @@ import Testing
             "docker service scale web=3", "docker servce scale web=3",
             "own.yml:10: steps[0] › solution › docker[0]: "
         ),
-        ("3<enter>", "3<entr>", "own.yml:10: steps[0] › solution › keys[1]: there is a key in it"),
+        ("3<enter>", "3<entr>", "own.yml:10: steps[0] › solution › keys[1]: unknown key name"),
         (
             "wait 10s", "wait long",
             "own.yml:3: start › do[1]: wait needs a positive duration, such as wait 30s"
         ),
         (
             "start: {nodes: 3", "start: {files: {../x: y}",
-            "own.yml:3: start › files › ../x: files lie in the lesson's folder"
+            "own.yml:3: start › files › ../x: the path \"../x\" must be inside"
         ),
         (
             "start: {nodes: 3", "start: {nodes: 3, files: {a: {from: b}}",

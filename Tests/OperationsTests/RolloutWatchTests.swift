@@ -94,8 +94,8 @@ import Testing
         var watch = try await cluster.watch("web")
         let lines = await cluster.follow(&watch)
         #expect(watch.outcome == .failed)
-        #expect(lines.contains { $0.hasPrefix("web: rolling back: update rolled back: web.") })
-        #expect(try state(watch).words.hasPrefix("was rolled back: update rolled back: web."))
+        #expect(lines.contains { $0.hasPrefix("web: rolling back: web.") })
+        #expect(try state(watch).words.hasPrefix("was rolled back: web."))
         #expect(try await cluster.service().updateStatus?.state == .rollbackCompleted)
         var late = try await cluster.watch("web", after: .lastUpdate)
         _ = await cluster.follow(&late)
@@ -139,7 +139,7 @@ import Testing
         var second = try await cluster.watch("web")
         _ = await cluster.follow(&first)
         #expect(first.outcome == .superseded)
-        #expect(try state(first).words.hasPrefix("superseded by another change of "))
+        #expect(try state(first).words.hasPrefix("superseded by another change at "))
         #expect(try state(first).words.hasSuffix("(image web:3.0)"))
         _ = await cluster.follow(&second)
         #expect(second.outcome == .done)
@@ -241,7 +241,7 @@ import Testing
         _ = try await cluster.session.perform(.fault(.powerOff(node.id)))
         var job = try await cluster.watch("job")
         let lines = await cluster.follow(&job, for: .seconds(60))
-        #expect(lines.contains { $0.contains("replaces no task of a job on a node that is down") })
+        #expect(lines.contains { $0.contains("does not replace job tasks on a node that is down") })
     }
 
     @Test func `fails if a task exits with an error and is not restarted`() async throws {

@@ -111,10 +111,10 @@ struct ConnectionsTests {
         let there = RequestTarget.published(node: fabric.nodes[1], port: 8_080)
         #expect(try fabric.reached(there, 2, &turns) == [task, task])
         #expect(try Connections(fabric).entry(to: there).route.get().way == .hostPort)
-        let words = "8080 is published in host mode, and no task with it runs on node1; "
+        let words = "8080 is published in host mode, and no task publishes it on node1; "
         #expect(
             try fabric.failure(of: .published(node: fabric.nodes[0], port: 8_080))
-                == .refused(words + "on node2 one does")
+                == .refused(words + "try node2")
         )
     }
 

@@ -92,7 +92,7 @@ import Testing
             return
         }
         let process = ProcessInfo.processInfo.processIdentifier
-        #expect(words.hasPrefix("port \(port) is taken by "))
+        #expect(words.hasPrefix("port \(port) is in use by "))
         #expect(words.hasSuffix("(pid \(process))"))
         try await holder.leave()
         #expect(await states.next() == .open)

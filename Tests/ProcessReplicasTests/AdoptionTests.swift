@@ -44,7 +44,7 @@ import Testing
             Issue.record("it did not end as one whose end nobody saw")
             return
         }
-        #expect(words.contains("its end was not seen"))
+        #expect(words.contains("exit status unknown"))
         #expect(Processes.of(replica.task) == [])
         await kit.runtime.removeEverything()
     }

@@ -178,7 +178,7 @@ import Testing
         let late = try log(driver, "late")
         #expect(
             late.prefix(2) == [
-                "first", "(simulated) serve does what the image catalogue says from here on",
+                "first", "(simulated) serve now behaves as described in the image catalog",
             ]
         )
         #expect(late.count > 2, "and the image's own lines follow")

@@ -38,14 +38,14 @@ import Theming
             problems(text) == [
                 #"mine.toml:1: unknown key "nmae"; did you mean "name"?"#,
                 #"mine.toml:3: unknown kind "drak"; did you mean "dark"?"#,
-                #"mine.toml:7: "red" is a color already and cannot be redefined"#,
+                #"mine.toml:7: "red" is a built-in color name and cannot be redefined"#,
                 ##"mine.toml:8: unknown color "#88c0dg""##,
                 #"mine.toml:11: unknown color "snwo"; did you mean "snow"?"#,
                 #"mine.toml:12: unknown slot "border.fokus"; did you mean "border.focus"?"#,
                 #"mine.toml:13: unknown field "atrs" in a slot; did you mean "attrs"?"#,
                 #"mine.toml:14: unknown attribute "blod"; did you mean "bold"?"#,
                 #"mine.toml:15: "dim" must be a table such as { fg = "red" }"#,
-                #"mine.toml:16: "fg" must be text in quotes"#,
+                #"mine.toml:16: "fg" must be a quoted string"#,
                 ##"mine.toml:16: unknown color "#ffffff""##,
                 #"mine.toml:17: "attrs" must be a list such as ["bold"]"#,
                 #"mine.toml:18: unknown color "bright-bleu"; did you mean "bright-blue"?"#,
@@ -57,20 +57,20 @@ import Theming
         let found = problems("name = \"x\"\n\n[slots\ntext = 1\n")
         #expect(found.count == 1)
         let first = try #require(found.first)
-        #expect(first.hasPrefix("mine.toml:3: this is not TOML: "))
+        #expect(first.hasPrefix("mine.toml:3: invalid TOML: "))
         #expect(problems("a = 1\na = 2\n").first?.hasPrefix("mine.toml:2: ") == true)
     }
 
     @Test func `reports unset slots as missing`() {
         let found = problems("[slots]\ntext = { fg = \"red\" }\n")
         #expect(found.count == StyleRole.allCases.count - 1)
-        #expect(found.first == #"mine.toml: slot "dim" is missing and has no base"#)
+        #expect(found.first == #"mine.toml: slot "dim" is not set in this theme or a base theme"#)
     }
 
     @Test func `rejects an unknown base theme`() {
         #expect(
             problems("name = \"x\"\nbase = \"drak\"\n")
-                == [#"mine.toml:2: there is no theme "drak"; did you mean "dark"?"#]
+                == [#"mine.toml:2: theme "drak" not found; did you mean "dark"?"#]
         )
     }
 
@@ -103,7 +103,7 @@ import Theming
         let found = ThemeLibrary().problems(ofThemeNamed: "lihgt")
         #expect(
             found.map(\.description) == [
-                #"themes: there is no theme "lihgt"; did you mean "light"?"#
+                #"themes: theme "lihgt" not found; did you mean "light"?"#
             ]
         )
     }

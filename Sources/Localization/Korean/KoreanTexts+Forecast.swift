@@ -114,8 +114,6 @@ extension KoreanTexts {
             진행 중
         pauses on a failure
             실패로 멈춤
-        rolls back
-            롤백 중
         starts a rollback
             롤백 중
         rolls back and pauses

@@ -10,20 +10,20 @@ struct CommandHelpTests {
         let help = """
             Usage:  docker ps [OPTIONS]
 
-            Show the containers of this node
+            List the containers on this node
 
             Aliases:
               docker container ls, docker container list, docker container ps, docker ps
 
             Options:
-              -a, --all             Also those that have ended
-              -f, --filter filter   Only containers of which this is true
-                  --format string   Print in this form: json, table, or a Go template
-              -n, --last int        The newest ones, this many, ended or not (default -1)
-              -l, --latest          The newest one, ended or not
-                  --no-trunc        Show long texts in full
-              -q, --quiet           Show ids and nothing else
-              -s, --size            Show how much room they take
+              -a, --all             Include stopped containers
+              -f, --filter filter   Filter containers by a condition
+                  --format string   Output format: json, table or a Go template
+              -n, --last int        Show the newest n containers, in any state (default -1)
+              -l, --latest          Show the newest container, in any state
+                  --no-trunc        Do not truncate the output
+              -q, --quiet           Show only IDs
+              -s, --size            Show disk usage
             """
         #expect(try DockerGrammar.read(words) == .help(help))
     }
@@ -33,10 +33,10 @@ struct CommandHelpTests {
         #expect(
             help.contains(
                 """
-                      --resolve-image string   When to ask a registry what
-                                               a tag stands for ("always",
-                                               "changed", "never") (default
-                                               "always")
+                      --resolve-image string   When to query the registry
+                                               to resolve image digests
+                                               ("always", "changed",
+                                               "never") (default "always")
                 """
             )
         )
@@ -46,13 +46,13 @@ struct CommandHelpTests {
         let help = """
             Usage:  docker config COMMAND
 
-            Files that the swarm hands to containers
+            Manage configs, which the swarm mounts into containers
 
             Commands:
-              create      Keep a file as a config
-              inspect     Show configs and what they hold
-              ls          Show the configs
-              rm          Drop configs
+              create      Create a config from a file or stdin
+              inspect     Show details of configs, including their data
+              ls          List configs
+              rm          Remove configs
 
             Run 'docker config COMMAND --help' for more information on a command.
             """

@@ -74,6 +74,6 @@ struct DockerCompletionTests {
         let words = DockerCompletion(of: "docker service create --update-order ") { _, _ in [] }
         #expect(words.candidates.map(\.summary) == ["", "default"])
         let flags = DockerCompletion(of: "docker node update --ro") { _, _ in [] }
-        #expect(flags.candidates.map(\.summary) == ["What the node is in the swarm"])
+        #expect(flags.candidates.map(\.summary) == ["Role of the node"])
     }
 }

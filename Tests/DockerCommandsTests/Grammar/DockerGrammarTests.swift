@@ -243,7 +243,7 @@ struct DockerGrammarTests {
     func `rejects global flags such as --host and --context`(line: String) {
         let failure = Self.failure(line)
         #expect(failure?.status == 125)
-        #expect(failure?.message.hasSuffix("docker works on the cluster that is open") == true)
+        #expect(failure?.message.hasSuffix("always run against the current cluster") == true)
     }
 
     @Test func `a value that is validated later is rejected in the same format`() throws {

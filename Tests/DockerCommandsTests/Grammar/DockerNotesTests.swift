@@ -130,7 +130,7 @@ struct DockerNotesTests {
             try Self.calls("docker swarm init --advertise-addr $ip")
         }
         #expect(
-            failure?.message == "variables ($ip) is not supported: type the value itself"
+            failure?.message == "variable expansion ($ip) is not supported: type the value instead"
         )
     }
 }

@@ -39,7 +39,7 @@ import Testing
             "docker stack deploy -c a.yml s && docker node ls",
             as: caller
         )
-        #expect(text == "not done\n")
+        #expect(text == "canceled\n")
         #expect(status == 130)
     }
 
@@ -50,7 +50,7 @@ import Testing
         )
         #expect(caller.notes == ["remove a", "remove b"])
         #expect(
-            await run("docker stack rm a kept b") == ("Removing service a_web\nnot done\n", 130)
+            await run("docker stack rm a kept b") == ("Removing service a_web\ncanceled\n", 130)
         )
     }
 
@@ -60,7 +60,7 @@ import Testing
         )
         #expect(
             await run("echo a > $(echo b c); echo d").text
-                == "the name of the file after > is not one word\nd\n"
+                == "the file name after > must be a single word\nd\n"
         )
     }
 
@@ -172,9 +172,10 @@ import Testing
         #expect(await run("cd /tmp && pwd", as: caller) == ("/tmp\n", 0))
         #expect(await run("cd nowhere && pwd", as: caller).status == 1)
         let (text, _) = await run("docker config create c ./c.json", as: caller)
-        #expect(text.hasSuffix("\n\nPaths begin at /tmp: 'cd FOLDER' goes elsewhere.\n"))
+        let hint = "Paths are relative to /tmp. Use 'cd DIRECTORY' to change the directory."
+        #expect(text.hasSuffix("\n\n\(hint)\n"))
         let absolute = await run("docker config create c /c.json", as: caller).text
-        #expect(!absolute.contains("Paths begin"))
+        #expect(!absolute.contains("Paths are relative"))
     }
 
     @Test func `follows logs only if the output is streamed`() async {
@@ -192,7 +193,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("docker pull nginx", "Nodes fetch"),
+        ("docker pull nginx", "Nodes pull"),
         ("docker network connect n1 c", "--network-add NETWORK"),
         ("docker network disconnect n1 c", "--network-rm NETWORK"),
     ])
@@ -201,7 +202,7 @@ import Testing
         words: String
     ) async {
         let (text, status) = await run(line)
-        #expect(text.contains("cannot be done here"))
+        #expect(text.contains("is not supported in skep"))
         #expect(text.contains(words))
         #expect(status == 1)
     }
@@ -209,7 +210,7 @@ import Testing
     @Test(arguments: ["docker swarm init", "docker swarm join --token x 10.0.0.1:2377"])
     func `swarm init and join report that a swarm already exists`(line: String) async {
         let (text, status) = await run(line)
-        #expect(text.contains("'docker node ls' shows"))
+        #expect(text.contains("Run 'docker node ls' to list"))
         #expect(status == 1)
     }
 }
