@@ -22,7 +22,7 @@ import Testing
     @Test func `shows one row per learner and applies keys to the selected learner`() {
         var board = ClassBoard()
         let size = Size(columns: 80, rows: 24)
-        #expect(board.view(size: size, at: Self.now).text.contains("nobody is here yet"))
+        #expect(board.view(size: size, at: Self.now).text.contains("no learners yet"))
         #expect(board.press(.enter) == nil)
         board.learners = [
             Self.learner("mina", step: 1, minutes: 2), Self.learner("joon", step: 0, minutes: 7),

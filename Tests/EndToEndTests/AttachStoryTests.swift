@@ -70,11 +70,11 @@ extension EndToEndTests {
             try skep.type("<enter>")
             served.terminal.send(signal: SIGSTOP)
             try skep.agree(to: "Deploy")
-            try skep.see("^k stops it")
+            try skep.see("press ^k to stop after the current step")
             try skep.type("^k")
             try skep.see("stopping after this step")
             try skep.type("^k")
-            try skep.see("it may have been carried out")
+            try skep.see("This step may have been applied")
             try skep.see("Skipped:")
             try skep.see("Creating service shop_web")
             served.terminal.send(signal: SIGCONT)
@@ -83,7 +83,7 @@ extension EndToEndTests {
             // work done and the next plan accounts for it.
             for _ in 0..<2 where !skep.picture.contains("stack shop is deployed") {
                 try skep.type("r")
-                try skep.see("enter carries it out")
+                try skep.see("press enter to confirm and deploy")
                 try skep.type("<enter>")
                 try skep.agree(to: "Deploy")
                 try skep.wait(for: "an end of the deployment") {

@@ -41,7 +41,7 @@ extension EndToEndTests {
             wrong[try #require(wrong.firstIndex(of: "--join")) + 1] =
                 line[try #require(line.firstIndex(of: "--join")) + 1]
             let stranger = try join(wrong, as: "joon", in: try Home())
-            try stranger.see("this is not the trainer whose code you have")
+            try stranger.see("this trainer does not match your code")
             try stranger.see("old-page")
             #expect(board.picture.row(with: ["joon"]) == nil)
             try stranger.leave()
@@ -58,7 +58,7 @@ extension EndToEndTests {
                 ["scale", "old-page=3", "-H", "unix://\(folder)/\(socket)"],
                 in: desk
             )
-            #expect(attempt.text.contains("only looked at here"))
+            #expect(attempt.text.contains("this endpoint is read-only"))
             #expect(attempt.ending != .exited(0))
             try board.type("<enter>")
             try board.see("old-page", "1/1")
@@ -68,14 +68,14 @@ extension EndToEndTests {
             try board.type("s")
             try mina.see("your trainer moved on to step 1")
             try mina.leave()
-            try board.see("nobody is here yet")
+            try board.see("no learners yet")
             try board.type("q")
             #expect(try board.waitForEnd() == .exited(0))
         }
 
         @Test(arguments: [
-            (["--join", "tcp://127.0.0.1:7"], "needs --code"),
-            (["--join", "tcp://127.0.0.1:7", "--code", "abc"], "--code has a letter too few"),
+            (["--join", "tcp://127.0.0.1:7"], "requires --code"),
+            (["--join", "tcp://127.0.0.1:7", "--code", "abc"], "invalid --code"),
             (["--join", "tcp://127.0.0.1", "--code", "abc"], "tcp://HOST:PORT"),
             (["--join", "/tmp", "--code", "abc"], "--code requires --join tcp://HOST:PORT"),
         ])

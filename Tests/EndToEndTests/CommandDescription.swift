@@ -14,6 +14,7 @@ struct CommandDescription: Decodable {
     }
 
     let commandName: String
+    let aliases: [String]?
     let superCommands: [String]?
     let subcommands: [CommandDescription]?
     let arguments: [Argument]?
@@ -40,9 +41,10 @@ struct CommandDescription: Decodable {
     /// none.
     func stranger(among words: ArraySlice<String>) -> String? {
         if let first = words.first, let subcommands, !subcommands.isEmpty, !first.hasPrefix("-") {
-            guard let next = subcommands.first(where: { $0.commandName == first }) else {
-                return first
+            let next = subcommands.first {
+                $0.commandName == first || $0.aliases?.contains(first) == true
             }
+            guard let next else { return first }
             return next.stranger(among: words.dropFirst())
         }
         return words.first { word in

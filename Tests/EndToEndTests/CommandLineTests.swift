@@ -13,8 +13,11 @@ extension EndToEndTests {
         }
 
         @Test func `--help lists the commands and options`() throws {
-            let (text, ending) = try Skep.output(["--help"], in: Home())
-            #expect(ending == .exited(0))
+            let home = try Home()
+            // The terminal is tall enough that the commands do not scroll off the screen.
+            let skep = try Skep.start(["--help"], in: home, size: .init(columns: 80, rows: 200))
+            #expect(try skep.waitForEnd() == .exited(0))
+            let text = skep.picture.lines.joined(separator: "\n")
             for word in ["demo", "theme", "--theme", "--read-only", "--state", "--speed", "--seed"]
             {
                 #expect(text.contains(word), "\(word) is missing")

@@ -48,7 +48,7 @@ extension EndToEndTests {
             let file = home.folder.appending(path: "state/skep/views")
             try Data([0xFF, 0x00, 0x7F]).write(to: file)
             let damaged = try Skep.quietCluster(in: home)
-            try damaged.see("views is damaged")
+            try damaged.see("views is corrupt")
             try damaged.open("services")
             try damaged.seeNo("by name")
             try damaged.leave()

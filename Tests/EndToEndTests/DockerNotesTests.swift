@@ -124,7 +124,7 @@ extension EndToEndTests {
             ("docker stack ps todo", .answers("todo_todo-web.1")),
             (
                 "docker node update --label-add storage=raid $(docker node ls -q)",
-                .answers("requires 1 argument", "and so on for each")
+                .answers("requires 1 argument", "repeated for each argument")
             ),
             ("docker node update --label-add storage=raid node2", .asks("Update", "node2")),
             ("docker volume ls -q", .answers()),
@@ -177,7 +177,7 @@ extension EndToEndTests {
             inspects,
             (
                 "docker swarm init --advertise-addr $ip",
-                .answers("variables ($ip) is not supported")
+                .answers("variable expansion ($ip) is not supported")
             ),
             ("docker node update --availability drain node5", .asks("Drain", "node5")),
             ("docker node update --availability drain node3", .asks("Drain", "node3")),
@@ -232,7 +232,7 @@ extension EndToEndTests {
                     try skep.agree(to: button)
                     try skep.see(message)
                 case .plans:
-                    try skep.see("enter carries it out")
+                    try skep.see("press enter to confirm and deploy")
                     try skep.type("<enter>")
                     try skep.agree(to: "Deploy")
                     try skep.see("is deployed")

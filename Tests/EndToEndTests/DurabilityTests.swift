@@ -87,7 +87,7 @@ extension EndToEndTests {
             let skep = try Skep.start(in: home)
             try skep.see("node1")
             try skep.command("attach local")
-            try skep.see("this cluster is open here already")
+            try skep.see("this cluster is already open")
             // Deleting the lock file as if it were stale does not bypass the lock.
             try FileManager.default.removeItem(atPath: state + "/lock")
             let (text, ending) = try Skep.output([], in: home)

@@ -9,7 +9,7 @@ extension EndToEndTests {
         func `the demo shows its cluster immediately`(size: TerminalSize) throws {
             let home = try Home()
             let skep = try Skep.demo(in: home, size: size)
-            try skep.see("SIMULATED", "survives 1 loss")
+            try skep.see("SIMULATED", "tolerates 1 failure")
             try skep.see("nodes 5/5 ready")
             try skep.see("numbers_numbers-api", "6/6")
             try skep.see("? help")
@@ -22,7 +22,7 @@ extension EndToEndTests {
         @Test func `the first run shows the welcome menu`() throws {
             let home = try Home()
             let skep = try Skep.start(["--state", home.state], in: home)
-            try skep.see("There is no cluster of yours")
+            try skep.see("You have no cluster on this machine yet")
             try skep.see("> The demo")
             try skep.type("j")
             try skep.see("> An empty cluster", "5")
@@ -79,7 +79,8 @@ extension EndToEndTests {
         @Test(
             arguments: [
                 (nil, "TERM is not set"), ("", "TERM is not set"),
-                ("nonsense", "terminfo does not know"), ("dumb", "cannot place its cursor"),
+                ("nonsense", "no terminfo entry found"),
+                ("dumb", "does not support cursor positioning"),
             ] as [(String?, String)]
         )
         func `reports an unsupported terminal and a fix`(

@@ -21,7 +21,7 @@ extension EndToEndTests {
             #expect(Set(pages).isSuperset(of: ["skep.1", "skep-attach.1", "skep-stack-specs.1"]))
             let page = try run(Skep.binary, "man", "attach").output
             #expect(page.hasPrefix(".TH \"SKEP-ATTACH\" 1"))
-            #expect(page.contains("\\fB\\-\\-context\\fR \\fIname\\fR\nA docker context."))
+            #expect(page.contains("\\fB\\-\\-context\\fR \\fIname\\fR\nDocker context to use."))
             let file = folder.appending(path: "skep-attach.1")
             #expect(try page == String(contentsOf: file, encoding: .utf8))
             #expect(try run(Skep.binary, "man", "nonsense").code == 64)
@@ -29,7 +29,7 @@ extension EndToEndTests {
 
         @Test(arguments: ["bash", "zsh", "fish"])
         func `generates completions for each shell`(shell: String) throws {
-            let script = try run(Skep.binary, "completions", shell).output
+            let script = try run(Skep.binary, "completion", shell).output
             #expect(script.contains("skep") && script.contains("attach"))
         }
 
@@ -56,7 +56,7 @@ extension EndToEndTests {
                 #expect(answer.errors.contains("elsewhere"), "\(answer)")
             }
             #expect(try run(plugin, "skep", "theme", "list").output.contains("nord"))
-            #expect(try run(plugin, "help", "skep").output.contains("USAGE: skep"))
+            #expect(try run(plugin, "help", "skep").output.contains("Usage: skep"))
             let refusal = try run(plugin, "--tlscacert", "/ca.pem", "skep")
             #expect(refusal.errors.contains("DOCKER_CERT_PATH"))
         }

@@ -17,7 +17,7 @@ extension EndToEndTests {
                 try skep.seeNo("[ Cancel ]")
             }
             try skep.open("ops", titled: "operations")
-            try skep.see("Nothing was asked of the cluster from here yet")
+            try skep.see("No operations have been started from this console yet")
             try skep.leave()
         }
 
@@ -28,15 +28,15 @@ extension EndToEndTests {
             try skep.select("node4")
             try skep.type("M")
             try skep.see("Promote node node4")
-            try skep.see("3 managers · survives 1 loss → 4 managers · survives 1 loss")
+            try skep.see("3 managers · tolerates 1 failure → 4 managers · tolerates 1 failure")
             try skep.agree(to: "Promote")
             try skep.see("node4", "reachable")
-            try skep.see("managers 4", "survives 1 loss")
+            try skep.see("managers 4", "tolerates 1 failure")
             try skep.type("M")
             try skep.see("Demote node node4")
             try skep.agree(to: "Demote")
             try skep.seeNo("node4", "reachable")
-            try skep.see("managers 3", "survives 1 loss")
+            try skep.see("managers 3", "tolerates 1 failure")
             try skep.leave()
         }
 
@@ -46,9 +46,9 @@ extension EndToEndTests {
             try skep.open("nodes")
             try skep.see("leader node1")
             try skep.command("demote node1")
-            try skep.see("it is the leader")
+            try skep.see("the node is the leader")
             try skep.agree(to: "Demote")
-            try skep.see("managers 2", "survives no loss")
+            try skep.see("managers 2", "no fault tolerance")
             try skep.wait(for: "another leader") {
                 $0.contains("leader node2") || $0.contains("leader node3")
             }
@@ -62,11 +62,11 @@ extension EndToEndTests {
             try skep.command("fault node3 off")
             try skep.agree(to: "Power off")
             try skep.see("node3", "down", "unreachable")
-            try skep.see("managers 3", "2 reachable", "survives no loss")
+            try skep.see("managers 3", "2 reachable", "no fault tolerance")
             try skep.select("node2")
             try skep.type("M")
             try skep.see("NO QUORUM")
-            try skep.see("refused", "lose the quorum")
+            try skep.see("rejected", "lose its quorum")
             try skep.type("<tab><tab><tab><enter>")
             try skep.type("<esc>")
             try skep.seeNo("[ Cancel ]")
@@ -74,7 +74,7 @@ extension EndToEndTests {
             try skep.command("fault node3 on")
             try skep.agree(to: "Power on")
             try skep.see("node3", "ready", "reachable")
-            try skep.see("survives 1 loss")
+            try skep.see("tolerates 1 failure")
             try skep.leave()
         }
 

@@ -11,7 +11,7 @@ extension EndToEndTests {
             let file = try home.write("services: {}\n", to: "web.yml")
             let (text, ending) = try Skep.output(["replay", file], in: home)
             #expect(ending == .exited(1))
-            #expect(text.contains("seeking is supported only in a recording"))
+            #expect(text.contains("not a skep recording"))
             let missing = try Skep.output(["replay", file + "x"], in: home)
             #expect(missing.ending == .exited(1))
             #expect(missing.text.contains("No such file"))
@@ -25,7 +25,7 @@ extension EndToEndTests {
                 in: home
             )
             #expect(ending == .exited(1))
-            #expect(text.contains("there is no engine"))
+            #expect(text.contains("no engine found"))
             #expect(!FileManager.default.fileExists(atPath: file))
         }
 
@@ -84,7 +84,7 @@ extension EndToEndTests {
             try recorded.see("node1")
             try recorded.command("attach demo")
             try recorded.see("2 demo")
-            try recorded.see("this tab's cluster is recorded in")
+            try recorded.see("recording this tab's cluster to")
             try recorded.command("services")
             try recorded.see("gallery_iotd")
             try recorded.leave()
@@ -103,7 +103,7 @@ extension EndToEndTests {
                 in: home
             )
             #expect(theme.ending == .exited(64))
-            #expect(theme.text.contains("clusters of skep's own"))
+            #expect(theme.text.contains("apply only to simulated and local clusters"))
             let socket = home.folder.appending(path: "e.sock").path
             let served = try Skep.start(
                 ["serve", "--listen", "unix://\(socket)", "--state", home.state],

@@ -1,5 +1,7 @@
 import Foundation
+import JourneyKit
 import ProgramKit
+import TerminalKit
 import Testing
 
 extension EndToEndTests {
@@ -45,13 +47,27 @@ extension EndToEndTests {
 
         @Test func `all released prompt commands still exist`() throws {
             let page = try page("keys.md")
-            let start = try #require(page.range(of: "## Commands after `:`")).upperBound
+            let start = try #require(page.range(of: "## Commands\n")).upperBound
             let usages = page[start...].matches(of: /\| `(.*?)` \|/)
                 .flatMap { $0.output.1.split(separator: ", ") }
             let gone = try recorded("commands.txt").filter { command in
                 !usages.contains { $0 == command || $0.hasPrefix(command + " ") }
             }
-            #expect(gone == [])
+            // The reference omits aliases, so the next test covers the renamed commands.
+            #expect(gone.subtracting(["deck", "hold"]) == [])
+        }
+
+        @Test func `renamed prompt commands keep their released names as aliases`() throws {
+            let home = try Home()
+            let skep = try Skep.quietCluster(in: home)
+            try skep.open("nodes")
+            try skep.seeNo("┌─ replica map")
+            try skep.command("deck")
+            try skep.see("┌─ replica map")
+            try skep.command("hold")
+            try skep.see("usage: pause-update SERVICE")
+            try skep.type("<esc>")
+            try skep.leave()
         }
 
         @Test func `all released API routes still exist`() throws {

@@ -52,8 +52,8 @@ extension EndToEndTests {
             let path = try home.write("mine", to: "services.csv")
             try skep.open("services")
             try skep.command("export csv services.csv")
-            try skep.see("exists and was left as it is")
-            try skep.see("writes over it")
+            try skep.see("already exists")
+            try skep.see("overwrite")
             #expect(try String(contentsOfFile: path, encoding: .utf8) == "mine")
             try skep.command("export! csv services.csv")
             try skep.see("saved to")
@@ -109,7 +109,7 @@ extension EndToEndTests {
             ] {
                 try skep.open(screen)
                 try skep.type("d")
-                try skep.see("deck › \(screen) ›")
+                try skep.see("dashboard › \(screen) ›")
                 try skep.see("ID")
                 try skep.type("y")
                 try skep.see(json)
@@ -191,7 +191,7 @@ extension EndToEndTests {
             try skep.see(":scale gallery_accesslog 9")
             try skep.type("<esc>")
             try skep.open("ops", titled: "operations")
-            try skep.see("Nothing was asked of the cluster from here yet")
+            try skep.see("No operations have been started from this console yet")
             try skep.leave()
         }
 

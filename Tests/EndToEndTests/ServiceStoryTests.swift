@@ -14,8 +14,8 @@ extension EndToEndTests {
             try skep.command("rollout \(Self.api)")
             try skep.see("diamol/numbers-api:v3 → diamol/numbers-api:v4")
             for done in 1...6 where done.isMultiple(of: 3) {
-                try skep.wait(for: "\(done) of 6 slots new") { screen in
-                    (done...6).contains { screen.contains("\($0)/6 new") }
+                try skep.wait(for: "\(done) of 6 slots updated") { screen in
+                    (done...6).contains { screen.contains("\($0)/6 updated") }
                 }
             }
             try skep.see("update complete")
@@ -51,7 +51,7 @@ extension EndToEndTests {
             try skep.command("image \(Self.api) diamol/numbers-api:v4")
             try skep.agree(to: "Update")
             try skep.see(Self.api, "running", "diamol/numbers-api:v4")
-            try skep.wait(for: "update completed") {
+            try skep.wait(for: "the update to complete") {
                 $0.row(with: [Self.api, "6/6", "● running"]) != nil
             }
             try skep.type("^l")

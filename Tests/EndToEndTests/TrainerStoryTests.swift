@@ -38,11 +38,11 @@ extension EndToEndTests {
         @Test(arguments: [
             (
                 "scale web=3", "scale web=2",
-                "own.yml:14: scale: the docker lines of the solution do"
+                "own.yml:14: scale: the solution's docker commands do"
             ),
-            ("^u3", "^u2", "own.yml:15: scale: the keys of the solution do not reach the goal"),
-            ("replicas: 3", "replicas: 1", "own.yml:9: scale: the goal holds before anything"),
-            ("scale web=0", "scale web=2", "own.yml:11: scale: wrong turn 1 is not recognized"),
+            ("^u3", "^u2", "own.yml:15: scale: the solution's keys do not reach the goal"),
+            ("replicas: 3", "replicas: 1", "own.yml:9: scale: the goal is already met"),
+            ("scale web=0", "scale web=2", "own.yml:11: scale: wrong turn 1 is not detected"),
             ("wait 10s", "docker service rm none", "own.yml:5: start: "),
         ])
         func `reports errors that appear only at run time with their line`(

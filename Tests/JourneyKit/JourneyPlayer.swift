@@ -78,7 +78,7 @@ package final class JourneyPlayer {
         case .end(let code):
             let ending = try open().waitForEnd()
             guard ending == .exited(code) else {
-                throw JourneyFault("the command exited with code \(ending)")
+                throw JourneyFault("unexpected exit status: \(ending)")
             }
         }
     }

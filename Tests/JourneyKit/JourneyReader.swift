@@ -74,7 +74,7 @@ package struct JourneyReader {
         case "end":
             guard let code = Int(rest) else { throw problem("end needs an exit code") }
             return .end(code: code)
-        default: throw problem("must have at least one step named \(name)")
+        default: throw problem("there is no step named \(name)")
         }
     }
 

@@ -5,7 +5,7 @@ extension TerminalSession {
     /// Opens a screen from the prompt.
     package func open(_ screen: String, titled title: String? = nil) throws {
         try type(":\(screen)<enter>")
-        try see("deck ›", title ?? screen)
+        try see("dashboard ›", title ?? screen)
         try see("┌─ \(title ?? screen)")
     }
 
@@ -41,11 +41,11 @@ extension TerminalSession {
         }
         // A concurrent change requires another confirmation, even if it arrives with the key press.
         for _ in 0..<6 where picture.contains("[ Cancel ]") {
-            let isAskedAgain = picture.contains("enter, and enter again")
+            let isAskedAgain = picture.contains("Enter twice:")
             try type("<enter>")
-            _ = try? wait(for: "an end of the box", within: .seconds(10)) {
+            _ = try? wait(for: "the dialog to close", within: .seconds(10)) {
                 !$0.contains("[ Cancel ]")
-                    || isAskedAgain != $0.contains("enter, and enter again")
+                    || isAskedAgain != $0.contains("Enter twice:")
             }
         }
         try seeNo("[ Cancel ]")

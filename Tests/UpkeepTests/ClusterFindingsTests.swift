@@ -18,7 +18,7 @@ struct ClusterFindingsTests {
         #expect(swarm.findings.severity == nil)
         #expect(
             swarm.findings.summary == [
-                "5 of 5 nodes ready", "3 managers, 3 reachable, tolerates 1 loss",
+                "5 of 5 nodes ready", "3 managers, 3 reachable, tolerates 1 failure",
                 "9 of 9 tasks running",
             ]
         )
@@ -82,8 +82,8 @@ struct ClusterFindingsTests {
         swarm.run(.seconds(60))
         let rollout = try #require(swarm.findings.all.first { $0.kind == .rollout })
         #expect(rollout.severity == .failure)
-        #expect(rollout.words == "its update is paused")
-        #expect(rollout.reason.hasPrefix("update paused: web."))
+        #expect(rollout.words == "update is paused")
+        #expect(rollout.reason.hasPrefix("web."))
         #expect(rollout.reason.hasSuffix("task: non-zero exit (1)"), "\(rollout.reason)")
     }
 }

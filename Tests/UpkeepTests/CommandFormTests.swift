@@ -91,7 +91,7 @@ struct CommandFormTests {
         let done = try await swarm.skep("rebalance")
         #expect(done.code == 0 && done.errors.hasSuffix("1 of 1 tasks moved\n"), "\(done.errors)")
         let again = try await swarm.skep("rebalance")
-        #expect(again.code == 0 && again.errors.contains("Nothing has to move"))
+        #expect(again.code == 0 && again.errors.contains("The tasks are already balanced"))
         #expect(try await swarm.skep("rebalance", "nothing").code == 1)
     }
 
@@ -159,7 +159,10 @@ struct CommandFormTests {
         )
         #expect(try await swarm.skep("status", "--quiet").output == "node3\n")
         let other = try await swarm.skep("maintenance", "node2", "--", "true")
-        #expect(other.code == 1 && other.errors.contains("--resume goes on, --forget forgets it"))
+        #expect(
+            other.code == 1
+                && other.errors.contains("Use --resume to continue it or --forget to discard it")
+        )
         let rest = try await swarm.skep(
             "maintenance",
             "--resume",
@@ -181,12 +184,15 @@ struct CommandFormTests {
             by: ["env", "--ignore-signal=CHLD"]
         )
         #expect(
-            first.code == 1 && first.errors.contains("the command exited with code 1 for node3")
+            first.code == 1 && first.errors.contains("the command for node3 exited with code 1")
         )
         let rest = try await swarm.skep(
             ["maintenance", "--resume", "--skip-command", "--steady", "1s"]
         )
-        #expect(rest.code == 0 && rest.errors.contains("node3 is back and takes no tasks"))
+        #expect(
+            rest.code == 0
+                && rest.errors.contains("node3 is back and remains unavailable for new tasks")
+        )
         #expect(try await swarm.skep("status", "--quiet").output == "node3\n")
     }
 
@@ -200,9 +206,12 @@ struct CommandFormTests {
             "--",
             "/no/program"
         )
-        #expect(first.code == 1 && first.errors.contains("--accept quorum:node1 continues anyway"))
+        #expect(
+            first.code == 1
+                && first.errors.contains("To continue anyway, add --accept quorum:node1")
+        )
         let second = try await swarm.skep("maintenance", "--resume", "--accept", "quorum")
-        #expect(second.code == 1 && second.errors.contains("/no/program cannot be started"))
+        #expect(second.code == 1 && second.errors.contains("cannot start /no/program"))
         #expect(second.errors.contains("the command failed for node1, which stays drained"))
     }
 

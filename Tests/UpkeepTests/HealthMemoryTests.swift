@@ -61,12 +61,31 @@ struct HealthMemoryTests {
             .failure,
             id: "w",
             name: "web",
-            words: "its update is paused",
+            words: "update is paused",
             reason: "task failed"
         )
         story.pass(20, Self.lost, update)
         #expect(
-            story.told == ["5: node node3: down, service web: its update is paused: task failed"]
+            story.told == ["5: node node3: down, service web: update is paused: task failed"]
+        )
+    }
+
+    @Test func `an interrupted maintenance names its node as a node`() {
+        var story = Story()
+        let maintenance = ClusterFinding(
+            .maintenance,
+            .warning,
+            id: "n",
+            name: "node3",
+            words: "maintenance was interrupted"
+        )
+        story.pass(10, maintenance)
+        story.pass(40)
+        #expect(
+            story.told == [
+                "5: node node3: maintenance was interrupted",
+                "40: node node3: maintenance was resumed or canceled",
+            ]
         )
     }
 

@@ -29,7 +29,7 @@ struct ReadOnlyTests {
 
     /// Subcommands that must keep working in read-only mode.
     private static let readers: [String: [String]] = [
-        "status": [], "why": ["shop_web"], "what-if": ["node2 fails"], "reach": [], "top": [],
+        "status": [], "why": ["shop_web"], "what-if": ["node2 fails"], "access": [], "top": [],
         "plan": ["-c", "FILE", "shop"], "wait": ["shop"], "rollout status": ["shop"],
         "rollout history": ["shop"],
     ]
@@ -37,8 +37,8 @@ struct ReadOnlyTests {
     /// Subcommands that open no cluster, run until interrupted, or have a test of their own.
     private static let others: Set<String> = [
         "config check", "config keys", "config path", "config template", "theme check",
-        "theme list", "theme template", "stack config", "stack specs", "man", "completions",
-        "demo", "attach", "local", "record", "replay", "learn", "events", "watch", "forward",
+        "theme list", "theme template", "stack config", "stack specs", "man", "completion",
+        "demo", "attach", "local", "record", "replay", "learn", "events", "watch", "port-forward",
         "serve", "local down", "maintenance",
     ]
 

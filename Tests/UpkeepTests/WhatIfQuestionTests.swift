@@ -46,7 +46,7 @@ struct WhatIfQuestionTests {
         let question = try WhyQuestion("big", in: swarm.snapshot, at: swarm.now)
         let report = try swarm.world.placement(of: question.question)
         let page = question.page(report, findings: [], width: 120).map(\.text.string)
-        #expect(page.contains("what helps: lower reservations, or one more node"))
+        #expect(page.contains("to fix: lower the reservations, or add a node"))
         #expect(
             page.contains(
                 "  Error             no suitable node (insufficient resources on 4 nodes)"
@@ -58,7 +58,7 @@ struct WhatIfQuestionTests {
         ("node9 fails", "node node9 not found"),
         (
             "dance",
-            "no such command: dance: say NODE fails, drain NODE, scale SERVICE N, or image "
+            "unknown command dance; try NODE fails, drain NODE, scale SERVICE N, or image "
                 + "SERVICE IMAGE"
         ),
         ("deploy shop.yml shop", "what-if does not support deployments; use skep plan instead"),

@@ -1,0 +1,86 @@
+import ArgumentParser
+import Testing
+
+@testable import skep
+
+/// Tests the content and layout of `--help`.
+struct HelpTests {
+    /// Returns the command and all commands below it.
+    private func commands(from command: CommandReference) -> [CommandReference] {
+        [command] + command.children.flatMap { commands(from: $0) }
+    }
+
+    /// Returns the lines that the program prints for these arguments followed by `--help`.
+    private func help(_ arguments: [String]) throws -> [String] {
+        var command = try Skep.parseAsRoot(arguments + ["--help"])
+        var page: HelpPage?
+        do { try command.run() } catch { page = HelpPage(requestedBy: error) }
+        let text = try #require(page, "\(arguments)").text
+        return text.split(separator: "\n").map { String($0) }
+    }
+
+    /// Splits a command line at the spaces that are outside quotes.
+    private func arguments(of line: String) -> [String] {
+        line.matches(of: #/"[^"]*"|'[^']*'|\S+/#).map { match in
+            String(match.output).filter { $0 != "\"" && $0 != "'" }
+        }
+    }
+
+    @Test func `every command has examples, and they parse`() throws {
+        for command in commands(from: try CommandReference()) {
+            #expect(!command.examples.isEmpty, "\(command.path)")
+            for example in command.examples {
+                let words = arguments(of: example)
+                guard words.first == "skep", !words.contains("|"), !words.contains(">") else {
+                    continue
+                }
+                do {
+                    _ = try Skep.parseAsRoot(ExecCommand.separated(Array(words.dropFirst())))
+                } catch {
+                    // `maintenance` looks for `--` in the process's own arguments, so its last
+                    // check fails in a test.
+                    let message = Skep.message(for: error)
+                    let isLastCheck =
+                        words.contains("maintenance") && words.contains("--")
+                        && message.hasPrefix("a command is required")
+                    #expect(isLastCheck, "\(example): \(message)")
+                }
+            }
+        }
+    }
+
+    @Test func `the root help lists the command groups before any option`() throws {
+        let lines = try help([])
+        let firstOption = try #require(lines.firstIndex { $0.hasPrefix("  -") })
+        let titles = lines[..<firstOption].filter { $0.hasSuffix(" commands:") }
+        #expect(titles.count > 1)
+        #expect(titles == Skep.configuration.groupedSubcommands.map { "\($0.name) commands:" })
+    }
+
+    @Test func `a command's own options come first, and inapplicable options are omitted`() throws {
+        let lines = try help(["status"])
+        let starts = [
+            "Options:", "  --checks", "Output options:", "  --format", "Cluster options:",
+        ]
+        let rows = starts.compactMap { start in lines.firstIndex { $0.hasPrefix(start) } }
+        #expect(rows.count == starts.count)
+        #expect(rows == rows.sorted())
+        #expect(lines.allSatisfy { !$0.contains("--seed") })
+        #expect(try help(["demo"]).contains { $0.hasPrefix("  --seed") })
+    }
+
+    @Test func `every command's help fits in 80 columns`() throws {
+        for command in commands(from: try CommandReference()) {
+            let lines = try help(Array(command.path.dropFirst()))
+            let usage = "Usage: \(command.path.joined(separator: " ")) ["
+            #expect(lines.contains { $0.hasPrefix(usage) }, "\(usage)")
+            #expect(lines.filter { $0.count > 80 } == [])
+        }
+    }
+
+    @Test func `renamed commands keep their old names as aliases`() throws {
+        #expect(try Skep.parseAsRoot(["reach"]) is ReachCommand)
+        #expect(try Skep.parseAsRoot(["forward", "web", "80"]) is ForwardCommand)
+        #expect(try Skep.parseAsRoot(["completions", "bash"]) is CompletionsCommand)
+    }
+}
