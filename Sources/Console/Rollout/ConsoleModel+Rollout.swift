@@ -52,6 +52,7 @@ extension ConsoleModel {
         }
         if let present = past?.present ?? cluster { rollouts.open(id, in: present) }
         if let cluster { past?.rollouts.open(id, in: cluster) }
+        if let shown = frozen?.cluster { frozen?.rollouts.open(id, in: shown) }
         return open(.rollout(RolloutPage(service: id)))
     }
 

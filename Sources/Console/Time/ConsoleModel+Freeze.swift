@@ -7,7 +7,7 @@ import SwarmStore
 /// The cluster state at the time the display was frozen.
 struct FrozenScreen: Sendable {
     let cluster: ClusterState
-    let rollouts: RolloutTrackers
+    var rollouts: RolloutTrackers
     let wall: WallTime
     /// The number of object changes since the display was frozen.
     var unseen = 0

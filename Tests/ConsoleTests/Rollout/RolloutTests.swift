@@ -36,6 +36,13 @@ struct RolloutTests {
         )
     }
 
+    @Test func `opens a rollout while the display is frozen`() {
+        var driver = ConsoleDriver()
+        driver.command("freeze")
+        driver.command("rollout shop_api")
+        #expect(driver.text.contains("3/3 updated"))
+    }
+
     @Test
     mutating func `does not report an update as stalled just because the engine is unreachable`()
         throws
