@@ -125,7 +125,7 @@ struct DrainEstimate: Sendable {
         guard let manager = node.manager else { return }
         let role: LocalizedText = manager.isLeader ? "leader" : "manager"
         contents.say(
-            "The node remains a \(role) and keeps its vote. The quorum is unaffected.",
+            "The node keeps its \(role) role and its vote. The quorum is unaffected.",
             .manager
         )
     }

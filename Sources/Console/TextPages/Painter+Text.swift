@@ -99,7 +99,7 @@ extension Painter {
         case .safeDrain(let id): localized("safe drain of \(name(of: .node(id)))").safe
         case .rebalance: localized("rebalance").safe
         case .checks: localized("swarm checks").safe
-        case .reach(.shells): localized("shells left running").safe
+        case .reach(.shells): localized("detached shells").safe
         case .reach(.everyNode): localized("node connections").safe
         case .reach(.node(let id)): localized("connections to \(name(of: .node(id)))").safe
         case .forwards: localized("forwarded ports").safe

@@ -118,7 +118,7 @@ extension KoreanTexts {
             볼륨 %@{은} 이 노드에 남고, 이동한 태스크는 빈 볼륨으로 시작합니다
         A drain stops tasks without waiting for their replacements to start.
             드레인은 대체 태스크를 기다리지 않고 기존 태스크를 먼저 중지합니다.
-        The node remains a %@ and keeps its vote. The quorum is unaffected.
+        The node keeps its %@ role and its vote. The quorum is unaffected.
             %@ 역할과 투표권은 그대로이며 드레인은 쿼럼에 영향을 주지 않습니다.
         %@: %@ will stay pending because no other node is available
             %@: 태스크를 받을 다른 노드가 없어 %@{이} 대기합니다

@@ -6,7 +6,7 @@ extension KoreanTexts {
             노드로 가는 길
         connections to %@
             %@{로} 가는 길
-        shells left running
+        detached shells
             남겨 둔 셸
         test the connection to the engine of one node or all nodes, and suggest fixes
             노드 자신의 엔진에 어떻게 연결되는지, 안 되면 이유와 해결 방법. 이름이 없으면 모든 노드

@@ -103,7 +103,7 @@ struct NodeActionTests {
     @Test func `a drained manager keeps its vote`() {
         var driver = driver(at: 1)
         driver.type("r")
-        #expect(driver.text.contains("The node remains a leader and keeps its vote"))
+        #expect(driver.text.contains("The node keeps its leader role and its vote"))
     }
 
     @Test func `the role dialog promotes a worker and shows the quorum before and after`() throws {
