@@ -13,7 +13,7 @@ extension ImageCatalog {
 images:
   # ---------------------------------------------------------------- images from the course notes
   diamol/ch12-timecheck:
-    note: Writes the time every few seconds. Ends at once when it is told to.
+    note: Logs the time every few seconds. Exits immediately on the stop signal.
     tags: ["1.0", "2.0"]
     size: 73MB
     environment: {Timer__IntervalSeconds: "5"}
@@ -24,7 +24,7 @@ images:
 
   diamol/ch09-image-of-the-day:
     aliases: [diamol/ch04-image-of-the-day]
-    note: The API that the image gallery asks for the picture of the day (Java).
+    note: The API that provides the picture of the day to the image gallery (Java).
     tags: [latest]
     size: 120MB
     ports: [80/tcp]
@@ -47,7 +47,7 @@ images:
 
   diamol/ch09-access-log:
     aliases: [diamol/ch04-access-log]
-    note: Takes an entry for every visit of the gallery (Node.js).
+    note: Records each visit to the gallery (Node.js).
     tags: [latest]
     size: 85MB
     ports: [80/tcp]
@@ -107,7 +107,7 @@ images:
       - {path: /list, status: 200, body: "<ul></ul>"}
 
   diamol/postgres:
-    note: PostgreSQL as the book packs it.
+    note: PostgreSQL, as packaged by the book.
     tags: ["11.5", "11.6", latest]
     size: 72MB
     ports: [5432/tcp]
@@ -130,7 +130,7 @@ images:
   diamol/numbers-api:
     aliases: [diamol/ch08-numbers-api, diamol/ch14-numbers-api]
     note: |
-      Answers /rng with a random number (.NET). Tags from v2 on bring their own health check.
+      Responds to /rng with a random number (.NET). Tags from v2 on bring their own health check.
       v5 is broken: it fails after two requests, health probes included, unless Broken=false.
     tags:
       latest: {health_check: none}
@@ -167,7 +167,7 @@ images:
 
   diamol/numbers-web:
     aliases: [diamol/ch08-numbers-web, diamol/ch14-numbers-web]
-    note: The page with a button that asks the API for a number (.NET).
+    note: The page with a button that requests a number from the API (.NET).
     tags: [latest, v1, v2, v3, v4, v5]
     size: 205MB
     ports: [80/tcp]
@@ -247,7 +247,7 @@ images:
         line: "{{time yyyy-MM-dd HH:mm:ss.SSS}} UTC [1] LOG:  database system is shut down"
 
   alpine:
-    note: A shell and little else. Ends at once unless the service gives it something to do.
+    note: A minimal image with a shell. Exits immediately unless the service sets a command.
     tags: [latest, edge, "3*"]
     size: 8MB
     start: 0.05s..0.15s
@@ -259,7 +259,7 @@ images:
         line: "64 bytes from 172.16.0.{{number 1-9}}: seq={{counter}} ttl=63 time=0.{{number 100-999}} ms"
 
   busybox:
-    note: As alpine, smaller.
+    note: Like alpine, but smaller.
     tags: [latest, stable, musl, glibc, uclibc, "1*"]
     size: 4MB
     start: 0.05s..0.15s
@@ -268,7 +268,7 @@ images:
       - {after: 0.05s..0.1s, code: 0, without_command: true}
 
   hello-world:
-    note: Greets and ends.
+    note: Prints a greeting and exits.
     tags: [latest, linux]
     size: 1MB
     start: 0.05s..0.1s
@@ -297,7 +297,7 @@ images:
         line: "burst {{counter}} of task {{.Task.Slot}}: {{hex 32}} {{choice alpha|beta|gamma|delta}}"
 
   skep/hostile-logs:
-    note: Writes what a careless viewer should not show - escape sequences, control characters, text that runs backwards, very long lines.
+    note: Logs text that is unsafe to display, such as escape sequences, control characters, right-to-left text and very long lines.
     tags: [latest]
     size: 1MB
     logs:
