@@ -8,26 +8,26 @@ extension EndToEndTests {
     @Suite struct ManualTests {
         /// Commands that cannot be run in a healthy demo, with the reason.
         private static let elsewhere = [
-            ":q": "It ends the console, as the test does at its end.",
-            ":exec todo_todo-web.1": "The shell has the terminal to itself; see AttachStoryTests.",
-            ":edit service todo_todo-web": "The editor has the terminal to itself.",
-            ":split": "Half a screen has too little room for answers; see two-tabs.journey.",
-            ":seek 12:03:05": "Only a recording has times to go to; see record-replay.journey.",
-            ":seek -30s": "The same.",
+            ":q": "It quits the console, which the test does last.",
+            ":exec todo_todo-web.1": "The shell takes over the terminal; see AttachStoryTests.",
+            ":edit service todo_todo-web": "The editor takes over the terminal.",
+            ":split": "Half a screen is too narrow for error messages; see two-tabs.journey.",
+            ":seek 12:03:05": "It requires a recording; see record-replay.journey.",
+            ":seek -30s": "It requires a recording.",
             ":tab local": "Another tab must be open; see two-tabs.journey.",
-            ":tab close": "The same.",
+            ":tab close": "Another tab must be open.",
             ":move shop 2": "Another tab must be open; see TabTests.",
-            ":heal": "A link must be in trouble; see partition.journey.",
-            ":cleanup": "An operation must have left a marker.",
+            ":heal": "A link must have a fault; see partition.journey.",
+            ":cleanup": "An operation must have left a temporary change.",
             ":pause-update numbers_numbers-api": "An update must be in progress.",
-            ":resume numbers_numbers-api": "An update must stand still.",
+            ":resume numbers_numbers-api": "An update must be paused.",
             ":unlock KEY": "An engine must be locked.",
-            ":rebalance": "The tasks of a new demo are level; see RebalanceScreenTests.",
-            ":rebalance todo_todo-web": "The same.",
-            ":whatif rebalance": "The same.",
-            ":prune": "It asks before the page is read; see NodeStorageTests.",
-            ":prune VOLUME": "The same.",
-            ":learn 3": "It opens a cluster of its own; see LessonPlayTests.",
+            ":rebalance": "A new demo is already balanced; see RebalanceScreenTests.",
+            ":rebalance todo_todo-web": "A new demo is already balanced.",
+            ":whatif rebalance": "A new demo is already balanced.",
+            ":prune": "It prompts before the test reads the page; see NodeStorageTests.",
+            ":prune VOLUME": "It prompts before the test reads the page.",
+            ":learn 3": "It opens a separate cluster; see LessonPlayTests.",
         ]
 
         /// The screen to open first for commands that act on the current screen.
@@ -53,7 +53,7 @@ extension EndToEndTests {
             let home = try Home()
             let skep = try openDemo(in: home)
             let lines = try Manual.lines().filter { $0.text.contains(/^:[a-z]/) }
-            #expect(lines.count > 60, "pages that say nothing")
+            #expect(lines.count > 60, "too few commands were found in the manual")
             var objections: Set<String> = []
             for line in lines where Self.elsewhere[line.text] == nil {
                 let place = line.words.first.flatMap { Self.places[$0] } ?? ":services"
@@ -64,20 +64,20 @@ extension EndToEndTests {
                 guard objections.insert(objection).inserted else { continue }
                 if line.isName, objection.contains("usage: ") { continue }
                 // On a busy machine, simulated nodes respond late. The command is not the cause.
-                if objection.contains("no answer for") { continue }
+                if objection.contains("no response for") { continue }
                 Issue.record("\(line)\n\(objection)")
             }
             try skep.type("<esc>")
             try skep.leave()
             let unused = Set(Self.elsewhere.keys).subtracting(lines.map(\.text))
-            #expect(unused == [], "no page has these")
+            #expect(unused == [], "these exceptions do not appear in the manual")
         }
 
         @Test func `distinguishes a rejected command from an accepted one`() throws {
             let home = try Home()
             let skep = try openDemo(in: home)
             for (command, reason) in [
-                (":nonsense", "no command nonsense"), (":drain", "usage: "),
+                (":nonsense", "unknown command nonsense"), (":drain", "usage: "),
                 (":drain node9", "not found"), (":deploy nosuch.yml web", "no such file"),
                 (":heal", "no link has a fault"), (":request node2:9999", "refused"),
                 (":attach nosuch", "context not found"),
@@ -92,7 +92,7 @@ extension EndToEndTests {
         @Test func `skep has every subcommand and flag in the manual`() throws {
             let program = try CommandDescription.ofSkep()
             let lines = try Manual.lines().filter { $0.text.contains(/^skep( [a-z-]|$)/) }
-            #expect(lines.count > 20, "pages that say nothing")
+            #expect(lines.count > 20, "too few commands were found in the manual")
             for line in lines {
                 var words = line.words.dropFirst().prefix { !["|", ">"].contains($0) }
                 // The command that runs in the container has its own flags.
@@ -102,7 +102,7 @@ extension EndToEndTests {
                 let parts = words.split(separator: "--")
                 for part in parts.prefix(words.first == "maintenance" ? 1 : parts.count) {
                     if let stranger = program.stranger(among: part) {
-                        Issue.record("\(line)\nthere is no \(stranger)")
+                        Issue.record("\(line)\nunknown subcommand or flag: \(stranger)")
                     }
                 }
             }
@@ -126,7 +126,7 @@ extension EndToEndTests {
 extension TerminalSession {
     /// The placeholders that a page shows while it is loading.
     private static let unfinished = [
-        "loading …", "asking …", "registries …", "scheduler …", "sending …", "working it out …",
+        "loading …", "resolving …", "registries …", "placement …", "sending …", "calculating …",
     ]
 
     /// Opens a screen, types a command on it, and waits for the result.
@@ -139,12 +139,12 @@ extension TerminalSession {
         try wait(for: command) { $0.lines.last?.hasPrefix(command) == true }
         send([13])
         // While a command is being typed, its usage may appear to its right.
-        try wait(for: "an answer to \(command)") { picture in
+        try wait(for: "a response to \(command)") { picture in
             let line = picture.lines.last ?? ""
             return line != command && !line.hasPrefix(command + "   ")
         }
         let opening = "opening \(command.split(separator: " ").last ?? "") …"
-        try wait(for: "the whole answer to \(command)") { picture in
+        try wait(for: "the complete response to \(command)") { picture in
             Self.objection(to: command, in: picture) != nil
                 || !(Self.unfinished + [opening]).contains { picture.contains($0) }
         }
@@ -162,8 +162,8 @@ extension TerminalSession {
         // An error appears at the start of a line in a page or dialog, or as a page's result.
         return lines.first { line in
             isForecast
-                ? line.contains(#/│✗ It is refused/#)
-                : line.contains(#/│ ?✗ /#) || line.contains(#/│  (Refused|Found +nothing)/#)
+                ? line.contains(#/│✗ The change is rejected/#)
+                : line.contains(#/│ ?✗ /#) || line.contains(#/│  (Rejected|Result +not found)/#)
         }
     }
 }

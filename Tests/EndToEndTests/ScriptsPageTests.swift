@@ -33,7 +33,7 @@ extension EndToEndTests {
                 home = try Home()
                 let socket = "unix://\(home.folder.path)/engine.sock"
                 server = try Skep.start(["serve", "--nodes", "2", "--listen", socket], in: home)
-                try server.see("Ctrl-C ends it")
+                try server.see("Press Ctrl-C to stop")
                 let folder = URL(filePath: Skep.binary).deletingLastPathComponent().path
                 var environment = home.environment
                 environment["PATH"] = "\(folder):/usr/bin:/bin"
@@ -62,7 +62,7 @@ extension EndToEndTests {
                 $0.page == "docs/scripts.md" && !$0.isInSentence
             }
             let commands = lines.compactMap { Self.command(in: $0.text) }
-            #expect(commands.count > 10, "a page that says nothing")
+            #expect(commands.count > 10, "too few commands were found on the page")
             for command in commands {
                 let answer = try pipeline.run(command)
                 let isFine = answer.code == 0 || answer.code == 2 && command.hasPrefix("skep plan")
@@ -71,7 +71,7 @@ extension EndToEndTests {
             try pipeline.end()
         }
 
-        @Test func `exit codes match the page`() throws {
+        @Test func `exit codes match the command reference`() throws {
             let pipeline = try Pipeline()
             try pipeline.home.write(Self.stack, to: "stack.yml")
             let stuck = Self.stack.replacing(
@@ -92,7 +92,7 @@ extension EndToEndTests {
             let lines: [(String, code: Int32, words: String)] = [
                 ("skep plan -c stack.yml", 64, "Missing expected argument"),
                 ("skep plan -c none.yml shop", 1, "open none.yml: no such file or directory"),
-                ("skep deploy -c stack.yml shop --check-index 7", 1, "its index is 0 now, not 7"),
+                ("skep deploy -c stack.yml shop --check-index 7", 1, "its index is 0, not 7"),
                 ("skep plan -c stack.yml shop > /dev/full", 1, "cannot write: No space left"),
                 ("skep wait shop", 1, "no such service or stack: shop"),
                 ("skep deploy -c stuck.yml shop --wait --timeout 2s", 124, "no suitable node"),
@@ -118,7 +118,7 @@ extension EndToEndTests {
             let answer = try pipeline.run("skep deploy -c bad.yml shop --wait --format json")
             #expect(answer.code == 1)
             #expect(answer.errors.contains("shop_web: update paused: shop_web.1 on node"))
-            #expect(answer.errors.contains("its last lines:\n      web:crash started on node"))
+            #expect(answer.errors.contains("last log lines:\n      web:crash started on node"))
             struct Result: Decodable {
                 struct Service: Decodable {
                     struct Failure: Decodable { let Name: String, Error: String, Log: [String] }
