@@ -4,7 +4,7 @@
 final class PackedSource {
     private let bytes: [UInt8]
     let texts: [String]
-    /// The offsets of the shared values.
+    /// The position in `bytes` of each ``Shared`` value, which is encoded only once.
     private let sharedOffsets: [Int]
     private var sharedValues: [Int: AnyObject] = [:]
     private var sharedTypes: [ObjectIdentifier: (any SharedDecodable.Type)?] = [:]

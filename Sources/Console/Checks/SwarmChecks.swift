@@ -42,8 +42,8 @@ package struct SwarmChecks: Sendable {
         }
         let name = worst.subjects.count == 1 ? "\(worst.subjects[0].name): " : ""
         return failures == 0
-            ? "\(Amount.count(warnings, "warning")), starting with \(name)\(worst.words)"
-            : "\(Amount.count(failures, "error")), \(Amount.count(warnings, "warning")), starting with \(name)\(worst.words)"
+            ? "\(Amount.count(warnings, "warning")); most severe: \(name)\(worst.words)"
+            : "\(Amount.count(failures, "error")), \(Amount.count(warnings, "warning")); most severe: \(name)\(worst.words)"
     }
 
     /// Returns the lines of the checks page.

@@ -7,7 +7,7 @@ enum ExitMeaning {
     private static let signals: [Int32: (name: String, words: LocalizedText)] = [
         1: ("SIGHUP", "the terminal closed, or a configuration reload was requested"),
         2: ("SIGINT", "interrupted"),
-        3: ("SIGQUIT", "the process was asked to quit"),
+        3: ("SIGQUIT", "stopped by a quit signal"),
         4: ("SIGILL", "illegal CPU instruction"),
         5: ("SIGTRAP", "runtime trap"),
         6: ("SIGABRT", "aborted by a failed assertion or an uncaught exception"),

@@ -14,9 +14,9 @@ extension KoreanTexts {
             이 스웜에는 눈에 띄는 것이 없습니다
         No errors or warnings, but see the notes below
             잘못된 것은 없고, 살펴볼 만한 것이 있습니다
-        %@, starting with %@%@
+        %@; most severe: %@%@
             %@, 먼저: %@%@
-        %@, %@, starting with %@%@
+        %@, %@; most severe: %@%@
             %@, %@, 먼저: %@%@
         Fix
             해결

@@ -70,7 +70,7 @@ extension KoreanTexts {
             터미널이 사라졌거나 설정을 다시 읽으라는 신호를 받았습니다
         interrupted
             중단되었습니다
-        the process was asked to quit
+        stopped by a quit signal
             종료 신호를 받았습니다
         illegal CPU instruction
             이 프로세서가 모르는 명령어입니다

@@ -194,7 +194,7 @@ struct RolloutUndoCommand: AsyncParsableCommand {
     )
     var to: Int?
 
-    @Flag(help: "Wait for the rollback to finish.")
+    @Flag(help: "Do not exit until the rollback finishes.")
     var wait = false
 
     @OptionGroup var waiting: WaitOptions

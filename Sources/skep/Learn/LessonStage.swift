@@ -143,7 +143,7 @@ final class LessonStage: Sendable {
             let trouble = await console.run(line: text)
             await console.end()
             return trouble.map { (":" + text, $0) }
-        case .keys(let keys): return (keys, "key presses require a console")
+        case .keys(let keys): return (keys, "key presses are allowed only in a solution's keys")
         }
     }
 

@@ -2,7 +2,7 @@ import ArgumentParser
 
 /// The exit codes of non-interactive commands.
 ///
-/// The values are a stable interface, documented in `docs/scripts.md`.
+/// The values are a stable interface, documented in `docs/commands.md`.
 enum CommandEnd: Int32 {
     case done = 0
     /// The operation failed or was rejected.

@@ -212,7 +212,7 @@ struct SwarmCheckTests {
         builder.change(nodes[5]) { $0.status.state = .down }
         let checks = SwarmChecks(builder.snapshot, at: builder.wall)
         #expect(checks.all.map(\.check) == ["node", "even-managers", "moving-tag"])
-        #expect(checks.answer.english == "1 error, 1 warning, starting with node6: down")
+        #expect(checks.answer.english == "1 error, 1 warning; most severe: node6: down")
         #expect(checks.all.allSatisfy { !$0.words.english.isEmpty })
     }
 }
