@@ -113,7 +113,7 @@ extension MachineEngine {
                 continue
             }
             guard let run = containers[id]?.run, run.startedAt != nil else { continue }
-            // A container that a user stopped stays stopped unless its policy is `always`.
+            // Only the `unless-stopped` policy considers whether a user stopped the container.
             if container.restartPolicy.restarts(run) { wanted.append(id) }
         }
         return wanted
