@@ -66,7 +66,8 @@ extension Allocator {
         return vxlanIDs.takeNext().map { UInt32($0) }
     }
 
-    /// Adopts a network that is already allocated or needs no allocation.
+    /// Reserves the subnets and VXLAN ID of a network that is already allocated or needs no
+    /// allocation.
     ///
     /// - Returns: `false` if the network still needs allocation.
     mutating func adopt(_ network: Network) -> Bool {

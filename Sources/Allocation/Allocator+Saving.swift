@@ -3,7 +3,8 @@ import SwarmModel
 package import SwarmStore
 
 extension Allocator {
-    /// The next position of each pool, and the addresses that are not recorded in the store.
+    /// The allocator's state that the store does not record: where each pool's next search starts,
+    /// and the nodes' load balancer addresses.
     struct Positions: Codable, Sendable {
         struct Addresses: Codable, Sendable {
             let network: NetworkID
@@ -37,13 +38,14 @@ extension Allocator {
         return positions
     }
 
-    /// Rebuilds the cached state from the store as it was when the allocator was encoded.
+    /// Rebuilds the cached state from `store`, which must be the store that was saved with the
+    /// allocator.
     ///
     /// The allocator already accounts for writes that were uncommitted when it was encoded. `ahead`
     /// is the store with those writes applied.
     ///
-    /// An allocator that was not decoded adopts the store's allocations and queues the remaining
-    /// objects, as after a leader change (ALC-6, ALC-47).
+    /// If the allocator was not decoded, it reserves the addresses and ports recorded in the store
+    /// and queues the unallocated objects, as after a leader change (ALC-6, ALC-47).
     package mutating func restore(from store: Store, ahead: Store? = nil) {
         let saved = self.saved
         self.saved = nil

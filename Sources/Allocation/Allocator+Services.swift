@@ -20,7 +20,8 @@ extension Allocator {
         }
     }
 
-    /// Whether the endpoint differs from the spec (ALC-9).
+    /// Whether the service's allocated ports or virtual IPs differ from those that its spec
+    /// requests (ALC-9).
     func needsAllocation(_ service: Service) -> Bool {
         let wanted = service.spec.endpoint?.ports ?? []
         let current = service.endpoint?.ports ?? []

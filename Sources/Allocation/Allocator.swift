@@ -22,7 +22,6 @@ package struct Allocator: Sendable {
     var vxlanIDs = NumberPool(4_096..<16_777_215)
     var ports = PortSpaces()
     var attachments = NodeAttachments()
-    /// All known nodes.
     var nodes: Set<NodeID> = []
     var waitingNetworks = RetryQueue<NetworkID>()
     var waitingServices = RetryQueue<ServiceID>()
@@ -33,7 +32,7 @@ package struct Allocator: Sendable {
     var retryIsDue = false
     /// State that cannot be derived from the store, held between decoding and ``restore(from:)``.
     var saved: Positions?
-    /// The bug that the simulator's tests injected, copied from the store.
+    /// A copy of ``Store/flaw``, the bug that a test injects on purpose.
     var flaw: Flaw?
 
     package init() {}
@@ -82,7 +81,7 @@ package struct Allocator: Sendable {
 // MARK: - Store changes
 
 extension Allocator {
-    /// Handles a store change without writing to the store.
+    /// Updates the cache and the queues of pending allocations for a store change.
     package mutating func observe(_ change: StoreChange, now: Moment) {
         precondition(saved == nil, "call restore(from:) before using a decoded Allocator")
         switch change {

@@ -15,7 +15,6 @@ struct NodeAttachments: Sendable {
     private(set) var addresses = LoadBalancers()
     private var withoutAddress: Set<Key> = []
 
-    /// The reference count of each attachment.
     var userCounts: [Key: Int] { users }
 
     /// The attachments for which no address was available.
@@ -49,7 +48,7 @@ struct NodeAttachments: Sendable {
         if address == nil { withoutAddress.insert(key) } else { withoutAddress.remove(key) }
     }
 
-    /// Removes all attachments of a deleted network.
+    /// Removes the attachments of all nodes to a deleted network.
     mutating func drop(_ network: NetworkID) {
         users = users.filter { $0.key.network != network }
         addresses.drop(network)

@@ -15,7 +15,7 @@ struct NumberPool: Sendable {
         next = range.lowerBound
     }
 
-    /// Continues from the position of another pool.
+    /// Sets the number at which the next automatic search starts, if it is within the range.
     mutating func resume(at number: Int) {
         if range.contains(number) { next = number }
     }

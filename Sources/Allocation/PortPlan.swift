@@ -2,7 +2,8 @@ import SwarmModel
 
 /// Compares the ports in a service's spec with its allocated ports.
 enum PortPlan {
-    /// The fields that identify a dynamically assigned port.
+    /// The fields that match a port in the spec to an allocated port, regardless of its published
+    /// number.
     private struct Key: Hashable {
         let name: String
         let transport: PortConfig.TransportProtocol

@@ -16,7 +16,7 @@ struct TaskQueue: Codable, Sendable {
     private(set) var hasFresh = false
     /// Whether any allocation failed.
     ///
-    /// This may stay true until all tasks are retried.
+    /// The flag may stay true after the failed tasks are requeued, until ``takeAll()`` clears it.
     private(set) var hasFailed = false
 
     private enum CodingKeys: CodingKey {
@@ -48,7 +48,7 @@ struct TaskQueue: Codable, Sendable {
         for service in lines.map(\.service) { retry(service) }
     }
 
-    /// Removes and returns all groups.
+    /// Empties the queue and returns its tasks, grouped by service.
     ///
     /// The caller requeues the tasks that are still waiting.
     mutating func takeAll() -> [Line] {

@@ -35,7 +35,8 @@ extension CompactMoment: Codable {
 }
 
 extension KeyedDecodingContainer {
-    /// Decodes an optional moment.
+    /// Decodes a missing key as `nil`, which synthesized decoding does not do for property
+    /// wrappers.
     package func decode(_ type: CompactMoment.Type, forKey key: Key) throws -> CompactMoment {
         CompactMoment(wrappedValue: try decodeIfPresent(Moment.self, forKey: key))
     }

@@ -1,6 +1,7 @@
-/// A point in cluster time, in nanoseconds since the cluster's epoch.
+/// A point in time on a cluster's clock, in nanoseconds since the cluster's epoch (its time zero).
 ///
-/// The core takes time as an argument and never reads a clock. The host maps moments to real time.
+/// The cluster logic takes time as an argument and never reads a clock. Its caller maps moments to
+/// real time.
 @usableFromInline
 package struct Moment: Hashable, Comparable, Codable, Sendable {
     /// Nanoseconds since the cluster's epoch, negative for earlier times.

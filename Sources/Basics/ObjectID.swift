@@ -7,11 +7,12 @@
 /// - Source: OBJ-1.
 package protocol ObjectIdentity: Hashable, Comparable, Codable, Sendable, LosslessStringConvertible
 {
-    /// The underlying value, common to all ID types.
+    /// The ID's 25 digits, in the numeric form that all ID types use.
     var digits: Base36Digits { get }
-    /// The storage index to try first when looking up the object.
+    /// The likely index of the object in the store's table, which a lookup tries before it
+    /// searches.
     ///
-    /// Negative means no hint.
+    /// Negative if the index is unknown.
     var hint: Int32 { get }
     /// Creates an ID from its underlying value.
     init(digits: Base36Digits)
@@ -27,7 +28,7 @@ extension ObjectIdentity {
         self.init(digits: digits)
     }
 
-    /// Creates a random ID from the `World`'s generator.
+    /// Creates a random ID from a seeded generator, so that the same seed gives the same IDs.
     package init(using generator: inout SeededGenerator) {
         self.init(digits: Base36Digits(using: &generator))
     }
@@ -150,8 +151,8 @@ package struct ServiceID: ObjectIdentity {
 
 /// Identifies a task.
 ///
-/// The ID can carry a hint of the task's index in the store, which avoids a search. A wrong hint
-/// only causes the search. Hints are ignored in comparisons and are not saved.
+/// The ID can carry the task's likely index in the store (`hint`), which avoids a search. A wrong
+/// index only causes the search. The index is ignored in comparisons and is not saved.
 package struct TaskID: ObjectIdentity {
     package let digits: Base36Digits
     package let hint: Int32

@@ -1,4 +1,4 @@
-/// Maps object IDs to storage indexes, using small shards of integers that copies share.
+/// A hash table from object IDs to storage indexes, split into small copy-on-write shards.
 ///
 /// This open-addressing table grows one shard at a time, so a copy and the first mutation after it
 /// cost at most one pass over the list of shards. Each cell holds half a hash and an index, and the
@@ -9,9 +9,11 @@ package struct ObjectIndex: Sendable {
     private static let averageLoad = 96
 
     private var shards = [Shard(cellCount: 16)]
-    /// Shards before this index have already been split in this round.
+    /// The next shard to split.
+    ///
+    /// A round splits every shard once, in order, which doubles their number.
     private var nextSplit = 0
-    /// The shard count at the start of this round (a power of two), minus one.
+    /// The number of shards (a power of two) when the current round of splits began, minus one.
     private var roundMask: UInt64 = 0
     package private(set) var count = 0
 
@@ -49,7 +51,7 @@ package struct ObjectIndex: Sendable {
         if shards[shard(of: hash)].remove(Self.cell(hash, place)) { count -= 1 }
     }
 
-    /// IDs are normally random already, but some IDs in tests are not.
+    /// Mixes the ID's bits, because some IDs in tests are not random.
     private static func hash(of id: Base36Digits) -> UInt64 { id.seed &* 0x9E37_79B9_7F4A_7C15 }
 
     private static func cell(_ hash: UInt64, _ place: Int) -> UInt64 {

@@ -1,4 +1,5 @@
-/// The core's only source of randomness (SplitMix64), so that a seed determines the whole run.
+/// The simulation's only source of randomness (SplitMix64), so that a seed determines the whole
+/// run.
 package struct SeededGenerator: RandomNumberGenerator, Hashable, Codable, Sendable {
     private var state: UInt64
 

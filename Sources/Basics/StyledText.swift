@@ -13,14 +13,13 @@ package struct TerminalColorStyle: Hashable, Sendable {
         self.background = background
     }
 
-    /// The default style.
     package static let plain = TerminalColorStyle()
 }
 
 /// A line of a program's output, as sanitized text with its colors.
 ///
-/// Color sequences (SGR, `ESC [ … m`) become runs. Other escape sequences are shown in a harmless
-/// form, such as `·[2J`.
+/// Color sequences (SGR, `ESC [ … m`) become styled ranges (``Run``). Other escape sequences are
+/// shown in a harmless form, such as `·[2J`.
 package struct StyledText: Hashable, Sendable {
     /// A range of the text that has a non-default style.
     package struct Run: Hashable, Sendable {
@@ -36,7 +35,7 @@ package struct StyledText: Hashable, Sendable {
 
     /// The text without styles, used for searching, filtering and copying.
     package let text: SafeText
-    /// Empty if the line has no colors.
+    /// The styled ranges of `text`, or empty if the line has no colors.
     package let runs: [Run]
 
     package init(_ text: SafeText) {

@@ -1,7 +1,7 @@
 /// Removes unsafe and invisible characters from text, one grapheme cluster at a time.
 struct TextSanitizer {
     let replacement: Character
-    /// UTF-8 bytes.
+    /// The sanitized output as UTF-8.
     ///
     /// Appending to a string one character at a time would be much slower.
     private var clean: [UInt8] = []

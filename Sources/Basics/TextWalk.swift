@@ -13,7 +13,8 @@ package enum TextWalk {
         case cluster(Character)
     }
 
-    /// Calls `body` with each step in order, until it returns `false`.
+    /// Calls `body` with each character or run of ASCII characters in order, until `body` returns
+    /// `false`.
     package static func walk(_ text: Substring, _ body: (Step) -> Bool) {
         var stored = text
         stored.withUTF8 { bytes in

@@ -16,7 +16,7 @@ package struct BalancerTurns: Hashable, Sendable {
         }
     }
 
-    /// A task's position in the rotation.
+    /// A task's sort key in a load balancer's round-robin order: its slot, then its ID.
     struct Turn: Hashable, Comparable, Codable, Sendable {
         let place: TaskSlot
         let task: TaskID

@@ -40,7 +40,7 @@ package struct EmbeddedDNS<Ground: OverlayState> {
         return NameAnswer(.unknown, searched: searched, note: note)
     }
 
-    /// The running container that makes a query, and its node.
+    /// The running task whose container makes a DNS query, and its node.
     struct Asker {
         let task: SwarmTask
         let node: NodeID
@@ -130,7 +130,7 @@ package struct EmbeddedDNS<Ground: OverlayState> {
 
     /// The distinct virtual IPs of these tasks.
     ///
-    /// There are none in dnsrr mode (ALC-30).
+    /// A service in `dnsrr` endpoint mode has no virtual IP (ALC-30).
     private static func virtualIPs(
         of backends: [Backend],
         on network: Network

@@ -1,6 +1,6 @@
 package import Basics
 
-/// Randomizes which branch of a spread tree is visited first.
+/// Randomizes which branch of a ``SpreadTree`` (the nodes with one label value) gets tasks first.
 ///
 /// SwarmKit ranges over a Go map (scheduler.go: `scheduleNTasksOnSubtree`), and iteration of a
 /// small map starts at a random one of its eight slots. The order matters because the first branch
@@ -13,8 +13,8 @@ package struct BranchTurns: Sendable {
     /// The generator, or `nil` to always start with the first branch.
     private var random: SeededGenerator?
 
-    /// Seeds the generator from the group's first task alone, so that no other random values are
-    /// affected.
+    /// Seeds the generator from the ID of the first task to schedule, so that no other random
+    /// values are affected.
     package init(of task: TaskID?) { random = task.map { SeededGenerator(seed: $0.seed) } }
 
     /// Returns the first of `count` branches to visit.

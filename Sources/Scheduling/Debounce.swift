@@ -1,6 +1,6 @@
 import Basics
 
-/// Delays a run until writes pause for 50 ms, but for no more than one second.
+/// Delays a scheduler run until store writes pause for 50 ms, but for no more than one second.
 ///
 /// - Source: SCH-10, SCH-11.
 struct Debounce: Codable, Sendable {
@@ -9,10 +9,10 @@ struct Debounce: Codable, Sendable {
 
     private var started: Moment?
     private(set) var deadline: Moment?
-    /// Whether a run is due.
+    /// Whether the delay has ended, so that the scheduler should run.
     private(set) var isDue = false
 
-    /// Records a commit.
+    /// Records a write to the store, which starts or extends the delay.
     mutating func commit(at now: Moment) {
         guard let started, deadline != nil else {
             started = now
@@ -37,7 +37,7 @@ struct Debounce: Codable, Sendable {
         started = nil
     }
 
-    /// Returns whether a run is due, and clears the flag.
+    /// Returns whether the scheduler should run, and clears the flag.
     mutating func takeDue() -> Bool {
         defer { isDue = false }
         return isDue

@@ -62,7 +62,8 @@ struct FaultMemory: Sendable {
 
     func count(_ subject: Subject, on node: NodeID) -> Int32 { counts[subject]?[node] ?? 0 }
 
-    /// The failure counts of the nodes on which `subject` has reached the limit.
+    /// The failure counts of the nodes on which a service version has failed at least ``limit``
+    /// times.
     func faulty(_ subject: Subject) -> [NodeID: Int32] {
         guard let nodes = counts[subject] else { return [:] }
         return nodes.filter { $0.value >= Self.limit }

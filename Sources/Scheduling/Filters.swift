@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// Caches which nodes meet a group's static requirements, until a node changes.
+/// Caches which nodes meet a task's constraints, platforms and plugins (``FixedNeeds``).
 struct FixedFit: Sendable {
     private static let met: UInt8 = .max - 1
     private static let unknown: UInt8 = .max
@@ -26,16 +26,18 @@ struct FixedFit: Sendable {
     }
 }
 
-/// The ``FixedFit`` caches of recent groups, which are discarded whenever a node changes.
+/// The ``FixedFit`` caches of recently scheduled tasks, which are discarded whenever a node
+/// changes.
 struct FixedFits: Sendable {
     private static let countMaximum = 64
 
     private var fits: [FixedNeeds: FixedFit] = [:]
     private var edition = 0
 
-    /// Removes and returns a cache for modification.
+    /// Removes and returns the cached filter results for `needs`, so that the caller can add to
+    /// them.
     ///
-    /// Return it with ``keep(_:for:)``.
+    /// Put the results back with ``keep(_:for:)``.
     mutating func take(_ needs: FixedNeeds, nodes: NodeSet) -> FixedFit {
         if edition != nodes.edition {
             fits.removeAll()
@@ -53,7 +55,7 @@ struct FixedFits: Sendable {
 }
 
 extension NodeSet {
-    /// Whether the node has enough resources for the task's reservations (filter 2).
+    /// Whether the node has enough unreserved CPU, memory and generic resources for a task.
     func hasResources(_ needs: TaskNeeds, on position: Int32) -> Bool {
         guard needs.reservesResources else { return true }
         let info = self[position]
@@ -63,7 +65,8 @@ extension NodeSet {
             }
     }
 
-    /// Returns the first rejection from the HostPort and MaxReplicas filters (filters 6 and 7).
+    /// Returns why a node's existing tasks rule it out: a host port is in use, or it has the
+    /// maximum number of replicas.
     func crowdRefusal(_ needs: TaskNeeds, on position: Int32, service: Int32) -> Refusal? {
         if needs.hostPorts.contains(where: { isInUse($0, on: position) }) { return .hostPortInUse }
         if needs.maxReplicas > 0, services.count(service, on: position) >= needs.maxReplicas {

@@ -10,7 +10,7 @@ struct GroupRun: Sendable {
     /// The nodes on which the group's service version failed at least five times, by node index.
     let faulty: [Int32: Int32]
     var fit: FixedFit
-    /// The rejections since the last successful placement.
+    /// How many nodes each filter has rejected since a node last passed all filters.
     var tally = RefusalTally()
     var turns: BranchTurns
     private let rules: RuleEdition
@@ -45,7 +45,8 @@ struct GroupRun: Sendable {
 
     mutating func takeNext() -> TaskID? { waiting.popLast() }
 
-    /// Returns a run for only the next task, or `nil` if no task is waiting.
+    /// Returns a copy of this state with only the next task waiting, or `nil` if no task is
+    /// waiting.
     func nextAlone() -> GroupRun? {
         guard let next = waiting.last else { return nil }
         var alone = self
@@ -73,12 +74,14 @@ extension NodeSet {
         return crowdRefusal(run.needs, on: position, service: run.service)
     }
 
-    /// Whether a node passes the filters whose results cannot change during a tick.
+    /// Whether a node is ready, active and meets the ``FixedNeeds``, which placing tasks cannot
+    /// change.
     func isCandidate(_ position: Int32, for run: inout GroupRun) -> Bool {
         self[position].acceptsNewTasks && run.fit.refusal(by: position, in: self) == nil
     }
 
-    /// Returns the first filter that rejects a candidate.
+    /// Returns why a node has no capacity for another task: resources, host ports or the replica
+    /// limit.
     ///
     /// Unlike ``isCandidate(_:for:)``, the result can change with every placement.
     func roomRefusal(of run: GroupRun, by position: Int32) -> Refusal? {
@@ -108,7 +111,8 @@ extension NodeSet {
 // MARK: - Choosing the best nodes
 
 extension NodeSet {
-    /// Returns a heap of the candidates among the given nodes.
+    /// Returns the given nodes that pass ``isCandidate(_:for:)``, as a heap with the best node on
+    /// top.
     func candidates(
         among positions: some Sequence<Int32>,
         for run: inout GroupRun
@@ -139,11 +143,12 @@ extension NodeSet {
     }
 }
 
-/// The nodes that meet a set of static requirements, ordered by load.
+/// The nodes that meet one set of ``FixedNeeds``, ordered by their number of active tasks.
 ///
-/// The small groups of a tick share this order, so that they do not each scan all nodes.
+/// All small groups of tasks in one scheduling pass use this order, so that they do not each scan
+/// all nodes.
 ///
-/// A node's load only increases within a tick. A stale rank is therefore a lower bound, and needs
+/// A node's load only increases within a pass. A stale rank is therefore a lower bound, and needs
 /// refreshing only when it reaches the top of the heap.
 struct LoadOrder: Sendable {
     private var heap: NodeHeap
@@ -178,7 +183,7 @@ struct LoadOrder: Sendable {
         return chosen
     }
 
-    /// Reinserts the removed nodes with their current load.
+    /// Reinserts the nodes that `take` removed, ranked by their current number of tasks.
     mutating func giveBack(in nodes: NodeSet) {
         for node in lent { heap.push(Self.rank(node, in: nodes)) }
         lent.removeAll(keepingCapacity: true)

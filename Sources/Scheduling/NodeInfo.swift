@@ -14,15 +14,15 @@ struct NodeInfo: Sendable {
     /// The number of tasks on the node in states from assigned to running, regardless of their
     /// desired state.
     var heldTasks: Int32 = 0
-    /// The cluster-wide sequence number of the node's last placement.
+    /// The cluster-wide sequence number of the last task assignment to this node.
     ///
-    /// Ties go to the least recently used node.
+    /// Among equally ranked nodes, the scheduler picks the node with the lowest number.
     var turn: UInt32 = 0
     /// Whether the node is in the store.
     ///
     /// A removed node is kept while it still has tasks.
     var exists = false
-    /// Whether the node is ready and active (filter 1).
+    /// Whether the node's status is ready and its availability is active.
     var acceptsNewTasks = false
 }
 

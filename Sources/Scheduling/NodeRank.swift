@@ -1,10 +1,12 @@
-/// A node's rank for one group, where lower is better.
+/// How suitable a node is for a group of identical tasks, where lower is better.
 ///
 /// - Source: RNK-1. Fewer than five failures count as zero, so that the ordering is total.
 struct NodeRank: Sendable {
-    /// The failure count if it is at least five, then the service's active tasks.
+    /// The primary sort key: recent failures (if at least five) in the high 32 bits, and the
+    /// service's active tasks on the node in the low 32 bits.
     let major: UInt64
-    /// All active tasks, then the node's last placement.
+    /// The secondary sort key: all active tasks on the node in the high 32 bits, and
+    /// ``NodeInfo/turn`` in the low 32 bits.
     let minor: UInt64
     let node: Int32
 
@@ -15,12 +17,13 @@ struct NodeRank: Sendable {
         self.node = node
     }
 
-    /// Whether this rank is strictly better under RNK-1, which ignores the last placement.
+    /// Whether this node has fewer failures or tasks than `other`, ignoring which was used last
+    /// (RNK-1).
     func isBetter(than other: NodeRank) -> Bool {
         (major, minor >> 32) < (other.major, other.minor >> 32)
     }
 
-    /// Whether this rank is better, or equal and less recently used.
+    /// Whether this node ranks better than `other`, or ranks the same and got a task less recently.
     ///
     /// The ordering is strict.
     func comesBefore(_ other: NodeRank) -> Bool {

@@ -21,7 +21,7 @@ struct NodeSet: Sendable {
     private var hostPorts: [HostPorts] = []
     private var givenGenerics: [[GenericResource]] = []
     private(set) var services = ServiceLoads()
-    /// The number of nodes.
+    /// The number of existing nodes, excluding removed nodes that still have tasks.
     private(set) var count = 0
     /// Changes whenever a node changes, apart from changes to its tasks.
     private(set) var edition = 0
@@ -155,7 +155,7 @@ extension SwarmTask {
 }
 
 extension NodeSet {
-    /// Updates the accounting for a task change.
+    /// Updates the nodes' task counts, free resources and host ports for a task change.
     mutating func follow(_ before: SwarmTask?, _ after: SwarmTask?) {
         let held = before.flatMap { $0.holdsRoom ? $0 : nil }
         let holds = after.flatMap { $0.holdsRoom ? $0 : nil }

@@ -20,7 +20,7 @@ struct PendingQueue: Sendable {
     private var groups: [Group] = []
     private var positions: [Key: Int] = [:]
     private var dropped: Set<TaskID> = []
-    /// Whether a queued task may have terminated or been deleted since the groups were last taken.
+    /// Whether a queued task may have terminated or been deleted since the last ``takeAll()``.
     private(set) var mayBeStale = false
 
     init() {}
@@ -79,7 +79,8 @@ extension SwarmTask {
     /// Whether the task is pending and has no node (SCH-3).
     var waitsForNode: Bool { nodeID == nil && state >= .pending && state <= .running }
 
-    /// Whether the task is pending on a preassigned node that needs confirmation (SCH-3).
+    /// Whether the task was created for a specific node, as global tasks are, and the scheduler has
+    /// yet to confirm that it fits (SCH-3).
     var waitsForConfirmation: Bool { nodeID != nil && state == .pending }
 }
 

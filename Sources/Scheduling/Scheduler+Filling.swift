@@ -25,7 +25,8 @@ extension Scheduler {
         return placed
     }
 
-    /// The first pass, which keeps filling a node until the next node is strictly better.
+    /// The first pass over the nodes, which adds tasks to a node until the next node ranks strictly
+    /// better.
     ///
     /// Nodes that run out of capacity are removed from `open`.
     private mutating func fillUp(
@@ -55,7 +56,7 @@ extension Scheduler {
         return placed
     }
 
-    /// A later pass, which places one task on each node that still has capacity.
+    /// A round-robin pass, which places one task on each node that still has capacity.
     private mutating func goRound(
         _ open: inout [Int32],
         _ wanted: Int,
@@ -79,7 +80,9 @@ extension Scheduler {
         nodes.rank(node, for: run).isBetter(than: nodes.rank(other, for: run))
     }
 
-    /// Reruns the filters on a node and tallies any rejection (SCH-30).
+    /// Whether a node has capacity for another task.
+    ///
+    /// A rejection is counted for the task's error message (SCH-30).
     private func hasRoom(_ node: Int32, for run: inout GroupRun) -> Bool {
         if let refusal = nodes.roomRefusal(of: run, by: node) {
             run.tally.count(refusal)
@@ -124,7 +127,7 @@ extension Scheduler {
     }
 }
 
-/// The placement for the next task of a group.
+/// The node, status and generic resources to assign to the next task.
 struct Decision: Sendable {
     let node: Int32
     let service: Int32
@@ -142,7 +145,8 @@ struct Decision: Sendable {
 // MARK: - Spreading
 
 extension Scheduler {
-    /// Distributes tasks over the branches of a tree so that the branches are balanced.
+    /// Distributes tasks over the label values of a spread preference, so that their task counts
+    /// are balanced.
     ///
     /// A branch with sub-branches may take more tasks than requested, if one of its sub-branches is
     /// far enough behind the others.
@@ -189,7 +193,7 @@ extension Scheduler {
         return placed
     }
 
-    /// Returns the nodes of a leaf to fill.
+    /// Returns the nodes that should receive tasks, among those with the same spread label values.
     ///
     /// The first call picks the best nodes. Later calls re-rank those of them that still have
     /// capacity.

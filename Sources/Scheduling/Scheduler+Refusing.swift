@@ -64,7 +64,8 @@ extension Scheduler {
 extension Scheduler {
     private static let confirmed = "scheduler confirmed task can run on preassigned node"
 
-    /// Confirms preassigned tasks, or records why they cannot run on their node.
+    /// Confirms that tasks created for a specific node, such as global tasks, fit on that node, or
+    /// records why not.
     ///
     /// - Source: SCH-5, NSN-5, NSN-6.
     mutating func confirmPreassigned(in store: inout Store) {

@@ -2,14 +2,15 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// The state that the groups of one tick share.
+/// The cache for one scheduling pass over all pending tasks.
 struct Tick: Sendable {
-    /// The nodes ordered by load, for each set of static requirements that a small group used.
+    /// The nodes ordered by load, for each set of ``FixedNeeds`` that a small group of tasks has
+    /// used.
     var orders: [FixedNeeds: LoadOrder] = [:]
 }
 
 extension Scheduler {
-    /// Dequeues every pending group and schedules it (SCH-15 to SCH-17).
+    /// Schedules all pending tasks, one group of identical tasks at a time (SCH-15 to SCH-17).
     mutating func tick(in store: inout Store) {
         let isStale = pending.mayBeStale
         var groups = pending.takeAll()

@@ -17,14 +17,15 @@ package struct Scheduler: Sendable {
     var fits = FixedFits()
     var faults = FaultMemory()
     var pending = PendingQueue()
-    /// The preassigned tasks that are not confirmed yet, in arrival order (SCH-3).
+    /// The tasks that were created for a specific node and are not yet confirmed to fit, in arrival
+    /// order (SCH-3).
     var preassigned: [TaskID] = []
     private var debounce = Debounce()
     /// Whether a change may have made a pending task schedulable (SCH-4).
     private var tickIsDue = false
     /// The tasks that the last run assigned, in order.
     ///
-    /// The caches include them before their store changes arrive.
+    /// The caches already count these tasks, so their store changes must not be counted again.
     var placed = OwnWrites()
     /// The nodes in least recently used order, held between decoding and ``restore(from:)``.
     var savedTurns: [NodeID]?
@@ -38,7 +39,7 @@ package struct Scheduler: Sendable {
 
     /// Schedules the pending tasks if a run is due (SCH-5), and costs nothing otherwise.
     ///
-    /// Equal nodes are used in rotation, so `random` is not used.
+    /// Equally ranked nodes get tasks in rotation, so `random` is not used.
     package mutating func run(_ store: inout Store, now: Moment, random: inout SeededGenerator) {
         guard debounce.takeDue() else { return }
         store.now = now
@@ -54,7 +55,7 @@ package struct Scheduler: Sendable {
 // MARK: - Store changes
 
 extension Scheduler {
-    /// Handles a store change without writing to the store.
+    /// Updates the caches and the queue of pending tasks for a store change.
     package mutating func observe(_ change: StoreChange, now: Moment) {
         precondition(savedTurns == nil, "call restore(from:) before using a decoded Scheduler")
         debounce.commit(at: now)
@@ -119,7 +120,7 @@ struct OwnWrites: Sendable {
         next = 0
     }
 
-    /// Whether a change is the scheduler's next expected write.
+    /// Whether a task change is the next assignment that the scheduler itself wrote.
     mutating func isEcho(_ after: SwarmTask, of before: SwarmTask?) -> Bool {
         guard next < tasks.count, after.id == tasks[next], after.state == .assigned,
             before?.state == .pending
@@ -138,8 +139,8 @@ extension Scheduler {
     /// (SCH-2, SCH-5). Earlier failures are unknown (RNK-2).
     package mutating func becomeLeader(_ store: Store) { begin(with: store) { _ in false } }
 
-    /// Emulates the leader of an external cluster, which has already dropped some tasks from its
-    /// queue (NSN-3).
+    /// Rebuilds the state like the running leader of a real cluster, which no longer retries
+    /// pending tasks with an outdated spec (NSN-3).
     package mutating func standIn(forLeaderOf store: Store) {
         begin(with: store) { store.service($0.serviceID)?.passesOver($0) == true }
     }

@@ -34,7 +34,7 @@ package struct SchedulingWorkload: Sendable {
 
     /// Returns a store with all nodes and all tasks pending.
     ///
-    /// Its changes have not been consumed.
+    /// The creation of these objects is still queued in ``Store/changes``.
     package func store(seed: UInt64 = 1) -> Store {
         var random = SeededGenerator(seed: seed)
         var store = Store(cluster: Cluster(id: ClusterID(using: &random)))

@@ -9,14 +9,14 @@ struct ServiceLoads: Sendable {
     private var tables: [NodeCounts] = []
     private var free: [Int32] = []
 
-    /// A service's table, or `nil` if it has no active tasks.
+    /// A service's task counts per node, or `nil` if it has no active tasks.
     subscript(service: ServiceID) -> NodeCounts? {
         positions[service].map { tables[Int($0)] }
     }
 
-    /// Returns the index of a service's table, creating the table if necessary.
+    /// Returns the index of a service's per-node task counts, creating them if necessary.
     ///
-    /// ``release(_:)`` frees it.
+    /// ``release(_:)`` frees the index.
     mutating func position(of service: ServiceID) -> Int32 {
         if let position = positions[service] { return position }
         let position = free.popLast() ?? Int32(tables.count)

@@ -7,7 +7,8 @@ enum SpreadDescriptor: Hashable, Sendable {
     case nodeLabel(String)
     case engineLabel(String)
 
-    /// Parses a descriptor, and returns `nil` if it should be ignored.
+    /// Parses `node.labels.KEY` or `engine.labels.KEY`, or returns `nil` for other text, which
+    /// Swarm ignores.
     init?(_ text: String) {
         if let label = Self.suffix(of: text, after: "node.labels.") {
             self = .nodeLabel(label)
@@ -43,9 +44,9 @@ struct SpreadTree: Sendable {
     /// more.
     private(set) var tasks = 0
     var branches: [SpreadTree] = []
-    /// The nodes of a leaf.
+    /// The indexes in ``NodeSet`` of a leaf's nodes, or empty if this subtree has branches.
     private(set) var nodes: [Int32] = []
-    /// The best nodes of a leaf, set on the first visit (RNK-5).
+    /// The best nodes of a leaf, or `nil` until the leaf is first asked to take tasks (RNK-5).
     var chosen: [Int32]?
     private let value: String
     /// The sort key for branches: the lowest load in this subtree, then the least recent placement.

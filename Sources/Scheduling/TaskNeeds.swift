@@ -2,7 +2,8 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// The requirements that a task and its whole group place on a node, read once per group (SCH-16).
+/// The requirements that a node must meet to run a task, read once for a group of identical tasks
+/// (SCH-16).
 struct TaskNeeds: Sendable {
     let nanoCPUs: Int64
     let memoryBytes: Int64
@@ -25,11 +26,12 @@ struct TaskNeeds: Sendable {
         fixed = FixedNeeds(of: task, in: store)
     }
 
-    /// Whether the resource filter is enabled (SCH-30, filter 2).
+    /// Whether the task reserves any CPU, memory or generic resources (SCH-30).
     var reservesResources: Bool { nanoCPUs != 0 || memoryBytes != 0 || !generic.isEmpty }
 }
 
-/// The static requirements, which placements cannot affect.
+/// A task's requirements that other tasks on the node cannot affect: constraints, platforms and
+/// plugins.
 ///
 /// Whether a node meets them changes only when the node changes.
 struct FixedNeeds: Hashable, Sendable {

@@ -1,7 +1,7 @@
 /// A deliberately injected bug, used to prove that the simulator detects such bugs.
 ///
-/// ``Store/flaw`` is `nil` except in the simulator's own tests, and it is not saved. Each component
-/// checks it at the point where the bug would be.
+/// ``Store/flaw`` is `nil` except in the simulator's own tests, and is not saved. Each component
+/// checks that property at the point where the bug would be.
 package enum Flaw: String, Hashable, CaseIterable, Sendable {
     /// The scheduler ignores resource reservations.
     case ignoresReservations = "ignores-reservations"
@@ -17,9 +17,9 @@ package enum Flaw: String, Hashable, CaseIterable, Sendable {
     case failureRatioOffByOne = "failure-ratio-off-by-one"
     /// A start-first update stops the old task before the new task is running.
     case stopsOldTaskEarly = "stops-old-task-early"
-    /// The reaper leaves one task too many.
+    /// The task reaper keeps one more finished task than the history limit allows.
     case historyOffByOne = "history-off-by-one"
-    /// The reaper counts live tasks as history.
+    /// The task reaper treats unfinished tasks as history that it may delete.
     case reapsLiveTasks = "reaps-live-tasks"
     /// A replacement task starts without the restart delay.
     case noRestartDelay = "no-restart-delay"
@@ -51,7 +51,7 @@ package enum Flaw: String, Hashable, CaseIterable, Sendable {
     case acceptsStaleVersion = "accepts-stale-version"
     /// A leader without a quorum continues to commit writes.
     case commitsWithoutQuorum = "commits-without-quorum"
-    /// The node index is not updated when a task is assigned.
+    /// The store's index of tasks by node is not updated when a task is assigned.
     case staleIndex = "stale-index"
     /// The scheduler ignores generic resources.
     case ignoresGenerics = "ignores-generics"
@@ -84,17 +84,21 @@ package enum Flaw: String, Hashable, CaseIterable, Sendable {
     case keepsAutomaticRollback = "keeps-automatic-rollback"
     /// Resuming an update resets its update config to the default.
     case resumeResetsUpdateConfig = "resume-resets-update-config"
-    /// A marker that `docker service rollback` restored is not cleaned up.
+    /// A temporary spec change that skep made (a marker) is not cleaned up after `docker service
+    /// rollback` restores it.
     case missesLeftoverMarkers = "misses-leftover-markers"
-    /// A service with writable data is moved start-first.
+    /// When skep moves a task with writable data to another node, the new task starts before the
+    /// old task stops.
     case movesDataStartFirst = "moves-data-start-first"
-    /// A move also removes the user's own constraint against the node.
+    /// After moving tasks off a node, skep also removes the user's own constraint against that
+    /// node.
     case removesUserConstraint = "removes-user-constraint"
     /// A rebalance moves a task by scaling up and down.
     case rebalancesByScaling = "rebalances-by-scaling"
     /// A rebalance does not pause the source node.
     case leavesSourceNodeActive = "leaves-source-node-active"
-    /// A move does not notice that Swarm is replacing tasks on other nodes.
+    /// While moving a task to another node, skep does not notice that Swarm is replacing tasks on
+    /// other nodes.
     case ignoresReplacedTasks = "ignores-replaced-tasks"
     /// Maintenance lets a service with local data start on another node.
     case abandonsLocalData = "abandons-local-data"

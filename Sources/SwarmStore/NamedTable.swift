@@ -18,7 +18,7 @@ struct Stamp {
     let version: UInt64
     let now: Moment
 
-    /// Stamps an object as updated now.
+    /// Sets an object's version and its update time to those of this write.
     ///
     /// `created` is its creation time, or `nil` for a new object.
     func mark(_ meta: inout ObjectMeta, created: Moment?) {
@@ -33,7 +33,7 @@ struct Stamp {
 /// - Source: OBJ-6.
 struct NamedTable<Object: NamedObject>: Sendable {
     private(set) var table = Table<Object>()
-    /// The name index.
+    /// The object IDs by lowercased name.
     ///
     /// It is a persistent tree because a `World` is copied for every request.
     private(set) var names: TreeDictionary<String, Object.ID> = [:]
@@ -46,7 +46,7 @@ struct NamedTable<Object: NamedObject>: Sendable {
         self.names = TreeDictionary(uniqueKeysWithValues: names)
     }
 
-    /// The name index in its saved form.
+    /// The name index as a plain dictionary, for encoding.
     var savedNames: [String: Object.ID] {
         Dictionary(uniqueKeysWithValues: names.map { ($0.key, $0.value) })
     }

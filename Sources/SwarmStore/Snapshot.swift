@@ -128,8 +128,9 @@ extension TaskIndexes {
         }
     }
 
-    /// Far above any real replica count.
+    /// The largest slot number that a snapshot may contain, plus one.
     ///
-    /// It keeps a corrupt snapshot from creating huge indexes.
+    /// The limit is far above any real replica count, and keeps a corrupt snapshot from creating
+    /// huge indexes.
     private static var slotLimit: Int { 10_000_000 }
 }

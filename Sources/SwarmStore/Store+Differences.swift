@@ -29,8 +29,8 @@ package struct StoreDifferences: Sendable {
 extension Store {
     /// Returns the changes since `older`, an earlier copy of this store.
     ///
-    /// Shared chunks are skipped, so the cost is one pointer comparison per chunk plus the chunks
-    /// that were written. The results are in table order.
+    /// Storage that both copies still share is skipped, so the cost is one pointer comparison per
+    /// ``Table`` chunk plus the chunks that were written. The results are in table order.
     package func differences(from older: Store) -> StoreDifferences {
         var all = StoreDifferences()
         all.nodes = nodeTable.differences(
@@ -61,8 +61,8 @@ extension Store {
         return all
     }
 
-    /// Counts the tasks that this store does not share with a newer one, which is the cost of
-    /// keeping it.
+    /// Counts the tasks that are stored only in this copy and not in `newer`, which is the memory
+    /// cost of keeping this copy.
     package func taskCount(apartFrom newer: Store) -> Int {
         taskTable.count(apartFrom: newer.taskTable)
     }

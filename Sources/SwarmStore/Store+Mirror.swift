@@ -1,9 +1,9 @@
 package import Basics
 package import SwarmModel
 
-/// Mirrors the state of another cluster.
+/// Copies the objects of another cluster into this store.
 ///
-/// Objects keep the versions and timestamps from its managers.
+/// Objects keep the versions and timestamps that the other cluster's managers gave them.
 ///
 /// Mirroring does not record ``Store/changes``. Readers compare copies with ``differences(from:)``.
 extension Store {
@@ -102,7 +102,7 @@ extension Store {
     /// Replaces the store's configs with the list.
     package mutating func mirror(configs: [Config]) { configTable.mirror(configs) }
 
-    /// Makes future writes use higher versions than every mirrored object.
+    /// Makes future writes use higher versions than every object copied from another cluster.
     ///
     /// O(objects).
     ///

@@ -2,7 +2,8 @@ package import Basics
 package import SwarmModel
 
 extension Store {
-    /// Requeues changes that were already taken, for the next consumer.
+    /// Appends changes that ``takeChanges()`` returned earlier, so that its next call returns them
+    /// again.
     package mutating func resume(_ changes: [StoreChange]) {
         self.changes.append(contentsOf: changes)
     }

@@ -14,7 +14,7 @@ package struct Store: Sendable {
     package var now: Moment = .zero
     /// Increases with every transaction.
     ///
-    /// All objects written in a transaction share it (OBJ-3).
+    /// Every object written in a transaction gets this number as its version (OBJ-3).
     package internal(set) var version: UInt64
     /// The changes since the last call to ``takeChanges()``.
     package internal(set) var changes: [StoreChange] = []
@@ -24,7 +24,7 @@ package struct Store: Sendable {
     ///
     /// Always `nil` in production.
     package var flaw: Flaw?
-    /// The ``RuleEdition`` that the controllers follow.
+    /// The version of the simulation rules that the scheduler and orchestrator follow.
     ///
     /// It is saved separately from the store.
     package var rules = RuleEdition.newest
@@ -62,7 +62,8 @@ package struct Store: Sendable {
         sharedCluster = Shared(stamped)
     }
 
-    /// Replaces the cluster object without stamping it, for ``mirror(cluster:)``.
+    /// Replaces the cluster object without setting its version or timestamps, for
+    /// ``mirror(cluster:)``.
     mutating func replaceCluster(by cluster: Cluster) { sharedCluster = Shared(cluster) }
 
     private var stamp: Stamp { Stamp(version: version, now: now) }

@@ -25,7 +25,7 @@ extension Table {
         return found
     }
 
-    /// Counts the objects that this table does not share with a newer copy.
+    /// Counts the objects that are stored only in this table and not in a newer copy of it.
     func count(apartFrom newer: Table) -> Int {
         Self.suspects(chunks, newer.chunks).reduce(0) { sum, index in
             guard index < chunks.count else { return sum }

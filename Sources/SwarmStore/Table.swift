@@ -5,7 +5,7 @@ import SwarmModel
 protocol TableObject: Sendable {
     associatedtype ID: ObjectIdentity
     var id: ID { get }
-    /// The number of objects per chunk, a power of two.
+    /// The number of objects in each copy-on-write chunk of a ``Table``, a power of two.
     ///
     /// Use fewer for objects that are costly to copy.
     static var chunkLength: Int { get }
@@ -49,7 +49,9 @@ struct Table<Object: TableObject>: Sendable {
     /// Empty unless the object type stores its IDs separately.
     private var idChunks: [[ID]] = []
     private var positions = ObjectIndex()
-    /// The positions available for reuse, most recently freed first.
+    /// The positions available for reuse.
+    ///
+    /// The last element was freed most recently and is reused first.
     private(set) var free: [Int] = []
 
     var count: Int { positions.count }
@@ -61,7 +63,9 @@ struct Table<Object: TableObject>: Sendable {
         return positions.place(of: id.digits) { has(id, at: $0) }
     }
 
-    /// Whether the object at a position, which may be out of range, has the given ID.
+    /// Whether the object at a position has the given ID.
+    ///
+    /// The position may be out of range only for types that do not store their IDs separately.
     private func has(_ id: ID, at position: Int) -> Bool {
         let chunk = position / Self.chunkLength
         let offset = position % Self.chunkLength

@@ -77,11 +77,10 @@ struct TaskIndexes: Sendable {
 
 /// The tasks of one service by slot: an array for numbered slots and a dictionary for nodes.
 struct ServiceTasks: TableObject {
-    /// The number of slots per chunk.
     private static let slotChunk = 64
 
     let id: ServiceID
-    /// Positions by slot number, in chunks so that copies share them.
+    /// The tasks' positions in the task table by slot number, in copy-on-write chunks.
     private var slots: [[SlotPositions]] = []
     private(set) var places: TreeDictionary<NodeID, [Int32]> = [:]
     var tally = TaskTally()
@@ -162,7 +161,7 @@ struct SlotPositions: Sendable {
     }
 }
 
-/// The tasks of one node.
+/// The positions in the task table of one node's tasks, and their counts by state.
 struct NodeTasks: TableObject {
     let id: NodeID
     private(set) var positions: [Int32] = []
@@ -193,7 +192,7 @@ package struct TaskTally: Hashable, Sendable {
     package internal(set) var live = 0
     /// Tasks whose desired state is `running` or earlier, plus the unfinished tasks of jobs.
     package internal(set) var wanted = 0
-    /// The `wanted` tasks that are still new or pending.
+    /// Tasks that are meant to run but are still new or pending.
     package internal(set) var waiting = 0
 
     package init() {}

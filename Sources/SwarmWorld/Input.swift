@@ -4,9 +4,10 @@ package import SwarmModel
 /// Identifies a client's request, so that the response can be matched to it.
 package typealias RequestID = UInt64
 
-/// An input to a `World`.
+/// A client request or the passage of time, the only ways to change a simulated cluster
+/// (``World``).
 ///
-/// The journal is a sequence of inputs.
+/// The journal saves these inputs so that they can be replayed.
 package enum Input: Codable, Sendable {
     /// A client's request to a node's engine.
     ///
@@ -16,7 +17,7 @@ package enum Input: Codable, Sendable {
     case timePassed
 }
 
-/// An action that a `World` requests from its host.
+/// An action that a simulated cluster (``World``) asks its caller to perform.
 package enum Effect: Sendable {
     /// Sends a response to the client.
     ///

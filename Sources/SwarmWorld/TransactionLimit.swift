@@ -9,7 +9,7 @@ enum TransactionLimit {
     private static let bytesMaximum = 1_572_864
     /// A create request with at most this much JSON is far below the limit.
     ///
-    /// Its packed form is only a few times larger, and the managers add only a few fields.
+    /// The stored object is only a few times larger, because the managers add only a few fields.
     private static let smallMaximum = 16_384
 
     /// Whether a command is small enough to skip the size check.

@@ -5,7 +5,8 @@ package import SwarmStore
 
 /// A request that is blocked until a leader can process it.
 ///
-/// - Source: Timelines (h) and (i): such calls block for up to 20 seconds.
+/// - Source: timelines (h) and (i) in docs/dev/rules/timelines.md: such calls block for up to 20
+///   seconds.
 struct WaitingRequest: Codable, Sendable {
     static let patience = Duration.seconds(20)
 
@@ -16,7 +17,8 @@ struct WaitingRequest: Codable, Sendable {
     var node: NodeID?
     /// The earliest time for the round trip to the leader to complete, or `nil` for no delay.
     var arrival: Moment?
-    /// Whether the request is known to be small.
+    /// Whether the request is known to be below the ``TransactionLimit``, so that it need not be
+    /// measured.
     ///
     /// This is only an optimization, so it is not saved.
     var isSmall = false

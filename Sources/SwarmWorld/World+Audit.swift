@@ -48,7 +48,7 @@ extension World {
 package struct AppliedIndex: Sendable {
     package let manager: NodeID
     package let entries: UInt64
-    /// Identifies the state.
+    /// The ``ProposalID`` of the store state that the manager has applied.
     ///
     /// Equal IDs mean equal states.
     package let state: UInt64

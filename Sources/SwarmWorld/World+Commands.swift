@@ -4,11 +4,13 @@ import ContainerShell
 import SwarmModel
 import SwarmStore
 
-// Serves the queries of commands that run in containers, using the current cluster state.
+// Answers the DNS lookups, HTTP requests and secret reads of commands that run in simulated
+// containers.
 extension World {
-    /// The maximum number of query rounds per moment.
+    /// The maximum number of times that the containers' pending queries are answered without time
+    /// advancing.
     ///
-    /// Further queries wait for the next moment.
+    /// Further queries wait until time advances.
     private static let roundsMaximum = 16
 
     mutating func answerCommands() {

@@ -62,7 +62,8 @@ extension World {
         follow(managers.settle(topology, now: now))
     }
 
-    /// Handles the managers' commits and leadership changes.
+    /// Updates the cluster after Raft commits a write, the leader changes or the set of managers
+    /// changes.
     ///
     /// This method writes nothing. A new leader's work waits for ``settle()``.
     mutating func follow(_ events: [ManagerGroup.Event]) {
@@ -104,7 +105,8 @@ extension World {
         if isRunning { failWaitingOfLostLeader() }
     }
 
-    /// Discards the stores that no manager can reach anymore.
+    /// Discards the past and proposed states of the store that no manager has applied or may still
+    /// apply.
     private mutating func pruneStores() {
         guard !stores.isEmpty else { return }
         var needed: Set<ProposalID> = []

@@ -60,12 +60,13 @@ extension World {
 }
 
 extension World {
-    /// The orders for the runtime that runs the replicas.
+    /// The desired state of each container that a real runtime runs for this cluster.
     ///
     /// Empty if replicas are simulated.
     package var replicaOrders: [ReplicaOrder] { agents.replicaOrders(store) }
 
-    /// A copy of this `World` for forecasts, with random timings in place of its runtime.
+    /// A copy of this `World` for forecasts, in which real containers are replaced with simulated
+    /// ones.
     package var withoutRuntime: World {
         var copy = self
         copy.agents.beginForecast(now: now)
@@ -74,7 +75,7 @@ extension World {
 }
 
 extension EngineError {
-    /// The report changes nothing or arrived too late.
+    /// The error for a ``ReplicaReport`` that changes nothing or arrived too late.
     package static let knownReport = EngineError(
         status: 304,
         message: "the report contains no changes for this replica"

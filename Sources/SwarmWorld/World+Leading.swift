@@ -9,9 +9,9 @@ import SwarmStore
 extension World {
     /// Starts a new leader's controllers from its own store, not from the old leader's.
     ///
-    /// With `standingIn`, the leader continues a mirrored cluster and skips the work that the real
-    /// leader left undone. It does not retry abandoned tasks or evict tasks that an update has yet
-    /// to move.
+    /// With `standingIn`, the leader continues a copy of a real cluster and skips the work that the
+    /// real leader left undone. It does not retry abandoned tasks or evict tasks that an update has
+    /// yet to move.
     ///
     /// - Source: LDR-1, RFT-4, DIS-3, NSN-3, ENF-1.
     mutating func takeOver(standingIn: Bool = false) {
@@ -43,7 +43,7 @@ extension World {
         adoptStoreOfLeader()
     }
 
-    /// Shows the state that the leader has applied, which may be ahead of the visible store.
+    /// Replaces ``store`` with the state that the new leader has applied, which may be newer.
     private mutating func adoptStoreOfLeader() {
         guard let ticket = managers.agreed, ticket != shownTicket, let image = stores[ticket] else {
             return
@@ -56,7 +56,8 @@ extension World {
         catchUp(from: old)
     }
 
-    /// Sends the differences to the components that do not restart with the leader.
+    /// Sends the changes since `old` to the agents and the network topology, which do not restart
+    /// with the leader.
     private mutating func catchUp(from old: Store) {
         let differences = store.differences(from: old)
         for node in differences.nodes where node.before != nil || node.after != nil {
@@ -97,7 +98,8 @@ extension World {
 
     // MARK: Manager status
 
-    /// Merges the managers' view into the nodes (OBJ-34).
+    /// Sets each manager node's `ManagerStatus`: whether it is the leader and whether it is
+    /// reachable (OBJ-34).
     ///
     /// The status is not replicated. Each manager reports its own view, even without a leader.
     mutating func refreshManagerStatus() {

@@ -14,7 +14,7 @@ extension World {
     /// - Parameters:
     ///   - mirror: The cluster's objects.
     ///   - catalog: The behavior of the cluster's images.
-    ///   - now: The time at which the mirror was taken.
+    ///   - now: The time at which the objects were read.
     ///   - seed: The random seed for the simulation.
     package init(mirroring mirror: Store, catalog: ImageCatalog, at now: Moment, seed: UInt64) {
         self.init(seed: seed, catalog: catalog, name: "", preloadsImages: true)

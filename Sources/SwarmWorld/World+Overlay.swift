@@ -18,7 +18,7 @@ private struct Ground: OverlayState {
 
     func serves(_ task: TaskID) -> Bool { world.agents.serves(task, now: world.now) }
 
-    /// Under older rules, only a container that serves requests can send them.
+    /// Before ``RuleEdition/third``, only a container that accepts requests can send them.
     func hasProcess(_ task: TaskID) -> Bool {
         world.rules >= .third ? world.agents.hasProcess(task) : serves(task)
     }

@@ -13,8 +13,8 @@ extension World {
         }
     }
 
-    /// Applies a change to every store that a manager has or may reach, so that all use the same
-    /// rules.
+    /// Applies a change to the current store and to every past or proposed state that a manager
+    /// still needs.
     private mutating func changeStores(_ change: (inout Store) -> Void) {
         change(&store)
         if var other = draft {

@@ -25,9 +25,10 @@ package struct World: Codable, Sendable {
     package internal(set) var managers: ManagerGroup
     /// The leader's uncommitted proposal, which is not visible yet.
     var draft: Proposal?
-    /// The proposal ID of the state in ``store``.
+    /// Identifies the Raft write that produced the current ``store``.
     var shownTicket: ProposalID = 0
-    /// The other states of the store that a manager has or may reach.
+    /// The past and proposed states of the store that a manager has applied or may still apply, by
+    /// Raft write.
     var stores: [ProposalID: Store] = [:]
     /// Whether a newly elected leader has yet to start its controllers.
     var mustTakeOver = false
@@ -35,7 +36,7 @@ package struct World: Codable, Sendable {
     var wasLed = false
     /// The nodes that currently show a manager status.
     var shownManagers: [NodeID] = []
-    /// The managers that a forced new cluster removed.
+    /// The managers that `docker swarm init --force-new-cluster` removed.
     ///
     /// They do not rejoin automatically.
     var outcasts: Set<NodeID> = []
@@ -256,7 +257,6 @@ extension World {
         case rules
     }
 
-    /// Restores a saved `World`.
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         name = try fields.decode(String.self, forKey: .name)
@@ -339,7 +339,7 @@ extension World {
         return managers.leader != nil && reachable >= voters.count / 2 + 1
     }
 
-    /// The scheduler in its current state.
+    /// Read-only access to the scheduler, for code that explains task placements.
     package var placing: Scheduler { scheduler }
 
     /// Returns, for each node, whether it would accept a task and, if not, why.

@@ -52,7 +52,7 @@ enum PackedTag {
     static let float: UInt8 = 6
     /// An index into the string table.
     static let text: UInt8 = 7
-    /// An index into the table of shared values.
+    /// An index into the table of ``Shared`` values, each of which is encoded only once.
     static let shared: UInt8 = 8
     /// A length and raw bytes.
     static let bytes: UInt8 = 9
@@ -66,7 +66,7 @@ enum PackedTag {
     static let smallTexts: ClosedRange<UInt8> = 0x80...0xFF
 }
 
-/// The strings and shared values written so far, with their indexes.
+/// The strings and ``Shared`` values that ``BinaryCoder`` has written so far, with their indexes.
 final class PackedTables {
     /// Values are compared as encoded, because `==` may ignore fields that must be saved.
     private struct EncodedValue: Hashable {
@@ -123,7 +123,7 @@ final class PackedTables {
     }
 }
 
-/// Writes the packed form of one value.
+/// Writes one value in the format of ``BinaryCoder``.
 final class PackedWriter: CodingWriter {
     let tables: PackedTables
     private(set) var bytes: [UInt8] = []

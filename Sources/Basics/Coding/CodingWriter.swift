@@ -21,7 +21,8 @@ protocol CodingWriter: AnyObject {
     func write(_ value: String)
     /// Writes raw bytes, or returns `false` if the format has no special form for them.
     func writeBytes(_ bytes: [UInt8]) -> Bool
-    /// Writes a deduplicated value, or returns `false` if the writer does not deduplicate.
+    /// Writes a ``Shared`` value so that repeats are not encoded again, or returns `false` if the
+    /// writer does not support that.
     func writeShared<Value: Encodable>(_ value: Shared<Value>) throws -> Bool
 }
 
@@ -38,7 +39,8 @@ final class EncodingState<Writer: CodingWriter> {
     let writer: Writer
     private(set) var depth = 0
     private var hole: Int?
-    /// Caches whether recently seen types are unordered, indexed by the address of the type.
+    /// Caches whether recently seen types are ``UnorderedEncodable``, indexed by the type's
+    /// address.
     private var unorderedTypes = [(type: ObjectIdentifier?, isUnordered: Bool)](
         repeating: (nil, false),
         count: 61
@@ -61,7 +63,7 @@ final class EncodingState<Writer: CodingWriter> {
         }
     }
 
-    /// Reserves a slot for a super encoder's value, which may never be written.
+    /// Marks the position of a `superEncoder()` value, so that null is written if no value follows.
     func leaveHole() { hole = writer.position }
 
     private func fillHole() {

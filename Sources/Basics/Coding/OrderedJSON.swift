@@ -37,9 +37,9 @@ private final class JSONWriter: CodingWriter {
     private let indent: Int?
     private var open: [Container] = []
     private var isAfterKey = false
-    /// The encoded shared values.
+    /// The JSON of each ``Shared`` value that was already encoded, by object identity.
     ///
-    /// Each is retained so that its object identifier is not reused.
+    /// The value is retained so that its object identifier is not reused.
     private var shared: [ObjectIdentifier: (value: AnyObject, bytes: [UInt8])] = [:]
 
     private struct Container {

@@ -1,8 +1,8 @@
-/// Reads one packed value.
+/// Decodes the value at one byte offset of ``BinaryCoder`` data.
 struct PackedDecoder: Decoder {
     let source: PackedSource
     let offset: Int
-    /// Not tracked.
+    /// Always empty.
     ///
     /// Errors report the byte offset instead.
     var codingPath: [any CodingKey] { [] }

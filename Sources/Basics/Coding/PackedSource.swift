@@ -1,4 +1,4 @@
-/// Packed bytes whose string and shared-value tables have been parsed.
+/// ``BinaryCoder`` data, with its tables of strings and ``Shared`` values already parsed.
 ///
 /// For any input, a read returns a value or throws. It never goes out of bounds.
 final class PackedSource {
@@ -8,7 +8,7 @@ final class PackedSource {
     private let sharedOffsets: [Int]
     private var sharedValues: [Int: AnyObject] = [:]
     private var sharedTypes: [ObjectIdentifier: (any SharedDecodable.Type)?] = [:]
-    /// The offset of the root value.
+    /// The position in `bytes` of the top-level value, which follows the tables.
     let root: Int
 
     init(_ bytes: [UInt8]) throws {
@@ -59,7 +59,8 @@ final class PackedSource {
         return found
     }
 
-    /// Returns the shared value at an index, and calls `make` to create it on first use.
+    /// Returns the ``Shared`` value with the given table index, and calls `make` to decode it on
+    /// first use.
     func shared<Object: AnyObject>(
         _ number: Int,
         make: (PackedDecoder) throws -> Object
@@ -179,7 +180,7 @@ extension PackedSource {
     }
 }
 
-/// A forward-only cursor over packed bytes.
+/// A forward-only cursor over ``BinaryCoder`` data.
 struct PackedReader {
     private(set) var offset: Int
     let end: Int

@@ -1,6 +1,6 @@
 /// Encodes as the wrapped value.
 ///
-/// The packed format stores the value once for all references.
+/// ``BinaryCoder`` stores the value once for all references.
 extension Shared: Encodable where Value: Encodable {
     package func encode(to encoder: any Encoder) throws {
         if let sharing = encoder as? any SharingEncoder, try sharing.encodeShared(self) { return }

@@ -3,7 +3,8 @@ struct StreamEncoder<Writer: CodingWriter>: Encoder {
     let state: EncodingState<Writer>
     /// How many containers were open before the value of this encoder.
     let depth: Int
-    /// Not tracked, because it would cost an allocation per value and encoding rarely fails.
+    /// Always empty, because tracking the path would cost an allocation per value and encoding
+    /// rarely fails.
     var codingPath: [any CodingKey] { [] }
     var userInfo: [CodingUserInfoKey: Any] { [:] }
 

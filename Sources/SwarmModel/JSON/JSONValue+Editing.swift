@@ -50,8 +50,9 @@ extension JSONValue {
         }
     }
 
-    /// Applies the change from `before` to `after`, which are possibly incomplete copies of this
-    /// value.
+    /// Applies the change from `before` to `after` to this value.
+    ///
+    /// Both may lack fields that this value has.
     ///
     /// Only the differences are applied. Keys that appear in neither copy are kept, including those
     /// of objects inside arrays. Scalars are replaced whole.
@@ -85,7 +86,8 @@ extension JSONValue {
         return rest.members.isEmpty ? JSONValue?.none : rest
     }
 
-    /// Returns the `wanted` elements, each merged with the unknown fields of its match in `mine`.
+    /// Returns the `wanted` array elements, keeping the fields that their counterparts have in
+    /// `mine` but not in `known`.
     private static func applying(
         changeFrom known: [JSONValue],
         to wanted: [JSONValue],

@@ -126,10 +126,8 @@ extension JSONValue: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral,
         self = .object(elements.map { Member(key: $0.0, value: $0.1) })
     }
 
-    /// Creates an integer.
     package init(_ number: some BinaryInteger) { self = .number(String(number)) }
 
-    /// Creates an array of strings.
     package init(_ texts: [String]) { self = .array(texts.map { .string($0) }) }
 
     /// Creates an object from a string map, such as labels, sorted by key.

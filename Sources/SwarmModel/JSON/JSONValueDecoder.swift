@@ -4,7 +4,7 @@ package struct JSONValueDecoder: Decoder {
     private let value: JSONValue
     private let parent: [any CodingKey]
     private let key: (any CodingKey)?
-    /// Built on demand, only for containers and errors.
+    /// The path is built on demand, because only containers and errors need it.
     package var codingPath: [any CodingKey] { key.map { parent + [$0] } ?? parent }
     package var userInfo: [CodingUserInfoKey: Any] { [:] }
 
@@ -151,7 +151,7 @@ private struct MemberReader<Key: CodingKey>: KeyedDecodingContainerProtocol {
 
     /// Returns `nil` for an absent or null value.
     ///
-    /// It takes one lookup, where the default takes three.
+    /// This takes one key lookup, where the default `decodeIfPresent` takes three.
     private func readerIfAny(_ key: Key) -> JSONValueDecoder? {
         guard let value = find(key) else { return nil }
         if case .null = value { return nil }

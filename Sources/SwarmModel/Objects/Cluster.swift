@@ -50,9 +50,9 @@ package struct ClusterSpec: Hashable, Sendable {
     package var certificateExpiry = Moment(nanoseconds: 7_776_000_000_000_000)
     package var defaultAddressPool = ["10.0.0.0/8"]
     package var subnetSize = 24
-    /// Whether inspecting the swarm shows the address pool.
+    /// Whether `GET /swarm` includes the default address pool.
     ///
-    /// It is hidden if it was not set at init.
+    /// Docker omits the pool unless it was given to `docker swarm init`.
     package var tellsAddressPool = false
     /// The port for data path traffic between containers.
     package var dataPathPort: UInt32 = 4_789

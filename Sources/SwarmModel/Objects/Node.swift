@@ -35,7 +35,7 @@ package struct Node: Hashable, Codable, Sendable {
     /// Always `accepted`, because nodes join with a token and need no approval (OBJ-30).
     package var membership: NodeMembership { .accepted }
 
-    /// Whether the scheduler may put new tasks here (filter 1, Ready).
+    /// Whether the scheduler may assign new tasks to this node.
     package var acceptsNewTasks: Bool { status.state == .ready && spec.availability == .active }
 
     /// Whether the node's tasks must be rescheduled, because it is down or drained.

@@ -85,7 +85,7 @@ package struct NetworkSpec: Hashable, Sendable {
 
 /// A secret.
 ///
-/// The host encrypts its data before the core receives it. The data is never displayed.
+/// The data is encrypted before it reaches the store, and is never displayed.
 package struct Secret: Hashable, Codable, Sendable {
     package let id: SecretID
     package var meta = ObjectMeta()
@@ -148,13 +148,13 @@ package struct SecretSpec: Hashable, Codable, Sendable {
 package enum SecretData: Hashable, Sendable {
     /// Plaintext from a client.
     ///
-    /// The session's host encrypts it immediately.
+    /// The data is encrypted as soon as the cluster's session receives it.
     case plain([UInt8])
-    /// Ciphertext that only the host can decrypt.
+    /// Ciphertext, whose key is kept outside the cluster's state.
     ///
     /// `size` is the plaintext size in bytes (SEC-1).
     case sealed([UInt8], size: Int)
-    /// Stored by an engine, which never returns it.
+    /// The data is not available, because Docker never returns a secret's data.
     case withheld
 
     /// The plaintext size in bytes, or `nil` if it is unknown.
@@ -208,7 +208,6 @@ package struct Volume: Hashable, Codable, Sendable {
     package let node: NodeID
     package var driver: String
     package var labels: [String: String]
-    /// The driver options, as specified.
     package var options: [String: String]
     package var createdAt: Moment
 

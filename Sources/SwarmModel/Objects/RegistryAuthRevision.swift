@@ -9,7 +9,8 @@ package struct RegistryAuthRevision: Hashable, Codable, Sendable {
         self.specVersion = specVersion
     }
 
-    /// The checksum is written to the journal, so it is too short to help guess a password.
+    /// Returns a 16-bit checksum, which is saved to disk and so must be too short to help guess a
+    /// password.
     package static func checksum(of credentials: String) -> UInt16 {
         credentials.utf8.reduce(0) { $0 &* 31 &+ UInt16($1) }
     }

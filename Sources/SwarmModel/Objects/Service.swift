@@ -14,13 +14,14 @@ package struct Service: Hashable, Codable, Sendable {
             }
         }
     }
-    /// The shared instance of `spec.task` that the service's tasks reference.
+    /// A single copy of `spec.task` that all tasks created from it reference, to save memory.
     package private(set) var taskSpec: Shared<TaskSpec>
-    /// The name and labels that the service's tasks share, or `nil` if there are no labels.
+    /// A single copy of the service's name and labels that its tasks reference, or `nil` if there
+    /// are no labels.
     package private(set) var sharedAnnotations: Shared<Annotations>?
-    /// The version that the client sent with the last update.
+    /// Identifies the current spec: the service version that the client sent with the last update.
     ///
-    /// Each task records its spec's version.
+    /// Each task records the version of the spec that it was created from.
     package var specVersion: UInt64?
     package var previousSpec: ServiceSpec?
     package var previousSpecVersion: UInt64?
@@ -30,7 +31,7 @@ package struct Service: Hashable, Codable, Sendable {
     package var endpoint: Endpoint?
     package var updateStatus: UpdateStatus?
     package var jobStatus: JobStatus?
-    /// Known only in a simulated cluster.
+    /// Identifies the service's registry credentials, in a simulated cluster only.
     ///
     /// The Engine API does not return registry credentials.
     package var registryAuth: RegistryAuthRevision?

@@ -174,7 +174,8 @@ package struct SwarmTask: Hashable, Sendable, Identifiable {
         return true
     }
 
-    /// Records the task's store index as the lookup hint in its ID.
+    /// Stores the task's index in the store's table inside its ID, so that lookups by ID need no
+    /// search.
     package mutating func notePosition(_ position: Int) {
         fields[0].id = TaskID(digits: id.digits, hint: Int32(truncatingIfNeeded: position))
     }
@@ -207,7 +208,7 @@ extension SwarmTask {
     package var spec: Shared<TaskSpec> { fields[0].spec }
     /// The version of the task's service spec.
     ///
-    /// A task without a version is scheduled alone (SCH-15).
+    /// The scheduler does not group a task that has no version with other tasks (SCH-15).
     package var specVersion: UInt64? { fields[0].specVersion }
     package var meta: ObjectMeta {
         get { fields[0].meta }
@@ -278,6 +279,7 @@ package struct NetworkAttachment: Hashable, Codable, Sendable {
 }
 
 extension SwarmTask {
-    /// Whether the scheduler found no suitable node (for a global service, rejected its own node).
+    /// Whether the task is pending because no node is suitable, or because a global task does not
+    /// fit on its node.
     package var isRefused: Bool { state == .pending && !status.error.isEmpty }
 }

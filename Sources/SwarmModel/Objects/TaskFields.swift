@@ -10,7 +10,7 @@ struct TaskFields: Hashable, Sendable {
     var nodeID: NodeID?
     let serviceID: ServiceID
     let serviceName: String
-    /// `nil` for a service without labels.
+    /// The service's name and labels when the task was created, or `nil` if it had no labels.
     let serviceAnnotations: Shared<Annotations>?
     let spec: Shared<TaskSpec>
     let specVersion: UInt64?

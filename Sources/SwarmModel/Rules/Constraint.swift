@@ -106,7 +106,8 @@ private enum Subject: Hashable, Sendable {
         return .nothing
     }
 
-    /// Returns the rest of the key with its case preserved (CON-5), or `nil` if there is no rest.
+    /// Returns the part of `key` after `prefix` with its case preserved (CON-5), or `nil` if the
+    /// prefix does not match or nothing follows it.
     private static func suffix(of key: String, after prefix: String) -> String? {
         guard key.utf8.count > prefix.utf8.count,
             key.utf8.starts(with: prefix.utf8, by: { folded($0) == $1 })

@@ -36,7 +36,8 @@ package enum DataValidation {
 
     /// Validates a secret update, which may change only labels.
     ///
-    /// Data in the request must equal the stored data. Only the holder of the key can compare them.
+    /// Data in the request must equal the stored data. The caller compares them, because the stored
+    /// data is encrypted.
     ///
     /// - Parameters:
     ///   - secret: The stored secret.

@@ -148,7 +148,6 @@ package struct InternetSubnet: Hashable, Sendable, LosslessStringConvertible {
 
     package var description: String { "\(base)/\(prefixLength)" }
 
-    /// The number of host bits.
     package var hostBits: Int { (base.v4 == nil ? 128 : 32) - prefixLength }
 
     /// The highest address: the broadcast address of an IPv4 subnet.

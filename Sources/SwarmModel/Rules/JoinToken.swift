@@ -103,7 +103,6 @@ package enum Base36 {
 }
 
 extension SeededGenerator {
-    /// Returns `count` random bytes.
     package mutating func bytes(_ count: Int) -> [UInt8] {
         (0..<count).map { _ in UInt8(truncatingIfNeeded: next()) }
     }

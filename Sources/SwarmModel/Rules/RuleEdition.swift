@@ -1,16 +1,16 @@
 /// The version of the simulation rules that a cluster uses.
 ///
-/// A journal is replayed from a snapshot and refers to objects by ID, and IDs depend on all earlier
-/// random draws. A journal is therefore replayed with the rules that recorded it, and a cluster
-/// upgrades to the newest rules when it is opened. Add a version for any rule change that can
-/// affect a saved cluster.
+/// The journal, a cluster's saved log of commands, is replayed from a snapshot. It refers to
+/// objects by ID, and IDs depend on all earlier random draws. A journal is therefore replayed with
+/// the rules that recorded it, and a cluster upgrades to the newest rules when it is opened. Add a
+/// version for any rule change that can affect a saved cluster.
 package enum RuleEdition: Int, Codable, Comparable, Sendable {
     /// Task specs are compared by their contents.
     case first = 1
     /// Task specs are compared as managers compare them, so an empty block differs from an absent
     /// block.
     ///
-    /// The branches of a spread preference are visited in a different order each time.
+    /// The label values of a spread preference receive tasks in a random order.
     case second = 2
     /// Containers run their commands, as far as the simulated shell supports them.
     ///

@@ -31,7 +31,8 @@ extension Service {
         return endpoint(of: task).spec != spec.endpoint ?? EndpointSpec()
     }
 
-    /// Whether an engine's task has the previous spec, assuming that the change replaces all tasks.
+    /// Guesses whether a real cluster's task was created from the previous spec, assuming that the
+    /// update replaces all tasks.
     private func isOfPreviousSpec(_ task: SwarmTask) -> Bool {
         let state = updateStatus?.state
         if state == .completed || state == .rollbackCompleted { return false }

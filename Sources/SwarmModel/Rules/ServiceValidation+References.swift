@@ -16,7 +16,8 @@ extension ServiceValidation {
 
     /// Validates config references (VAL-26, VAL-27).
     ///
-    /// A config without a file is a runtime target.
+    /// A config without a target file is used by the runtime, as for a credential spec, and is not
+    /// mounted.
     static func refusal(
         ofConfigs references: [ConfigReference],
         credentials: ConfigID?

@@ -72,7 +72,7 @@ extension ServiceValidation {
     private static func refusal(ofRuntimeOf task: TaskSpec) -> EngineError? {
         switch task.runtime {
         case .container: refusal(of: task.container)
-        // The engine passes a plugin on with its own runtime kind, which is always valid.
+        // The engine sends a plugin to the managers as a generic runtime, which is always valid.
         case .plugin: nil
         case .generic(let runtime): refusal(of: runtime)
         case .missing: invalid("TaskSpec: missing runtime")

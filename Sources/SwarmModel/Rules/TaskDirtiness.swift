@@ -10,9 +10,9 @@ package struct TaskDirtiness: Sendable {
     package let rules: RuleEdition
     private let service: Shared<Service>
     private let constraints: [Constraint]
-    /// The cached result for the last task spec compared.
+    /// The last task spec that was compared with the service's spec, and the result.
     ///
-    /// Most tasks share one spec.
+    /// Most tasks have the same spec, so this avoids most comparisons.
     private var lastCompared: (spec: Shared<TaskSpec>, effect: TaskEffect)?
 
     package init(service: Service, rules: RuleEdition = .newest) {
@@ -45,7 +45,7 @@ package struct TaskDirtiness: Sendable {
     /// Whether the endpoint spec has changed since the task was created.
     private func hasOtherEndpoint(_ task: SwarmTask) -> Bool {
         let wanted = service.value.spec.endpoint
-        // The Engine API returns neither the endpoints nor the spec versions of tasks.
+        // Skip tasks without a spec version: they come from the Engine API, which omits endpoints.
         if rules >= .second, task.specVersion != nil,
             (task.endpoint?.hasSpec ?? false) != (wanted != nil)
         {

@@ -1,6 +1,6 @@
 package import Basics
 
-/// A client's request to change a cluster, whether embedded or real.
+/// A client's request to change a cluster, whether simulated or real.
 ///
 /// Commands refer to objects by ID and version, never by name or row.
 ///
@@ -47,7 +47,9 @@ package indirect enum ClusterCommand: Hashable, Codable, Sendable {
     case stopContainer(TaskID, grace: Duration?)
     /// Sends a signal, given by name or number, to a task's container.
     case signalContainer(TaskID, signal: String)
-    /// Records the file changes of a command run in a task's container, in the shell's format.
+    /// Applies the file changes that a command made in a task's container.
+    ///
+    /// `changes` is a `FileTree.Edits` value encoded with ``BinaryCoder``.
     case changeFiles(TaskID, changes: [UInt8])
     /// Creates a named volume on a node, unless the node already has a volume with that name.
     case createVolume(NewVolume)
@@ -55,10 +57,13 @@ package indirect enum ClusterCommand: Hashable, Codable, Sendable {
     case reportReplica(ReplicaReport)
     /// Records which registry credentials came with the current spec of a service.
     case setRegistryAuth(ServiceID, checksum: UInt16)
-    /// Reports that the engine running all replicas stopped or resumed responding.
+    /// Reports that the Docker engine that runs the cluster's real containers stopped or resumed
+    /// responding.
     case reportRuntime(isSilent: Bool)
 
-    /// This and the following commands require the embedded cluster, whose nodes are simulated.
+    /// Adds a simulated node.
+    ///
+    /// This and the following commands require a simulated cluster.
     case addNode(NewNode)
     /// Runs `docker swarm join` on a new machine.
     ///

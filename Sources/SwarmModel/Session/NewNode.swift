@@ -1,4 +1,4 @@
-/// A machine that joins the embedded cluster.
+/// The settings of a machine to add to a simulated cluster.
 package struct NewNode: Hashable, Sendable {
     /// The default zone.
     package static let standardZone = "dc1"

@@ -1,11 +1,11 @@
 package import Basics
 
-/// An event of a replica, as observed by its runtime.
+/// An event of a replica that runs as a real process or container.
 package struct ReplicaReport: Hashable, Codable, Sendable {
     package enum Event: Hashable, Codable, Sendable {
         /// An engine created the container.
         ///
-        /// `isChecked` reports a health check, which the image may define.
+        /// `isChecked` is whether the container has a health check, which the image may define.
         case created(ContainerID, isChecked: Bool)
         /// The replica is ready to start.
         case ready
@@ -32,7 +32,7 @@ package struct ReplicaReport: Hashable, Codable, Sendable {
         package var port: UInt32
         package var address: String
         package var localPort: UInt32
-        /// `nil` matches any protocol.
+        /// The port's protocol, or `nil` to match any protocol.
         package var transport: PortConfig.TransportProtocol?
 
         package init(

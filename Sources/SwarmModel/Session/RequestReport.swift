@@ -90,7 +90,7 @@ package struct RequestReport: Hashable, Codable, Sendable {
         }
     }
 
-    /// The maximum number of traces.
+    /// The maximum number of requests that are recorded individually in ``traces``.
     ///
     /// Further requests are only counted.
     package static let tracesMaximum = 200
@@ -104,13 +104,13 @@ package struct RequestReport: Hashable, Codable, Sendable {
     package var network: NetworkID?
     /// The first address that the connection reached: the node's load balancer or a virtual IP.
     package var entryAddress = ""
-    /// The port in the container.
     package var port: UInt32 = 0
-    /// The request path.
     package var path = "/"
     package var traces: [Trace] = []
     package var shares: [Share] = []
-    /// Applies to all requests, because they are sent at the same instant.
+    /// Why the connections failed, or `nil` on success.
+    ///
+    /// All requests fail alike, because they are sent at the same instant.
     package var failure: RequestFailure?
 
     package init(_ target: RequestTarget, count: Int, entry: NodeID) {

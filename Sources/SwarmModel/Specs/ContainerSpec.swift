@@ -41,7 +41,6 @@ package struct ContainerSpec: Hashable, Sendable {
 
     package init(image: String = "") { self.image = image }
 
-    /// The default stop grace period.
     package static let standardStopGracePeriod = Duration.seconds(10)
 
     /// The isolation as managers interpret it: anything but `hyperv` or `process` means `default`.
@@ -177,7 +176,8 @@ package struct SecretReference: Hashable, Sendable {
 package struct ConfigReference: Hashable, Sendable {
     package var id: ConfigID
     package var name: String
-    /// `nil` means a runtime target (VAL-26).
+    /// The file to mount, or `nil` if only the runtime uses the config, as for a credential spec
+    /// (VAL-26).
     package var file: FileTarget?
     package init(id: ConfigID, name: String, file: FileTarget?) {
         self.id = id

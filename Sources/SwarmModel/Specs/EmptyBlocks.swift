@@ -1,4 +1,5 @@
-/// The blocks of a spec that the client sent although they are empty.
+/// The JSON objects of a spec, such as `"Placement": {}`, that the client sent although they are
+/// empty.
 ///
 /// An engine returns them unchanged. They have no effect, so `==` ignores them. Managers, however,
 /// treat an empty block and an absent block as different task specs: see ``TaskSpec/blocks``.
@@ -25,9 +26,11 @@ package struct EmptyBlocks: Hashable, Sendable {
 }
 
 extension TaskSpec {
-    /// The blocks that are present, whether empty or not.
+    /// The optional JSON objects, such as `Placement`, that are present in this spec, even if
+    /// empty.
     ///
-    /// Blocks that the model stores as optionals are compared through those optionals instead.
+    /// Objects that are stored as Swift optionals are not included, because `==` already compares
+    /// them.
     package var blocks: EmptyBlocks.Block {
         var blocks = emptyBlocks.shown.union(container.emptyBlocks.shown)
         if container.dns != DNSConfig() { blocks.insert(.dns) }
@@ -64,7 +67,7 @@ extension TaskSpec {
 }
 
 extension Mount {
-    /// The option blocks that are present, whether empty or not.
+    /// Which of `VolumeOptions` and `TmpfsOptions` are present in this mount, even if empty.
     ///
     /// An engine drops bind options that specify no propagation.
     package var blocks: EmptyBlocks.Block {

@@ -106,7 +106,6 @@ package struct UpdateConfig: Hashable, Sendable {
 
     /// The config that applies when a spec has none.
     package static let standard = UpdateConfig()
-    /// The default monitor period.
     package static let standardMonitor = Duration.seconds(5)
 
     package var effectiveMonitor: Duration { monitor ?? Self.standardMonitor }

@@ -2,11 +2,11 @@ package import Basics
 
 /// A field that differs between two specs.
 ///
-/// Its text is not translated.
+/// The field name and values are always in English.
 package struct SpecDifference: Hashable, Sendable {
     /// The field name, such as `image` or `environment LOG`.
     package let field: String
-    /// Empty if the field is unset.
+    /// The old value, or empty if the field was unset.
     package let old: String
     package let new: String
     /// The effect of this change on the service's tasks.

@@ -20,9 +20,9 @@ struct SpecField: Sendable {
     let name: String
     /// The effect of a change on the tasks.
     let effect: TaskEffect
-    /// Whether the field only records that a block is present.
+    /// Whether the field only records that a JSON object, such as `Placement`, is present.
     ///
-    /// It is hidden if a field inside differs.
+    /// A diff omits this field if a field inside that object differs.
     private(set) var isBlock = false
     /// Extracts the field from a spec, given a function that names networks.
     let parts: @Sendable (ServiceSpec, (NetworkID) -> String) -> [Part]

@@ -11,9 +11,9 @@ package struct TaskSpec: Hashable, Sendable {
     package var placement: Placement
     package var networks: [NetworkAttachmentSpec]
     package var logDriver: DriverSpec?
-    /// A counter.
+    /// A counter that `docker service update --force` increments.
     ///
-    /// Changing it makes every task dirty (UPD-6).
+    /// Changing it makes Swarm replace every task (UPD-6).
     package var forceUpdate: UInt64
     package var emptyBlocks = EmptyBlocks()
 
@@ -51,9 +51,11 @@ package struct RestartPolicy: Hashable, Sendable {
     ///
     /// Zero means no delay.
     package var delay: Duration?
-    /// 0 means unlimited.
+    /// The maximum number of restarts, or 0 for no limit.
     package var maxAttempts: UInt64
-    /// If `nil` or zero, all attempts count.
+    /// The period in which restarts count toward `maxAttempts`.
+    ///
+    /// If `nil` or zero, all restarts count.
     package var window: Duration?
 
     package init(
@@ -68,7 +70,6 @@ package struct RestartPolicy: Hashable, Sendable {
         self.window = window
     }
 
-    /// The default restart delay.
     package static let standardDelay = Duration.seconds(5)
     package var effectiveDelay: Duration { delay ?? Self.standardDelay }
 }
@@ -79,7 +80,7 @@ package struct Placement: Hashable, Sendable {
     /// Spread descriptors in order of nesting, such as `node.labels.zone`.
     package var preferences: [String]
     package var platforms: [Platform]
-    /// 0 means unlimited.
+    /// The maximum number of replicas per node, or 0 for no limit.
     package var maxReplicas: UInt64
 
     package init(

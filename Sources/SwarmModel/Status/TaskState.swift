@@ -19,8 +19,8 @@ package enum TaskState: Int16, Hashable, Comparable, Codable, Sendable, CaseIter
     case remove = 800
     case orphaned = 832
 
-    // All four operators are defined because the default versions are resolved at run time, for
-    // every task.
+    // All four operators are defined because those that `Comparable` derives are slower, and states
+    // are compared for every task.
     package static func < (lhs: Self, rhs: Self) -> Bool { lhs.rawValue < rhs.rawValue }
     package static func <= (lhs: Self, rhs: Self) -> Bool { lhs.rawValue <= rhs.rawValue }
     package static func > (lhs: Self, rhs: Self) -> Bool { lhs.rawValue > rhs.rawValue }

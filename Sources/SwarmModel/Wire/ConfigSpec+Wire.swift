@@ -25,7 +25,7 @@ extension ConfigSpec: Codable {
     }
 }
 
-/// The storage format.
+/// Encodes a secret's data for skep's saved state.
 ///
 /// The API uses ``EngineSecret`` and ``EngineSecretRequest`` instead.
 ///
@@ -73,7 +73,8 @@ extension Endpoint: Codable {
         case virtualIPs = "VirtualIPs"
     }
 
-    /// Detects whether a spec is present.
+    /// Decodes only the mode of an endpoint's `Spec`, to detect whether the service has an endpoint
+    /// spec.
     ///
     /// A present spec has a mode, and an absent spec appears as `{}`.
     private struct Outline: Codable {

@@ -17,7 +17,7 @@ struct EngineAttachment: Codable, Sendable {
         self.addresses = addresses
     }
 
-    /// `nil` if the network has no swarm ID.
+    /// The network ID and addresses, or `nil` if the network has no swarm ID.
     var attachment: NetworkAttachment? {
         network.flatMap { NetworkID($0.id) }
             .map { NetworkAttachment(network: $0, addresses: addresses ?? []) }

@@ -68,7 +68,8 @@ package struct EngineCluster: Codable, Sendable {
 
 /// The cluster spec in the format of `GET /swarm` and `POST /swarm/update`.
 ///
-/// Only the fields that the core stores are read. The rest are written with the engine's defaults.
+/// Only the fields that ``ClusterSpec`` stores are read. The rest are written with the engine's
+/// defaults.
 package struct EngineClusterSpec: Codable, Sendable {
     private var name: String?
     private var labels: [String: String]?
@@ -122,7 +123,7 @@ package struct EngineClusterSpec: Codable, Sendable {
     }
 
     private struct Certificates: Codable {
-        /// Ninety days.
+        /// The validity period of node certificates in nanoseconds, by default 90 days.
         var expiry: Int64? = 7_776_000_000_000_000
         var rotations: UInt64?
         enum CodingKeys: String, CodingKey {

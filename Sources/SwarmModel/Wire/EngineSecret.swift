@@ -106,7 +106,7 @@ package struct EngineSecretRequest: Codable, Sendable {
         try fields.encodeIfPresent(templating, forKey: .templating)
     }
 
-    /// The spec to pass to a session.
+    /// The request as a ``SecretSpec``, with its data still in plaintext.
     package var spec: SecretSpec {
         SecretSpec(
             name: name,

@@ -52,7 +52,7 @@ package struct EngineTask: Codable, Sendable {
         jobIteration = task.jobIteration.map { EngineIteration($0) }
     }
 
-    /// The task's spec, which callers can share between tasks.
+    /// The task's spec, or an empty spec if the response had none.
     package var taskSpec: TaskSpec { spec?.value ?? TaskSpec() }
 
     /// Converts to the model.
@@ -62,7 +62,8 @@ package struct EngineTask: Codable, Sendable {
     /// - Parameters:
     ///   - epoch: The wall-clock time of ``Moment/zero``.
     ///   - serviceName: The name of the service with ``serviceID``.
-    ///   - spec: ``taskSpec``, or an equal value that other tasks already share.
+    ///   - spec: ``taskSpec``, or an equal instance that other tasks already reference, to save
+    ///     memory.
     /// - Returns: The task, or `nil` if it belongs to no service.
     package func task(
         epoch: WallTime,

@@ -2,7 +2,7 @@ import Basics
 
 /// The format of `POST /networks/create`.
 ///
-/// Fields that the core does not store are ignored.
+/// Fields that ``NetworkSpec`` does not store are ignored.
 extension NetworkSpec: Codable {
     private enum CodingKeys: String, CodingKey {
         case name = "Name"
@@ -73,7 +73,7 @@ extension Subnet: Codable {
 /// The `IPAM` block of a network, in the format of the network endpoints.
 struct AddressManagement: Hashable, Codable {
     var subnets: [Subnet] = []
-    /// Empty for networks whose addresses each node allocates locally.
+    /// The IPAM driver's name, or empty for networks whose addresses each node allocates locally.
     var driver = Self.standard
     var options: [String: String] = [:]
 

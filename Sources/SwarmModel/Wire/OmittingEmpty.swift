@@ -83,7 +83,7 @@ extension KeyedEncodingContainer {
 
     /// Writes a value unless it equals `nothing`.
     ///
-    /// `shown` forces it to be written.
+    /// If `shown` is true, the value is always written.
     package mutating func put<Value: Encodable & Equatable>(
         _ value: Value,
         unless nothing: Value,

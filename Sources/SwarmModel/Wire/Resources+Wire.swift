@@ -42,7 +42,8 @@ struct ShownResources: Encodable {
         try fields.encodeIfPresent(resources.memorySwappiness, forKey: .memorySwappiness)
     }
 
-    /// Returns the resource blocks that are present in a spec.
+    /// Returns which of `Resources`, `Limits` and `Reservations` are present in a spec's JSON, even
+    /// if empty.
     static func blocks<Key>(
         _ fields: KeyedDecodingContainer<Key>,
         _ key: Key

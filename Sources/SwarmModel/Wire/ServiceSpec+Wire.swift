@@ -65,7 +65,7 @@ extension ServiceMode: Codable {
 
     private struct Nothing: Codable {}
 
-    /// Detects which mode keys a client sent, regardless of their contents.
+    /// Detects whether a client sent the `Replicated` mode key, regardless of its contents.
     fileprivate struct Kinds: Decodable {
         let isReplicated: Bool
 
@@ -125,7 +125,7 @@ extension UpdateConfig: Codable {
         case order = "Order"
     }
 
-    /// Absent fields decode as zero, not as the defaults of a spec without a config.
+    /// Absent fields decode as zero, so parallelism is 0 and not 1 as in ``UpdateConfig/standard``.
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         parallelism = try fields.value(.parallelism, or: 0)

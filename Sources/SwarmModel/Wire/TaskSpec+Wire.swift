@@ -93,9 +93,9 @@ extension TaskSpec: Codable {
     }
 }
 
-/// A task spec inside a service, which includes the runtime name.
+/// Encodes a task spec as a service's `TaskTemplate`, which includes the `Runtime` field.
 ///
-/// The spec of a task omits it.
+/// The `Spec` of a task omits that field.
 struct ServiceTemplate: Encodable {
     let task: TaskSpec
 

@@ -30,15 +30,14 @@ package indirect enum Selection: Hashable, Sendable {
     case any([Selection])
 }
 
-/// An object type that can be looked up with a selection.
+/// An object type that can be looked up with a ``Selection`` query.
 protocol Findable {
-    /// The ID as a string.
     var idText: String { get }
     /// The name under which the object is indexed.
     var indexedName: String { get }
-    /// Whether the type has an index for a type-specific selection.
+    /// Whether objects of this type support a query other than by ID or name.
     static func hasIndex(for selection: Selection) -> Bool
-    /// Whether the object matches a type-specific selection.
+    /// Whether the object matches a query other than by ID or name.
     func isIndexed(by selection: Selection) -> Bool
 }
 

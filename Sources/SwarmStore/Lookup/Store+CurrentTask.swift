@@ -28,7 +28,9 @@ extension Store {
         return Set(tasks(of: service).compactMap(\.nodeID)).sorted().map { .node($0) }
     }
 
-    /// Returns the tasks of a displayed slot, oldest first.
+    /// Returns the tasks of a slot, oldest first.
+    ///
+    /// For a global job, each node counts as a slot.
     package func tasks(of service: ServiceID, shownIn place: TaskSlot) -> [SwarmTask] {
         guard case .node(let node) = place, isGlobalJob(service) else {
             return tasks(of: service, in: place)

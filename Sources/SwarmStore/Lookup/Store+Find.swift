@@ -68,7 +68,8 @@ extension Store {
         return parts.flatMap { tasks(indexedBy: $0) }.filter { seen.insert($0.id).inserted }
     }
 
-    /// Flattens a selection into indexed parts, or returns `nil` if any part has no index.
+    /// Splits a query into lookups by service, node or slot, or returns `nil` if any part needs a
+    /// scan of all tasks.
     private func indexedParts(of selection: Selection) -> [Selection]? {
         switch selection {
         case .service, .node, .slot: return [selection]

@@ -20,7 +20,7 @@ extension ManagerGroup {
         append(manager)
     }
 
-    /// Each manager's clock ticks at a different offset within the second.
+    /// Returns the time of a manager's last Raft tick, which has its own offset within the second.
     private static func phase(of id: RaftID, _ now: Moment) -> Moment {
         let offset = Int64(id.rawValue % 1_000) * 1_000_000
         let second: Int64 = 1_000_000_000
@@ -114,7 +114,7 @@ extension ManagerGroup {
         return true
     }
 
-    /// Powers a locked manager off again.
+    /// Stops waiting for a locked manager's unlock key, because its machine is powered off.
     mutating func giveUpUnlocking(_ node: NodeID) {
         guard let position = position(of: node) else { return }
         managers[position].isLocked = false
@@ -138,7 +138,7 @@ extension ManagerGroup {
         managers[position].disk = Peer.Disk()
     }
 
-    /// Handles a forced leave.
+    /// Stops a manager for good after `docker swarm leave --force`.
     ///
     /// The node never returns, but it still counts toward the quorum size.
     mutating func retire(_ node: NodeID) {

@@ -4,8 +4,9 @@ import SwarmModel
 
 /// The managers as Raft peers: their membership, their leader and the messages between them.
 ///
-/// The peers agree only on proposal IDs, which the ``World`` maps to stores. ``settle(_:now:)``
-/// does all of the work, and returns when no more messages arrive at the current moment.
+/// The Raft log contains only a ``ProposalID`` for each write, which the ``World`` maps to the
+/// resulting store. ``settle(_:now:)`` does all of the work, and returns when no more messages
+/// arrive at the current moment.
 ///
 /// While the managers are in sync and their links are reliable, heartbeats have no effect and are
 /// not simulated. An idle swarm therefore has no deadline here.
@@ -14,7 +15,8 @@ import SwarmModel
 package struct ManagerGroup: Codable, Sendable {
     typealias Peer = RaftPeer<ProposalID, ProposalID>
 
-    /// A leader that has caught up with its own term (RFT-4).
+    /// A Raft leader that has applied all entries from earlier terms, and so can accept writes
+    /// (RFT-4).
     struct Leadership: Hashable, Codable, Sendable {
         let node: NodeID
         let raftID: RaftID
@@ -41,7 +43,8 @@ package struct ManagerGroup: Codable, Sendable {
     ///
     /// Always `nil` in production.
     var flaws: RaftFlaw?
-    /// An injected bug in the peers' hosts: they act on a write before it is durable.
+    /// A bug that tests inject: managers send and apply Raft entries before they are durable on
+    /// disk.
     var actsBeforeSync: Bool?
     /// Whether any manager has a slow disk.
     ///
@@ -130,7 +133,7 @@ package struct ManagerGroup: Codable, Sendable {
         return reachable >= (voters.count - 1) / 2 + 1
     }
 
-    /// The last proposal that the leader applied.
+    /// The ID of the last write that the leader applied, or `nil` if there is no leader.
     var agreed: ProposalID? {
         leadership.flatMap { position(of: $0.raftID) }.map { managers[$0].applied }
     }

@@ -12,10 +12,10 @@ struct ManagerPeer: Codable, Sendable {
     ///
     /// Empty while the peer runs.
     var disk = ManagerGroup.Peer.Disk()
-    /// The last proposal that the manager applied.
+    /// The ID of the last write that the manager applied.
     var applied: ProposalID
     var appliedIndex: UInt64 = 0
-    /// The proposals that its log may still apply, recorded when the peer stops and is discarded.
+    /// The writes in a stopped manager's Raft log that it may still apply after a restart.
     var leftOver: [ProposalID] = []
     /// The time up to which the manager's clock has been advanced.
     var lastTick: Moment
@@ -38,7 +38,8 @@ struct ManagerPeer: Codable, Sendable {
 
     var isRunning: Bool { peer != nil }
 
-    /// The proposals that may become the manager's applied state, besides the current proposal.
+    /// The writes other than ``applied`` that this manager may yet apply, or fall back to after a
+    /// power loss.
     var tickets: [ProposalID] {
         guard let peer else { return leftOver }
         let safe = slowDisk.flatMap(\.safeTicket).map { [$0] } ?? []
@@ -52,7 +53,8 @@ struct ManagerPeer: Codable, Sendable {
     ///
     /// - Parameters:
     ///   - now: The current time.
-    ///   - isAsleep: Whether the group was idle, so that the ticks can be skipped.
+    ///   - isAsleep: Whether all managers were in sync and idle, so that the Raft ticks can be
+    ///     skipped.
     mutating func followClock(to now: Moment, isAsleep: Bool) {
         let second = ownSecond ?? Self.second
         let seconds = (now - lastTick).nanoseconds / second

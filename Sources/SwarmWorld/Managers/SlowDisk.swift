@@ -14,11 +14,11 @@ struct SlowDisk: Codable, Sendable {
         let end: Moment
         /// The disk contents after the write.
         let disk: Disk
-        /// The work that waits for the write.
+        /// The Raft messages to send and entries to apply once the write is durable.
         let work: DiskWork
-        /// Whether the work was done early, because of the injected bug.
+        /// Whether `work` was done before the write was durable, which only an injected bug causes.
         let isDone: Bool
-        /// The last applied proposal after the write.
+        /// The store state that the manager has applied once the write is durable.
         let ticket: ProposalID
     }
 
@@ -36,7 +36,8 @@ struct SlowDisk: Codable, Sendable {
     /// The disk contents after a power loss, or `nil` if no write would be lost.
     var survivor: Disk? { writes.isEmpty ? nil : safe }
 
-    /// The last applied proposal of a manager that restarts from ``survivor``.
+    /// The store state that the manager would have after a power loss, or `nil` if no write would
+    /// be lost.
     var safeTicket: ProposalID? { writes.isEmpty ? nil : ticket }
 
     /// Starts a write.
@@ -44,7 +45,7 @@ struct SlowDisk: Codable, Sendable {
     /// - Parameters:
     ///   - disk: The disk contents after the write.
     ///   - work: The work that waits for the write.
-    ///   - isDone: Whether the work does not wait, because of the injected bug.
+    ///   - isDone: Whether `work` was already done, which only an injected bug causes.
     ///   - applied: The last applied proposal before the write.
     ///   - now: The current time.
     mutating func begin(
@@ -81,7 +82,7 @@ struct SlowDisk: Codable, Sendable {
     }
 }
 
-/// The part of a `Ready` that must wait for a write to become durable.
+/// The Raft messages to send and entries to apply once a disk write is durable.
 struct DiskWork: Codable, Sendable {
     let messages: [ManagerGroup.Peer.Message]
     /// The last proposal to apply, and its log index.

@@ -61,7 +61,7 @@ package struct Topology: Codable, Sendable {
         isolated = []
     }
 
-    /// Whether every machine can reach every other machine.
+    /// Whether there are no link faults and the default links are fast enough for agent sessions.
     var isSound: Bool {
         isHealthy && defaults.withinZone.carriesSessions && defaults.betweenZones.carriesSessions
     }
@@ -90,7 +90,7 @@ package struct Topology: Codable, Sendable {
         return known.first(where: \.isCut) ?? known.first ?? healthy
     }
 
-    /// Returns a snapshot of the topology for readers.
+    /// Returns the zones and link faults as a value for display.
     ///
     /// - Parameters:
     ///   - nodes: The machines, in display order.

@@ -5,7 +5,7 @@ import SwarmModel
 import SwarmStore
 
 extension World {
-    /// The machines' zones and links, for readers.
+    /// The machines' zones and link faults, for display.
     ///
     /// O(n log n).
     ///
