@@ -105,8 +105,8 @@ extension World {
         if isRunning { failWaitingOfLostLeader() }
     }
 
-    /// Discards the past and proposed states of the store that no manager has applied or may still
-    /// apply.
+    /// Discards the earlier and proposed states of the store that no manager has applied or may
+    /// still apply.
     private mutating func pruneStores() {
         guard !stores.isEmpty else { return }
         var needed: Set<ProposalID> = []

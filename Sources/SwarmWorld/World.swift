@@ -27,8 +27,8 @@ package struct World: Codable, Sendable {
     var draft: Proposal?
     /// Identifies the Raft write that produced the current ``store``.
     var shownTicket: ProposalID = 0
-    /// The past and proposed states of the store that a manager has applied or may still apply, by
-    /// Raft write.
+    /// The earlier and proposed states of the store that a manager has applied or may still apply,
+    /// by Raft write.
     var stores: [ProposalID: Store] = [:]
     /// Whether a newly elected leader has yet to start its controllers.
     var mustTakeOver = false

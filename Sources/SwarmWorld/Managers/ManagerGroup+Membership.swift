@@ -138,7 +138,7 @@ extension ManagerGroup {
         managers[position].disk = Peer.Disk()
     }
 
-    /// Stops a manager for good after `docker swarm leave --force`.
+    /// Stops a manager permanently after `docker swarm leave --force`.
     ///
     /// The node never returns, but it still counts toward the quorum size.
     mutating func retire(_ node: NodeID) {
